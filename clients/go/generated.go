@@ -16,35 +16,34 @@ type LineageRequest struct {
 	Direction Direction `json:"direction,omitzero"`
 	// The type of the nodes in the answer. Default: DATASTORE.
 	Granularity Granularity `json:"granularity,omitzero"`
-	// The maximum number of hops from the root. A hop is one flow between nodes of the chosen granularity. 0
+	// The maximum number of hops from the root. A hop is one edge between nodes of the chosen granularity. 0
 	// returns the root alone. There is no upper limit. Default: 3. In this package, 0 selects the default.
 	Depth int `json:"depth,omitzero"`
-	// The kinds of dependency to follow. Default: all but CONTROL. Use IDENTITY, TRANSFORMATION and AGGREGATION to
-	// see only where values come from. At PROCESS granularity, a process that reads what another writes matches
-	// every kind but CONTROL.
+	// The dependency kinds to follow. Default: all except CONTROL. Use IDENTITY, TRANSFORMATION and AGGREGATION to
+	// see only where values come from. At PROCESS granularity, a job that reads what another writes matches every
+	// kind but CONTROL.
 	Dependencies []DependencyKind `json:"dependencies,omitzero"`
 	// Which nodes to include. Default: all.
 	Filter *LineageFilter `json:"filter,omitzero"`
-	// Return the graph as it was at this time, with today's aliases. Default: the time in the ID of `of`, or now if
-	// it has none.
+	// Return the graph as it was at this time, using the current aliases. Default: the time in the ID passed as
+	// `of`, or now if the ID has no time.
 	AsOf time.Time `json:"asOf,omitzero"`
-	// Wait until the graph includes these receipts or log positions, for example `eu@1042.5f3a9c01,us@77`. Regions
-	// that do not reach them in half of the time limit are listed as gaps, and so are unknown regions.
+	// Wait until the graph includes these receipts or log positions, for example `eu@1042.5f3a9c01,us@77`. Unknown
+	// regions, and regions that do not catch up within half the time limit, are listed as gaps.
 	AtLeast string `json:"atLeast,omitzero"`
-	// Wait until the graph includes all events that have been acknowledged, and all that follows from them, such as
-	// joined jobs. Regions that do not get there in half of the time limit are listed as gaps. Default: false.
+	// Wait until all acknowledged events are applied and their background work, such as merging jobs, has finished.
+	// Regions that do not settle within half the time limit are listed as gaps. Default: false.
 	Settled bool `json:"settled,omitzero"`
-	// The maximum number of nodes, 1 to 100000 (the server can be configured to another maximum). Default: 1000. In
-	// this package, 0 selects the default.
+	// The maximum number of nodes, 1 to 100000. The server can be configured with a different upper bound. Default:
+	// 1000. In this package, 0 selects the default.
 	Limit int `json:"limit,omitzero"`
-	// The `truncated.after` of the previous answer, to continue it. All other arguments but `limit` must be the
-	// same.
+	// To get the next page, pass `truncated.after` from the previous answer. All other arguments except `limit`
+	// must stay the same.
 	After string `json:"after,omitzero"`
 }
 
-// Lineage returns the lineage of a node: what flows into it and out of it. Each node is listed once, the
-// nearest first. If the server's time limit is reached, the answer has the nodes found until then, and
-// `truncated` is set.
+// Lineage returns a node's upstream and downstream lineage. Each node is listed once, nearest first. If the
+// query reaches the server's time limit, it returns the nodes found so far and sets `truncated`.
 func (c *Client) Lineage(ctx context.Context, r LineageRequest) (*Lineage, error) {
 	return call[*Lineage](ctx, c, lineageOperation, r)
 }
@@ -104,7 +103,7 @@ type CombinedLineageRequest struct {
 	AtLeast string `json:"atLeast,omitzero"`
 	// See `lineage`. Default: false.
 	Settled bool `json:"settled,omitzero"`
-	// The maximum number of nodes for all roots together. It has the same range as the limit of `lineage`. Default:
+	// The maximum number of nodes for all roots together. Accepts the same range as `limit` in `lineage`. Default:
 	// 1000. In this package, 0 selects the default.
 	Limit int `json:"limit,omitzero"`
 	// See `lineage`.
@@ -112,7 +111,7 @@ type CombinedLineageRequest struct {
 }
 
 // CombinedLineage returns the lineage of several nodes as one graph. Each node is listed once, with its
-// distance from the nearest root. A root that is not found is an error of the whole field; `nodes` checks many
+// distance from the nearest root. If any root is not found, the whole field fails. Use `nodes` to check many
 // names at once.
 func (c *Client) CombinedLineage(ctx context.Context, r CombinedLineageRequest) (*Lineage, error) {
 	return call[*Lineage](ctx, c, combinedLineageOperation, r)
@@ -157,24 +156,24 @@ after } changed }
 type ImpactRequest struct {
 	// The node that changes.
 	Of NodeRef `json:"of"`
-	// What is done to it. Default: DATA.
+	// The type of change. Default: DATA.
 	Change ImpactChange `json:"change,omitzero"`
-	// The new name or type of a column. Without a type, nothing is found to break by RETYPE.
+	// The column's new name or type. Without a type, RETYPE does not find any nodes that break.
 	To string `json:"to,omitzero"`
-	// The kinds of dependency along which changed data are followed. Default: all. What breaks does so whatever
-	// they are.
+	// The dependency kinds along which to follow changed data. Default: all. This argument does not affect which
+	// nodes break.
 	Dependencies []DependencyKind `json:"dependencies,omitzero"`
-	// For DATA: which rows change. Flows whose predicates contradict one of the conditions are left out. At most
-	// 20.
+	// For DATA changes, up to 20 conditions that describe the changed rows. Edges whose predicates contradict any
+	// condition are excluded.
 	Scope []RowCondition `json:"scope,omitzero"`
 	// See `lineage`.
 	AsOf time.Time `json:"asOf,omitzero"`
-	// The maximum number of affected nodes, the nearest first. It has the same range as the limit of `lineage`.
-	// Default: 1000. In this package, 0 selects the default.
+	// The maximum number of affected nodes, nearest first. Accepts the same range as `limit` in `lineage`. Default:
+	// 1000. In this package, 0 selects the default.
 	Limit int `json:"limit,omitzero"`
 }
 
-// Impact returns what a change of a column, a data store or a task breaks, and what it merely changes.
+// Impact returns the nodes that would break or change if you changed a column, data store or job.
 func (c *Client) Impact(ctx context.Context, r ImpactRequest) (*Impact, error) {
 	return call[*Impact](ctx, c, impactOperation, r)
 }
@@ -203,7 +202,7 @@ region reason } truncated { reason after } }
 
 // NodesRequest has the arguments of [Client.Nodes].
 type NodesRequest struct {
-	// Up to 5000 nodes. At most 100 different ones may have short names, since each of these takes a search.
+	// Up to 5000 nodes. At most 100 distinct nodes can use short names, because each short name requires a search.
 	Of []NodeRef `json:"of"`
 	// See `lineage`.
 	AsOf time.Time `json:"asOf,omitzero"`
@@ -232,22 +231,22 @@ error { code message candidates } } gaps { region reason } }
 
 // ReachesRequest has the arguments of [Client.Reaches].
 type ReachesRequest struct {
-	// Up to 1000 pairs. At most 100 different nodes may have short names.
+	// Up to 1000 pairs. At most 100 distinct nodes can use short names.
 	Pairs []NodePair `json:"pairs"`
-	// The kinds of dependency to follow. Default: all but CONTROL.
+	// The dependency kinds to follow. Default: all except CONTROL.
 	Dependencies []DependencyKind `json:"dependencies,omitzero"`
 	// See `lineage`.
 	AsOf time.Time `json:"asOf,omitzero"`
 	// See `lineage`.
 	AtLeast string `json:"atLeast,omitzero"`
-	// A search takes no further hop once it has visited more nodes than this, or once the searches in one direction
-	// and at one granularity have visited two million together. It has the same range as the limit of `lineage`.
-	// Default: 20000. In this package, 0 selects the default.
+	// A search stops before the next hop once it has visited more than this number of nodes. It also stops once all
+	// searches with the same direction and granularity have visited two million nodes in total. Accepts the same
+	// range as `limit` in `lineage`. Default: 20000. In this package, 0 selects the default.
 	Limit int `json:"limit,omitzero"`
 }
 
-// Reaches returns for each of many pairs, in their order, whether data flows from one node to the other over
-// any number of hops. Pairs that begin at the same node share one search.
+// Reaches checks, for each pair of nodes, whether data flows from the first to the second over any number of
+// hops. Results are in request order. Pairs that start at the same node share one search.
 func (c *Client) Reaches(ctx context.Context, r ReachesRequest) ([]Reachability, error) {
 	return call[[]Reachability](ctx, c, reachesOperation, r)
 }
@@ -274,17 +273,17 @@ type SearchRequest struct {
 	Kinds []NodeKind `json:"kinds,omitzero"`
 	// Search only in this namespace, which must match exactly.
 	Namespace string `json:"namespace,omitzero"`
-	// Search only nodes with a tag of this name, propagated ones included. A data store has the tags of its
-	// columns.
+	// Search only nodes with this tag name, including propagated tags. A data store also matches if one of its
+	// columns has the tag.
 	Tag string `json:"tag,omitzero"`
 	// Search only nodes with this owner. Case is ignored.
 	Owner string `json:"owner,omitzero"`
 	// Search only nodes of this type, which is `DataStore.kind` or `Process.kind`, such as DASHBOARD. Case is
 	// ignored.
 	Type string `json:"type,omitzero"`
-	// Search only nodes of this region.
+	// Search only nodes in this region.
 	Region string `json:"region,omitzero"`
-	// The length of the page, 1 to 10000. Default: 20. In this package, 0 selects the default.
+	// The page size, 1 to 10000. Default: 20. In this package, 0 selects the default.
 	First int `json:"first,omitzero"`
 	// The `pageInfo.endCursor` of the previous page.
 	After string `json:"after,omitzero"`
@@ -292,18 +291,18 @@ type SearchRequest struct {
 	Order SearchOrder `json:"order,omitzero"`
 }
 
-// Search searches data stores, columns and processes. Deleted nodes are not found.
+// Search searches data stores, columns and jobs. Deleted nodes are excluded.
 //
-// Names and paths of columns that contain the text come first: exact matches, then names that begin with it,
-// then names that end in it as a word, then names with a word that begins with it, then the others.
+// Names and column paths that contain the search text come first, in this order: exact matches, names that
+// start with the text, names that end with it as a word, names with a word that starts with it, and all others.
 //
-// Within each of these classes the hottest data stores come first (see the report `heat`), up to 32 in all, and
-// the other nodes follow by name. A search does not wait for heat: the first one after the server's start has
-// it computed.
+// Within each of these groups, the data stores that rank highest in the `heat` report come first, up to 32 in
+// total. The other nodes are sorted by name. The first search after a server start triggers the heat
+// calculation, but searches never wait for it.
 //
-// Then come the nodes that have all words of the text, in any order: in their name, in the name of a column's
-// data store, in their description, or in their namespace, kind, platform and owners. This applies to texts of
-// up to 16 words. A text in double quotes finds only the names that contain it.
+// Next come nodes that match every search word, in any order. A word can match the name, the name of a column's
+// data store, the description, namespace, kind, platform or owners. Word matching applies to searches of up to
+// 16 words. Put the text in double quotes to find only names that contain it.
 func (c *Client) Search(ctx context.Context, r SearchRequest) (*SearchPage, error) {
 	return call[*SearchPage](ctx, c, searchOperation, r)
 }
@@ -338,15 +337,15 @@ deletedAt ... on DataStore { kind platform url } ... on Process { kind } ... on 
 `,
 }
 
-// Node is a type of the GraphQL API. The fields that data stores, columns and processes have in common.
+// Node is a type of the GraphQL API. The fields that data stores, columns and jobs have in common.
 type Node struct {
 	// DataStore, Column or Process.
 	Typename string `json:"__typename"`
-	// The ID of the node: 22 characters, or 32 for a column. It does not change as long as the name stays the same.
-	// IDs of aliases identify the node, too.
+	// The node's ID: 22 characters, or 32 for a column. It is stable as long as the name stays the same. The ID of
+	// an alias also identifies the node.
 	//
-	// In an answer with `asOf`, `@` and the time follow. So a client that caches nodes by their IDs keeps the node
-	// of the past apart from the present one.
+	// If the query uses `asOf`, the ID is followed by `@` and the time. This keeps historical and current nodes
+	// separate in clients that cache by ID.
 	ID string `json:"id"`
 	// The region that reported the name, or null if regions are not used.
 	Region string `json:"region,omitzero"`
@@ -354,28 +353,28 @@ type Node struct {
 	Namespace string `json:"namespace"`
 	// The name within the namespace, as it was reported. It is the ID if the node's region does not respond.
 	Name string `json:"name"`
-	// Whether this is a placeholder for a node with a restricted tag that the client may not see. It has the flows,
-	// the kind, the region and the times of that node, but an ID and a name of its own, and no other facts. Texts
-	// of other nodes that may tell of such a node, like SQL, expressions, facets and the errors of runs, are
-	// replaced by `[withheld]`.
+	// Whether this is a placeholder for a node that a tag policy hides from you. A placeholder keeps only the
+	// hidden node's edges, kind, region and timestamps, and has its own ID and name. On other nodes, text that
+	// could reveal the hidden node is replaced by `[withheld]`. This includes SQL, expressions, facets and run
+	// errors.
 	Restricted bool `json:"restricted"`
 	// For a DataStore: TABLE, VIEW, MATERIALIZED_VIEW, TOPIC, KEY_VALUE, FILE, STREAM, API, ENDPOINT, PAGE, EVENT,
 	// DASHBOARD, CHART, METRIC, MODEL, or a kind that a producer defines. If no producer reports the kind, it is
 	// guessed from the namespace.
 	//
-	// For a Process: The type of the task: SQL, SPARK, FLINK, HIVE, TRINO, DBT, SYNC, SCRIPT, QUERY, SERVICE, or a
-	// type that a task system defines. It is UNKNOWN if no producer reports it.
+	// For a Process: The job type: SQL, SPARK, FLINK, HIVE, TRINO, DBT, SYNC, SCRIPT, QUERY, SERVICE, or a custom
+	// type from a task system. UNKNOWN if no producer reports a type.
 	Kind string `json:"kind,omitzero"`
 	// For a Column: The path of the column within its data store, for example `address.city`.
 	Path string `json:"path,omitzero"`
 }
 
-// LineageNode is a type of the GraphQL API. A node in a lineage.
+// LineageNode is a type of the GraphQL API. A node in a lineage result.
 type LineageNode struct {
 	// The node.
 	Node Node `json:"node"`
-	// The number of hops from the root: negative upstream, positive downstream, and 0 for the root itself. If the
-	// node is in both directions, the nearer one counts, and downstream if they are equal.
+	// The number of hops from the root: negative for upstream, positive for downstream, and 0 for the root itself.
+	// If the node is both upstream and downstream, the shorter distance is used. In a tie, downstream is used.
 	Distance int `json:"distance"`
 	// The number of hops upstream, or null if the node is not upstream. A truncated answer may have only one of
 	// `upstream` and `downstream` for a node in both directions.
@@ -384,117 +383,125 @@ type LineageNode struct {
 	Downstream *int `json:"downstream,omitzero"`
 }
 
-// FlowSource is a type of the GraphQL API. A source that reports a flow.
+// FlowSource is a type of the GraphQL API. A system or person that reports an edge.
 type FlowSource struct {
-	// The process that makes the flow, or null if the data store itself reports it, such as a view.
+	// The job that creates the edge, or null if the edge comes from the data store itself, as with a view.
 	Process *Node `json:"process,omitzero"`
-	// The system that reports the flow, for example `openlineage` or `declared`.
+	// The system that reports the edge, for example `openlineage` or `declared`.
 	Origin string `json:"origin"`
-	// The expression that computes the output, in the dialect of the source. It is known only at COLUMN
-	// granularity.
+	// The expression that computes the output, in its original dialect. Available only at COLUMN granularity.
 	Expression string `json:"expression,omitzero"`
-	// Whether the process has not completed a run yet. The flow then comes from its newest unfinished run.
+	// True if the job has not completed a run yet. The edge then comes from its newest unfinished run.
 	Provisional bool `json:"provisional"`
 }
 
-// LineageEdge is a type of the GraphQL API. A flow of data between two nodes.
+// LineageEdge is a type of the GraphQL API. An edge, which shows data moving from one node to another.
 type LineageEdge struct {
 	// The ID of the node that the data comes from.
 	From string `json:"from"`
 	// The ID of the node that the data goes to.
 	To string `json:"to"`
-	// The kinds of dependency. They are known only at COLUMN granularity, and if a producer reports them.
+	// The dependency kinds. Available only at COLUMN granularity, and only if a producer reports them.
 	Kinds []DependencyKind `json:"kinds"`
-	// Whether the flow is known only between the data stores, not between their columns.
+	// Whether this is a table-level edge: the data stores are known, but the columns are not.
 	Coarse bool `json:"coarse"`
-	// Whether any job still moves data along the edge. A flow into a view is active for as long as the view exists.
+	// Whether any job still moves data along the edge. An edge into a view is active for as long as the view
+	// exists.
 	Activity Activity `json:"activity"`
-	// The sources that report the flow, one for each process and origin.
+	// Where the edge was reported from, with one entry per job and origin.
 	Sources []FlowSource `json:"sources"`
 }
 
 // Hidden is a type of the GraphQL API. The number of nodes that were left out of an answer on purpose.
 type Hidden struct {
-	// Data stores that were deleted, mostly staging tables that a job dropped after use. Edges between their
-	// neighbours replace them.
+	// Deleted data stores, mostly staging tables that a job dropped after use. Their neighbors are connected
+	// directly instead.
 	Temporary int `json:"temporary"`
-	// Data stores, or at PROCESS granularity processes, that filters of the catalog hide. Lineage passes through
-	// them without a hop, and edges between their neighbours replace them. In a truncated answer, some may belong
-	// to other pages.
+	// Data stores hidden by filters in the Headwater catalog, or hidden jobs at PROCESS granularity. They do not
+	// count as hops, and their neighbors are connected directly instead. In a truncated answer, some may belong to
+	// other pages.
 	Unimportant int `json:"unimportant"`
 	// Nodes that do not match the filter in the query.
 	Filtered int `json:"filtered"`
 }
 
-// Doubt is a type of the GraphQL API. One reason why an answer may be short or wrong. A file or a job only
-// counts for the answers whose nodes it mentions, and only in the direction in which it may add a flow. Doubts
-// are today's, regardless of `asOf`. They are sorted by kind. Beyond 100 of one kind, a last one counts the
-// others.
+// Doubt is a type of the GraphQL API. A warning that an answer may be incomplete or wrong. A file or job raises
+// a doubt only if it mentions a node in the answer, and only in the direction in which it could add an edge.
+// Doubts always reflect the current state, regardless of `asOf`. They are sorted by kind. If there are more
+// than 100 of one kind, a final doubt gives the number of remaining ones.
 //
-// Readers from whom a policy keeps a tag get the same kinds, without the names of files and jobs.
+// Readers who are restricted by a tag policy get the same kinds of doubts, but without file and job names.
 type Doubt struct {
-	// Its kind.
+	// The kind of doubt.
 	Kind DoubtKind `json:"kind"`
-	// What may be missing, as a sentence without a full stop.
+	// What may be missing, as a sentence without a final period.
 	Message string `json:"message"`
-	// What to do about it.
+	// How to resolve the doubt.
 	Remedy string `json:"remedy"`
 }
 
-// Gap is a type of the GraphQL API. A part of the graph that is missing in an answer.
+// Gap is a type of the GraphQL API. A part of the graph that is missing from an answer.
 type Gap struct {
 	// The region.
 	Region string `json:"region"`
-	// The reason, in words.
+	// A human-readable explanation.
 	Reason string `json:"reason"`
 }
 
 // Truncation is a type of the GraphQL API. Why an answer was truncated.
 type Truncation struct {
-	// LIMIT: the limit of nodes was reached. DEADLINE: the time limit was reached. EDGES: there are more edges than
-	// the server can hold.
+	// LIMIT: the node limit was reached. DEADLINE: the time limit was reached. EDGES: there are more edges than the
+	// server can hold.
 	Reason string `json:"reason"`
 	// The value of `after` that continues the answer, or null if it cannot be continued.
 	After string `json:"after,omitzero"`
 }
 
-// Lineage is a type of the GraphQL API. The lineage of a node: what flows into it and out of it.
+// Lineage is a type of the GraphQL API. A node's upstream and downstream lineage.
 type Lineage struct {
-	// All nodes that were asked for, each once, in their order.
+	// All requested nodes, in request order, each listed once.
 	Roots []Node `json:"roots"`
-	// The nodes of this page, the nearest first. The root is on the first page. If it is a process, the data stores
-	// that it writes are 0 hops away.
+	// The nodes on this page, nearest first. The root is on the first page. If it is a job, the data stores that it
+	// writes are 0 hops away.
 	Nodes []LineageNode `json:"nodes"`
-	// The flows between nodes of this page, and between this page and earlier ones.
+	// The edges between nodes on this page, and between this page and earlier ones.
 	Edges []LineageEdge `json:"edges"`
 	// The number of nodes that were left out on purpose.
 	Hidden Hidden `json:"hidden"`
 	// Whether the answer has all nodes and edges: it was not truncated, and all regions responded.
 	Complete bool `json:"complete"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []Doubt `json:"doubts"`
 	// The regions that did not respond, or have not reached `atLeast`.
 	Gaps []Gap `json:"gaps"`
 	// Why the answer was truncated and how to continue it, or null if it was not.
 	Truncated *Truncation `json:"truncated,omitzero"`
-	// Whether the graph, or the filters of the catalog, have changed since the previous page.
+	// Whether the graph or the filters in the Headwater catalog have changed since the previous page.
 	Changed bool `json:"changed"`
 }
 
-// NodeRef is a type of the GraphQL API. Identifies a node, either by `id` alone, or by `namespace` and `name`.
-// Set `column`, `region` or `kind` if the name would otherwise match several nodes, which is an AMBIGUOUS
-// error. Aliases are resolved. If a data store has no such column, the NOT_FOUND error suggests similar column
-// names.
+// NodeRef is a type of the GraphQL API. Identifies a node, either by `id` alone or by `namespace` and `name`. A
+// name that matches several nodes causes an AMBIGUOUS error; set `column`, `region` or `kind` to narrow it
+// down. Aliases are resolved. If the column does not exist, the NOT_FOUND error suggests similar column names.
 //
-// In a query, `name` without `namespace` is a short name: the last parts of a name (`users`), with a column
-// (`crm.users.email`, `users#email`), a column alone, or a namespace, a space and a name. Case is ignored. It
-// finds only nodes that exist today. The extension `candidates` of the error lists the choices if there are
-// several, and similar names if there is none. Mutations take no short names.
+// In a query, a `name` without a `namespace` is a short name. A short name can be:
+//
+// - The end of a name (`users`).
+//
+// - The end of a name, followed by a column (`crm.users.email`, `users#email`).
+//
+// - A column name alone.
+//
+// - A namespace and a name, separated by a space.
+//
+// Short names are case-insensitive and only match nodes that currently exist. If several nodes match, the
+// error's `candidates` extension lists them. If no node matches, it lists similar names. Mutations do not
+// accept short names.
 type NodeRef struct {
-	// The ID that another answer returned. No other field may be set with it. The ID of a node of the past means
-	// the node as it was then, unless `asOf` is set.
+	// A node ID from an earlier answer. It cannot be combined with other fields. An ID from a historical answer
+	// refers to the node as it was at that time, unless you set `asOf`.
 	ID string `json:"id,omitzero"`
 	// The region that reported the name. Default: any region.
 	Region string `json:"region,omitzero"`
@@ -514,87 +521,89 @@ type NodeRef struct {
 type LineageFilter struct {
 	// Include only nodes in these namespaces.
 	Namespaces []string `json:"namespaces,omitzero"`
-	// Include only nodes of these regions.
+	// Include only nodes in these regions.
 	Regions []string `json:"regions,omitzero"`
-	// Include only data stores of these kinds. This does not affect processes.
+	// Include only data stores of these kinds. This does not affect jobs.
 	DataStoreKinds []string `json:"dataStoreKinds,omitzero"`
-	// Include only processes of these kinds. This does not affect data stores.
+	// Include only jobs of these kinds. This does not affect data stores.
 	ProcessKinds []string `json:"processKinds,omitzero"`
-	// Include only data stores on these platforms. This does not affect processes.
+	// Include only data stores on these platforms. This does not affect jobs.
 	Platforms []string `json:"platforms,omitzero"`
 	// Include only nodes with one of these owners.
 	Owners []string `json:"owners,omitzero"`
 	// Include only nodes with one of these tags, each written as `name` or `name=value`. Propagated tags count.
 	Tags []string `json:"tags,omitzero"`
-	// Follow only flows that pass one of these operators: SCAN (all flows), JOIN, FILTER, AGGREGATE, WINDOW, SORT
-	// or PROJECT. Flows without known kinds of dependency are always followed, such as those between a process that
-	// writes a data store and one that reads it.
+	// Follow only edges that pass through one of these operators: SCAN (all edges), JOIN, FILTER, AGGREGATE,
+	// WINDOW, SORT or PROJECT. Edges with unknown dependency kinds are always followed. An example is the edge from
+	// a job that writes a data store to a job that reads it.
 	Operators []string `json:"operators,omitzero"`
-	// Follow only flows that one of these origins reports, for example `openlineage` or `declared`. Case matters.
+	// Follow only edges that one of these origins reports, for example `openlineage` or `declared`. Case matters.
 	Origins []string `json:"origins,omitzero"`
-	// Whether to continue behind nodes that do not match. If false, nodes that are reachable only through them are
-	// left out, too. Default: true.
+	// Whether to continue past nodes that do not match. If false, nodes that are reachable only through them are
+	// also omitted. Default: true.
 	PassThrough *bool `json:"passThrough,omitzero"`
-	// Whether to include the nodes that filters of the catalog hide; see `hidden.unimportant`. Default: false.
+	// Whether to include nodes that are hidden by filters in the Headwater catalog. See `hidden.unimportant`.
+	// Default: false.
 	ShowUnimportant bool `json:"showUnimportant,omitzero"`
-	// Leave out dormant and one-off flows, and what only they lead to. Default: false.
+	// Omit dormant and one-off edges, and nodes that are reachable only through them. Default: false.
 	ActiveOnly bool `json:"activeOnly,omitzero"`
-	// Only nodes of these environments. `production` selects those that have none.
+	// Include only nodes in these environments. `production` selects nodes that have no environment.
 	Environments []string `json:"environments,omitzero"`
 }
 
 // Affected is a type of the GraphQL API. A node that a change affects.
 type Affected struct {
-	// A data store. It is a process if that breaks and writes nothing, or if it fills the column that changes.
+	// The affected node, usually a data store. It is a job if that job breaks and has no outputs, or if the job
+	// populates the changed column.
 	Node Node `json:"node"`
-	// Whether it breaks.
+	// Whether the node breaks or only changes.
 	Effect ImpactEffect `json:"effect"`
-	// The cause in words, with the line of the SQL if one is to blame.
+	// An explanation of the cause, including the responsible SQL line if there is one.
 	Reason string `json:"reason"`
-	// Why the effect is not certain, or null if it is.
+	// Why the effect is uncertain, or null if it is certain.
 	Doubt string `json:"doubt,omitzero"`
-	// The task through which the change arrives, if one is known.
+	// The job through which the change reaches the node, if known.
 	Process *Node `json:"process,omitzero"`
 	// The columns that change or disappear. It is empty if the node breaks, or if any of its rows may change.
 	Columns []Node `json:"columns"`
-	// The number of hops of the path.
+	// The number of hops in the path.
 	Distance int `json:"distance"`
-	// The owners of the node, or else those of its task.
+	// The node's owners or, if it has none, the owners of its job.
 	Owners []string `json:"owners"`
-	// DORMANT or ONE_OFF if the change only arrives through a flow that no longer runs. The effect would then need
-	// another run of it, so the node also has a `doubt`.
+	// DORMANT or ONE_OFF if the change reaches the node only through an inactive edge. The node is then affected
+	// only if that edge's job runs again, so `doubt` is also set.
 	Activity Activity `json:"activity"`
 }
 
-// Impact is a type of the GraphQL API. What a change breaks, and what it merely changes.
+// Impact is a type of the GraphQL API. The nodes that a change would break or otherwise affect.
 type Impact struct {
 	// The node that changes.
 	Root Node `json:"root"`
-	// What is affected: first what breaks, then what changes, each the nearest first, and last what is not active.
-	// It includes what filters of the catalog hide.
+	// The affected nodes. Nodes that break come first, then nodes that change, each group sorted nearest first.
+	// Inactive nodes come last. Nodes hidden by filters in the Headwater catalog are included.
 	Affected []Affected `json:"affected"`
 	// Whether no limit was reached and all regions responded.
 	Complete bool `json:"complete"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []Doubt `json:"doubts"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
-	// Why the answer was cut, or null. It cannot be continued.
+	// Why the answer was truncated, or null if it was not. You cannot fetch the remainder with a cursor.
 	Truncated *Truncation `json:"truncated,omitzero"`
 }
 
-// RowCondition is a type of the GraphQL API. A condition that all changed rows satisfy, before and after the
-// change. It has either values, or one or both ends of a range.
+// RowCondition is a type of the GraphQL API. A condition that all changed rows satisfy, both before and after
+// the change. Specify either a list of values, or one or both ends of a range.
 type RowCondition struct {
 	// A column of the data store that changes.
 	Column string `json:"column"`
 	// The values that the column can have.
 	Values []string `json:"values,omitzero"`
-	// Its lowest value: a number, or a day such as 2026-03-01.
+	// The column's lowest value: a number, or a date such as 2026-03-01.
 	From string `json:"from,omitzero"`
-	// Its highest value.
+	// The column's highest value.
 	To string `json:"to,omitzero"`
 }
 
@@ -604,22 +613,22 @@ type Tag struct {
 	Name string `json:"name"`
 	// The value of the tag, if it has one.
 	Value string `json:"value,omitzero"`
-	// Whether every path from there has a flow that is not known by column, so that the tagged values may not
-	// arrive.
+	// True if every path from the tag's origin includes a table-level edge, so the tagged values may not actually
+	// reach this node.
 	Possible bool `json:"possible"`
 	// The security level of data with the tag, if it has one.
 	Level string `json:"level,omitzero"`
 }
 
-// NodeDetails is a type of the GraphQL API. The fields that data stores, columns and processes have in common.
+// NodeDetails is a type of the GraphQL API. The fields that data stores, columns and jobs have in common.
 type NodeDetails struct {
 	// DataStore, Column or Process.
 	Typename string `json:"__typename"`
-	// The ID of the node: 22 characters, or 32 for a column. It does not change as long as the name stays the same.
-	// IDs of aliases identify the node, too.
+	// The node's ID: 22 characters, or 32 for a column. It is stable as long as the name stays the same. The ID of
+	// an alias also identifies the node.
 	//
-	// In an answer with `asOf`, `@` and the time follow. So a client that caches nodes by their IDs keeps the node
-	// of the past apart from the present one.
+	// If the query uses `asOf`, the ID is followed by `@` and the time. This keeps historical and current nodes
+	// separate in clients that cache by ID.
 	ID string `json:"id"`
 	// The region that reported the name, or null if regions are not used.
 	Region string `json:"region,omitzero"`
@@ -627,17 +636,17 @@ type NodeDetails struct {
 	Namespace string `json:"namespace"`
 	// The name within the namespace, as it was reported. It is the ID if the node's region does not respond.
 	Name string `json:"name"`
-	// Whether this is a placeholder for a node with a restricted tag that the client may not see. It has the flows,
-	// the kind, the region and the times of that node, but an ID and a name of its own, and no other facts. Texts
-	// of other nodes that may tell of such a node, like SQL, expressions, facets and the errors of runs, are
-	// replaced by `[withheld]`.
+	// Whether this is a placeholder for a node that a tag policy hides from you. A placeholder keeps only the
+	// hidden node's edges, kind, region and timestamps, and has its own ID and name. On other nodes, text that
+	// could reveal the hidden node is replaced by `[withheld]`. This includes SQL, expressions, facets and run
+	// errors.
 	Restricted bool `json:"restricted"`
-	// The description that a person has declared, or else the one that producers report.
+	// The manually declared description or, if there is none, the description from producers.
 	Description string `json:"description,omitzero"`
-	// The owners that people have declared, or else those that producers report, sorted.
+	// The manually declared owners or, if there are none, the owners from producers. The list is sorted.
 	Owners []string `json:"owners"`
-	// The tags, sorted by name. Tags of columns are listed with the columns. Those that rules set or that have been
-	// propagated are today's, regardless of `asOf`.
+	// The tags, sorted by name. Column tags are listed on the columns. Tags that come from rules or propagation
+	// always reflect the current state, regardless of `asOf`.
 	Tags []Tag `json:"tags"`
 	// When the node was deleted, or null if it exists.
 	DeletedAt time.Time `json:"deletedAt,omitzero"`
@@ -645,12 +654,12 @@ type NodeDetails struct {
 	// DASHBOARD, CHART, METRIC, MODEL, or a kind that a producer defines. If no producer reports the kind, it is
 	// guessed from the namespace.
 	//
-	// For a Process: The type of the task: SQL, SPARK, FLINK, HIVE, TRINO, DBT, SYNC, SCRIPT, QUERY, SERVICE, or a
-	// type that a task system defines. It is UNKNOWN if no producer reports it.
+	// For a Process: The job type: SQL, SPARK, FLINK, HIVE, TRINO, DBT, SYNC, SCRIPT, QUERY, SERVICE, or a custom
+	// type from a task system. UNKNOWN if no producer reports a type.
 	Kind string `json:"kind,omitzero"`
 	// For a DataStore: The system that holds the data, for example `hive` or `kafka`, if known.
 	Platform string `json:"platform,omitzero"`
-	// For a DataStore: A page about the data store for people, if known.
+	// For a DataStore: The URL of a web page about the data store, if known.
 	URL string `json:"url,omitzero"`
 	// For a Column: The path of the column within its data store, for example `address.city`.
 	Path string `json:"path,omitzero"`
@@ -658,17 +667,17 @@ type NodeDetails struct {
 	Type string `json:"type,omitzero"`
 }
 
-// LookupFailure is a type of the GraphQL API. Why one of many look-ups has failed.
+// LookupFailure is a type of the GraphQL API. Why one lookup in a batch failed.
 type LookupFailure struct {
 	// BAD_INPUT, NOT_FOUND, AMBIGUOUS or UNAVAILABLE, with the same meanings as in the errors of a request.
 	Code string `json:"code"`
-	// The reason, in words.
+	// A human-readable explanation.
 	Message string `json:"message"`
-	// The IDs of the nodes that an ambiguous name matches, or of those that are similar to an unknown short name.
+	// The IDs of the nodes that match an ambiguous name, or that resemble an unknown short name.
 	Candidates []string `json:"candidates"`
 }
 
-// NodeResult is a type of the GraphQL API. The result of one look-up. Exactly one of its fields is set.
+// NodeResult is a type of the GraphQL API. The result of one lookup. Exactly one of its fields is set.
 type NodeResult struct {
 	// The node. It may be deleted; see `deletedAt`.
 	Node *NodeDetails `json:"node,omitzero"`
@@ -680,8 +689,8 @@ type NodeResult struct {
 type NodeResults struct {
 	// One result for each requested node, in the same order.
 	Results []NodeResult `json:"results"`
-	// The regions that did not respond, or have not reached `atLeast`. If there are any, the nodes that were found
-	// may lack facts, and the others have the error UNAVAILABLE.
+	// The regions that did not respond or have not reached `atLeast`. If there are any, the nodes that were found
+	// may be incomplete, and the other lookups fail with UNAVAILABLE.
 	Gaps []Gap `json:"gaps"`
 }
 
@@ -691,27 +700,28 @@ type Reachability struct {
 	Answer Reach `json:"answer"`
 	// The number of hops on the shortest path that was found, or null unless the answer is YES.
 	Distance *int `json:"distance,omitzero"`
-	// Up to 10 reasons why a path may be missing downstream of `from` or upstream of `to`. Only UNKNOWN has any.
+	// Up to 10 reasons why a path may be missing downstream of `from` or upstream of `to`. Empty unless the answer
+	// is UNKNOWN.
 	Doubts []Doubt `json:"doubts"`
 	// Why the pair could not be examined, for example because one of its nodes was not found.
 	Error *LookupFailure `json:"error,omitzero"`
 }
 
-// NodePair is a type of the GraphQL API. Two nodes for `reaches`. If one is a column, flows are followed by
-// column, and a flow that is only known between data stores connects all their columns. A process can only be
-// paired with another process.
+// NodePair is a type of the GraphQL API. A pair of nodes for `reaches`. If either node is a column, the search
+// follows column-level lineage, and treats a table-level edge as connecting all columns of its two data stores.
+// A job can only be paired with another job.
 type NodePair struct {
-	// Where the data would come from.
+	// The candidate upstream node.
 	From NodeRef `json:"from"`
-	// Where it would arrive.
+	// The candidate downstream node.
 	To NodeRef `json:"to"`
 }
 
 // PageInfo is a type of the GraphQL API. Where a page is in its list.
 type PageInfo struct {
-	// Whether there are elements after this page.
+	// Whether there are items after this page.
 	HasNextPage bool `json:"hasNextPage"`
-	// The cursor of the last element, which is the value of `after` for the next page. It is null on an empty page.
+	// The cursor of the last item, which is the value of `after` for the next page. It is null on an empty page.
 	EndCursor string `json:"endCursor,omitzero"`
 }
 
@@ -721,8 +731,8 @@ type SearchPage struct {
 	Nodes []NodeDetails `json:"nodes"`
 	// Where this page is in the list.
 	PageInfo PageInfo `json:"pageInfo"`
-	// True if matches by words may be missing, because their index is being built or is behind. Names that contain
-	// the text as it is are always found.
+	// True if word matches may be missing because the word index is being built or is out of date. Names that
+	// contain the exact search text are always found.
 	Indexing bool `json:"indexing"`
 }
 
@@ -750,62 +760,62 @@ const (
 	DependencyKindWindow DependencyKind = "WINDOW"
 	// The input decides between several values.
 	DependencyKindConditional DependencyKind = "CONDITIONAL"
-	// One process starts another or waits for it. No data is involved.
+	// One job starts another or waits for it. No data is involved.
 	DependencyKindControl DependencyKind = "CONTROL"
-	// A kind that only the producer defines.
+	// A custom kind defined by the producer.
 	DependencyKindOther DependencyKind = "OTHER"
 )
 
-// Activity is an enum of the GraphQL API. Whether a job or a flow still runs. It is judged by the times of
-// events, and only by the days on which its reporter has sent any.
+// Activity is an enum of the GraphQL API. Whether a job or edge is still in use. Activity is based on event
+// times, and counts only the days on which the producer sent events.
 type Activity string
 
 // The values of Activity. Newer servers may have more.
 const (
-	// It has a definition, or recurs at its own rhythm.
+	// The job has a definition, or keeps running at its usual interval.
 	ActivityActive Activity = "ACTIVE"
-	// It has missed several of its turns while other jobs of its reporter ran.
+	// The job has missed several expected runs, while other jobs from the same producer kept running.
 	ActivityDormant Activity = "DORMANT"
-	// It ran on one occasion, some time ago, and has no definition.
+	// The job ran on a single occasion some time ago, and has no definition.
 	ActivityOneOff Activity = "ONE_OFF"
-	// The job was deleted, retired or replaced by another. Its flows are only shown with `asOf`.
+	// The job was deleted, retired or replaced by another. Its edges are only shown with `asOf`.
 	ActivityEnded Activity = "ENDED"
 )
 
-// DoubtKind is an enum of the GraphQL API. Why an answer may be short or wrong.
+// DoubtKind is an enum of the GraphQL API. Why an answer may be incomplete or wrong.
 type DoubtKind string
 
 // The values of DoubtKind. Newer servers may have more.
 const (
-	// A region did not respond. `gaps` has it, too.
+	// A region did not respond. It is also listed in `gaps`.
 	DoubtKindGap DoubtKind = "GAP"
-	// The answer was cut at a limit of its size or its time.
+	// The answer was truncated by a size or time limit.
 	DoubtKindCut DoubtKind = "CUT"
-	// A job on the way was only partly understood, what was not understood of a job mentions a node of the answer,
-	// or a job that has only failed has tried to write one.
+	// A job on the path was only partly analyzed, or the unanalyzed part of a job mentions a node in the answer.
+	// Also used if a job whose runs have all failed tried to write a node in the answer.
 	DoubtKindPartlyUnderstood DoubtKind = "PARTLY_UNDERSTOOD"
-	// A file or an object that was not understood mentions a table or a column of the answer.
+	// A file or object that could not be analyzed mentions a table or column in the answer.
 	DoubtKindUnread DoubtKind = "UNREAD"
-	// A data store of the answer is probably there under a second name, which has further flows.
+	// A data store in the answer probably has a duplicate under another name, with additional edges.
 	DoubtKindTwin DoubtKind = "TWIN"
-	// A scan has guessed the schema of a table, or the value of a variable in its name.
+	// A scan guessed a table's database schema, or the value of a variable in the table name.
 	DoubtKindGuessedName DoubtKind = "GUESSED_NAME"
-	// A source that may have more fails, or has not been read for long.
+	// A connected source that may contain more lineage is failing, or has not been read for a long time.
 	DoubtKindSource DoubtKind = "SOURCE"
-	// The question needs the runs of jobs that report none, or facts about a run that were not reported or have
+	// The query needs run data, but some jobs report no runs, or the details of a run were never reported or have
 	// expired.
 	DoubtKindNoRuns DoubtKind = "NO_RUNS"
-	// The question needs a query log, and none covers the data store.
+	// The answer requires a query log, but no log covers the data store.
 	DoubtKindNoLog DoubtKind = "NO_LOG"
-	// The question needs a tag that no node has.
+	// The answer requires a tag that no node has.
 	DoubtKindNoTags DoubtKind = "NO_TAGS"
-	// The server has not finished working out what follows from recent reports about nodes of the answer, or
-	// looking for what it needs.
+	// The server is still processing recent events about nodes in the answer, or is still looking for information
+	// that the answer needs.
 	DoubtKindPending DoubtKind = "PENDING"
-	// The lineage goes on beyond the depth that was asked for.
+	// The lineage continues beyond the requested depth.
 	DoubtKindDepth DoubtKind = "DEPTH"
-	// A job read the data store until lately. Whether it was changed or reads it only in some runs is not known
-	// yet.
+	// A job read the data store until recently. It is not yet known whether the job has changed or reads the data
+	// store only in some runs.
 	DoubtKindLapsed DoubtKind = "LAPSED"
 )
 
@@ -818,18 +828,18 @@ const (
 	NodeKindDataStore NodeKind = "DATASTORE"
 	// A column of a data store.
 	NodeKindColumn NodeKind = "COLUMN"
-	// A process: anything that moves data.
+	// A job: anything that moves data.
 	NodeKindProcess NodeKind = "PROCESS"
 )
 
-// Direction is an enum of the GraphQL API. The direction in which to follow the flow of data.
+// Direction is an enum of the GraphQL API. The direction in which to follow lineage.
 type Direction string
 
 // The values of Direction. Newer servers may have more.
 const (
-	// Towards the sources of the data.
+	// Toward where the data comes from.
 	DirectionUpstream Direction = "UPSTREAM"
-	// Towards the consumers of the data.
+	// Toward where the data goes.
 	DirectionDownstream Direction = "DOWNSTREAM"
 	// Both directions, each starting at the root.
 	DirectionBoth Direction = "BOTH"
@@ -842,10 +852,10 @@ type Granularity string
 const (
 	// Tables, topics, files, endpoints and other data stores.
 	GranularityDataStore Granularity = "DATASTORE"
-	// Columns. A data store appears among them if a flow is known only for the data store as a whole.
+	// Columns. Where only a table-level edge is known, the data store itself appears instead.
 	GranularityColumn Granularity = "COLUMN"
-	// Jobs, tasks and services. Each is connected to the processes that read what it writes, and to those that it
-	// controls.
+	// Jobs, including tasks and services. Each job is connected to the jobs that read its output and to the jobs
+	// that it controls.
 	GranularityProcess Granularity = "PROCESS"
 )
 
@@ -854,24 +864,24 @@ type ImpactEffect string
 
 // The values of ImpactEffect. Newer servers may have more.
 const (
-	// Its task still runs, but its data or its columns differ.
+	// The node's job still runs, but the node's data or columns change.
 	ImpactEffectChanges ImpactEffect = "CHANGES"
-	// Its task fails, or it cannot be read.
+	// The node's job fails, or the node can no longer be read.
 	ImpactEffectBreaks ImpactEffect = "BREAKS"
 )
 
-// ImpactChange is an enum of the GraphQL API. What is done to a node.
+// ImpactChange is an enum of the GraphQL API. The type of change to analyze.
 type ImpactChange string
 
 // The values of ImpactChange. Newer servers may have more.
 const (
-	// The values of a column or the rows of a data store change. For a process: all that it writes.
+	// A column's values or a data store's rows change. For a job, everything that it writes changes.
 	ImpactChangeData ImpactChange = "DATA"
-	// A column is dropped, or a data store or a process is retired.
+	// A column is dropped, or a data store or a job is retired.
 	ImpactChangeDrop ImpactChange = "DROP"
 	// A column or a data store is renamed.
 	ImpactChangeRename ImpactChange = "RENAME"
-	// A column gets another type.
+	// A column's data type changes.
 	ImpactChangeRetype ImpactChange = "RETYPE"
 )
 
@@ -888,18 +898,29 @@ const (
 	ReachUnknown Reach = "UNKNOWN"
 )
 
-// SearchOrder is an enum of the GraphQL API. The order of the results of a search.
+// SearchOrder is an enum of the GraphQL API. The order of search results.
 type SearchOrder string
 
 // The values of SearchOrder. Newer servers may have more.
 const (
-	// By how the full name matches, whatever the kind of the node. See `search`.
+	// By how well the full name matches, regardless of node kind. See `search`.
 	SearchOrderName SearchOrder = "NAME"
-	// What people most likely mean comes first: data stores whose own name, without database and schema, is the
-	// text; other data stores with a word that begins with it; columns and processes of that name; other data
-	// stores that match a single word, also by description; other names that contain it; matches by words. Columns
-	// of one name are one result, unless `kinds` is just COLUMN. The job of a model is left out if its table is
-	// found. At most 10,000 matches of each kind are ranked and counted as namesakes; if there are more,
-	// `totalCount` is null. An empty text is searched by NAME.
+	// Most relevant first, in this order:
+	//
+	// - Data stores whose name, without database and schema, equals the search text.
+	//
+	// - Other data stores with a word that starts with the text.
+	//
+	// - Columns and jobs whose name equals the text.
+	//
+	// - Other data stores that match a single word, including in their description.
+	//
+	// - Other names that contain the text.
+	//
+	// - Word matches.
+	//
+	// Columns with the same name are combined into one result, unless `kinds` contains only COLUMN. A model's job
+	// is omitted if its table is found. At most 10,000 matches of each kind are ranked and counted in `namesakes`.
+	// If there are more, `totalCount` is null. An empty search text uses NAME order.
 	SearchOrderRelevance SearchOrder = "RELEVANCE"
 )

@@ -57,9 +57,9 @@ func TestCausesOfAScan(t *testing.T) {
 	t.Parallel()
 	p := newDoubtedProject(t)
 	p.write("broken.sql", "insert into mart.ages selct ) born from hr.staff;")
-	p.write("daily.sh", `mysql -e "insert into mart.copy_${tenant} select born from hr.staff"`)
+	p.write("daily.sql", "insert into mart.copy_${tenant} select born from hr.staff")
 	p.write("dynamic.sh", `mysql -e "insert into mart.ages select born from hr.staff"; mysql -e "$(curl x)"`)
-	p.write("run.sh", "mysql < lost.sql")
+	p.write("run.sh", `mysql -e "insert into mart.ages select born from hr.staff"; mysql < lost.sql`)
 	p.write("stale.sql", "insert into mart.ages select hired from hr.staff;")
 	p.write("joined.sql", "create table mart.both as select x from raw.a join raw.b on a.id = b.id;")
 	p.write("dbt/dbt_project.yml", "name: shop\n")
@@ -81,7 +81,7 @@ func TestCausesOfAScan(t *testing.T) {
 		}
 	}
 	if diff := cmp.Diff(map[string]string{
-		"broken.sql": "SYNTAX", "daily.sh": "MISSING_VALUE", "dynamic.sh": "RUNTIME_VALUE", "run.sh": "MISSING_FILE",
+		"broken.sql": "SYNTAX", "daily.sql": "MISSING_VALUE", "dynamic.sh": "RUNTIME_VALUE", "run.sh": "MISSING_FILE",
 		"stale.sql": "COLUMN_MISMATCH", "joined.sql": "MISSING_COLUMNS", "export.rb": "UNSUPPORTED_FILE",
 		"dbt/models/one.sql": "MISSING_PACKAGE",
 	}, got); diff != "" {

@@ -320,7 +320,7 @@ var homes = map[string][]string{
 	"go.etcd.io/bbolt":                       {"gateway/catalog"},
 	"github.com/go-json-experiment/json":     {"gateway/export", "ingest", "ingest/application", "ingest/atlas", "ingest/atlas/export", "ingest/internal/program", "ingest/metadata", "ingest/openlineage", "ingest/querylog", "ingest/source", "ingest/task"},
 	"github.com/dop251/goja":                 {"ingest/internal/javascript"},
-	"go.yaml.in/yaml/v3":                     {"ingest/dbt", "ingest/internal/dataform", "ingest/internal/jinja", "ingest/scan", "ingest/sql/syntax", "ingest/task/parser", "ingest/task/parser/config", "internal/budget", "server"},
+	"go.yaml.in/yaml/v3":                     {"internal/accept", "ingest/dbt", "ingest/internal/dataform", "ingest/internal/jinja", "ingest/scan", "ingest/sql/syntax", "ingest/task/parser", "ingest/task/parser/config", "internal/budget", "server"},
 	"github.com/prometheus/client_golang":    {"server"},
 	"github.com/twmb/franz-go":               {"broker", "gateway/feed", "ingest/source", "ingest/trace", "internal/kafkatest", "region/bus/kafka"},
 	"github.com/vektah/gqlparser/v2":         {"gateway/internal/api", "gateway/internal/executor", "gateway/internal/transport", "gateway/internal/writergen", "internal/apiclient", "internal/bench", "internal/clientgen", "internal/querygen"},

@@ -22,8 +22,8 @@ func (v *AcceptDoubtsResponse) GetAnswer() Change { return v.Answer }
 
 // AcceptRegionResponse is returned by AcceptRegion on success.
 type AcceptRegionResponse struct {
-	// Accepts that a region has other data than before. A region that starts on other data, such as an empty folder because a
-	// volume was not mounted, is a gap until then.
+	// Confirms that a region's data has been replaced. A region that starts with different data is treated as a gap until
+	// you confirm it. This can happen, for example, if its directory is empty because a volume was not mounted.
 	Answer Change `json:"answer"`
 }
 
@@ -35,32 +35,35 @@ func (v *AcceptRegionResponse) GetAnswer() Change { return v.Answer }
 //
 // A node that a change affects.
 type Affected struct {
-	// A data store. It is a process if that breaks and writes nothing, or if it fills the column that changes.
+	// The affected node, usually a data store. It is a job if that job breaks and has no outputs, or if the job populates
+	// the changed column.
 	Node Node `json:"node"`
-	// Whether it breaks.
+	// Whether the node breaks or only changes.
 	Effect string `json:"effect"`
-	// Why it is affected.
+	// Why the node is affected.
 	Cause string `json:"cause"`
-	// The cause in words, with the line of the SQL if one is to blame.
+	// An explanation of the cause, including the responsible SQL line if there is one.
 	Reason string `json:"reason"`
-	// Why the effect is not certain, or null if it is.
+	// Why the effect is uncertain, or null if it is certain.
 	Doubt string `json:"doubt"`
-	// DORMANT or ONE_OFF if the change only arrives through a flow that no longer runs. The effect would then need another run of
-	// it, so the node also has a `doubt`.
+	// DORMANT or ONE_OFF if the change reaches the node only through an inactive edge. The node is then affected only if
+	// that edge's job runs again, so `doubt` is also set.
 	Activity string `json:"activity"`
-	// The start of the last run with that flow, or null if the node is ACTIVE.
+	// When the last run that used the inactive edge started, or null if the node is ACTIVE.
 	LastRunAt time.Time `json:"lastRunAt"`
-	// The task through which the change arrives, if one is known.
+	// The job through which the change reaches the node, if known.
 	Process *Node `json:"process"`
 	// The columns that change or disappear. It is empty if the node breaks, or if any of its rows may change.
 	Columns []Node `json:"columns"`
-	// The data stores by which the change arrives, from that of the root, or from the root if it is a process, to this node.
+	// The data stores through which the change reaches this node. The path starts at the root's data store, or at the root
+	// itself if it is a job.
 	Path []string `json:"path"`
-	// The owners of the node, or else those of its task.
+	// The node's owners or, if it has none, the owners of its job.
 	Owners []string `json:"owners"`
-	// The highest priority of the core nodes that it is or feeds within the answer: P0, P1 … It is null if there is none.
+	// The highest priority (P0, P1 …) among this node and the nodes downstream of it in the answer. Null if none of them has
+	// a priority.
 	Priority string `json:"priority"`
-	// Its reads in the last 30 days. It is null if no query log covers it, and for all but the first 200 nodes.
+	// The node's reads in the last 30 days. Null if no query log covers the node, or if it is not among the first 200 nodes.
 	Usage *AffectedUsage `json:"usage"`
 }
 
@@ -110,7 +113,7 @@ func (v *Affected) GetUsage() *AffectedUsage { return v.Usage }
 type AffectedUsage struct {
 	// The number of queries.
 	Reads int `json:"reads"`
-	// The number of different users.
+	// The number of distinct users.
 	Users int `json:"users"`
 }
 
@@ -123,7 +126,7 @@ func (v *AffectedUsage) GetUsers() int { return v.Users }
 // AliasesCatalog includes the requested fields of the GraphQL type Catalog.
 // The GraphQL type's documentation follows.
 //
-// The catalog: the decisions of people about regions, names and global tables, which all gateways share.
+// The Headwater catalog: the settings that people maintain for regions, names and global tables. All gateways share it.
 type AliasesCatalog struct {
 	// The aliases, sorted by name.
 	Aliases Page `json:"aliases"`
@@ -134,8 +137,9 @@ func (v *AliasesCatalog) GetAliases() Page { return v.Aliases }
 
 // AliasesResponse is returned by Aliases on success.
 type AliasesResponse struct {
-	// Returns the catalog as this gateway knows it. That also works without a quorum of gateways; `ageSeconds` tells how old
-	// the data can be. `headwater serve` has a catalog of its own. A region behind gateways returns an UNAVAILABLE error.
+	// Returns this gateway's copy of the Headwater catalog. This works even if the gateways have no quorum; `ageSeconds`
+	// shows how stale the copy may be. `headwater serve` has its own catalog. A region behind gateways returns an
+	// UNAVAILABLE error.
 	Catalog AliasesCatalog `json:"catalog"`
 }
 
@@ -144,7 +148,8 @@ func (v *AliasesResponse) GetCatalog() AliasesCatalog { return v.Catalog }
 
 // AnnounceChangeResponse is returned by AnnounceChange on success.
 type AnnounceChangeResponse struct {
-	// Announces a planned change to the rules with the event PLANNED_CHANGE that select the node or anything downstream.
+	// Announces a planned change. This triggers the PLANNED_CHANGE notification rules that select the node or anything
+	// downstream of it.
 	Answer Change `json:"answer"`
 }
 
@@ -160,11 +165,11 @@ type Announcement struct {
 	Of ReportedName `json:"of"`
 	// What will change.
 	Text string `json:"text"`
-	// When the change is planned, or null.
+	// When the change is planned to happen, or null.
 	Due time.Time `json:"due"`
-	// Who has announced it.
+	// Who announced the change.
 	Who string `json:"who"`
-	// When that was.
+	// When the change was announced.
 	At time.Time `json:"at"`
 }
 
@@ -185,7 +190,7 @@ func (v *Announcement) GetAt() time.Time { return v.At }
 
 // AnnouncementsResponse is returned by Announcements on success.
 type AnnouncementsResponse struct {
-	// Returns the last 1000 planned changes that were announced, the newest first.
+	// Returns the last 1000 planned changes that were announced, newest first.
 	Answer []Announcement `json:"answer"`
 }
 
@@ -195,9 +200,9 @@ func (v *AnnouncementsResponse) GetAnswer() []Announcement { return v.Answer }
 // AuditCatalog includes the requested fields of the GraphQL type Catalog.
 // The GraphQL type's documentation follows.
 //
-// The catalog: the decisions of people about regions, names and global tables, which all gateways share.
+// The Headwater catalog: the settings that people maintain for regions, names and global tables. All gateways share it.
 type AuditCatalog struct {
-	// The last 1000 changes of the catalog, the newest first.
+	// The last 1000 changes to the Headwater catalog, newest first.
 	Audit Page `json:"audit"`
 }
 
@@ -206,8 +211,9 @@ func (v *AuditCatalog) GetAudit() Page { return v.Audit }
 
 // AuditResponse is returned by Audit on success.
 type AuditResponse struct {
-	// Returns the catalog as this gateway knows it. That also works without a quorum of gateways; `ageSeconds` tells how old
-	// the data can be. `headwater serve` has a catalog of its own. A region behind gateways returns an UNAVAILABLE error.
+	// Returns this gateway's copy of the Headwater catalog. This works even if the gateways have no quorum; `ageSeconds`
+	// shows how stale the copy may be. `headwater serve` has its own catalog. A region behind gateways returns an
+	// UNAVAILABLE error.
 	Catalog AuditCatalog `json:"catalog"`
 }
 
@@ -217,21 +223,22 @@ func (v *AuditResponse) GetCatalog() AuditCatalog { return v.Catalog }
 // BackfillAnswer includes the requested fields of the GraphQL type Backfill.
 // The GraphQL type's documentation follows.
 //
-// The tasks that must run again after data have been corrected.
+// The jobs to rerun after data has been corrected.
 type BackfillAnswer struct {
-	// The tasks, by wave.
+	// The jobs to rerun, sorted by wave.
 	Steps []BackfillAnswerStepsBackfillStep `json:"steps"`
-	// The tasks that `first`, `last` and `filter` leave out, dormant and one-off jobs, and the tasks that only these lead to.
+	// The jobs left out of the plan: jobs excluded by `first`, `last` or `filter`, dormant and one-off jobs, and jobs that
+	// are reachable only through skipped jobs.
 	Skipped []BackfillAnswerSkippedBackfillStep `json:"skipped"`
 	// Whether no limit was reached and all regions responded.
 	Complete bool `json:"complete"`
-	// Why the plan was cut, or null. It cannot be continued.
+	// Why the plan was truncated, or null if it was not. You cannot fetch the remainder with a cursor.
 	Truncated Truncation `json:"truncated"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []Doubt `json:"doubts"`
 }
 
@@ -259,11 +266,11 @@ func (v *BackfillAnswer) GetDoubts() []Doubt { return v.Doubts }
 // BackfillAnswerSkippedBackfillStep includes the requested fields of the GraphQL type BackfillStep.
 // The GraphQL type's documentation follows.
 //
-// A task that must run again.
+// A job that must run again.
 type BackfillAnswerSkippedBackfillStep struct {
-	// A process, or a data store of which no process is known to write it.
+	// The job, or a data store if no known job writes it.
 	Task Node `json:"task"`
-	// Why it must run for these dates, or why it is skipped.
+	// Why the job must run for these dates, or why it is skipped.
 	Reason string `json:"reason"`
 }
 
@@ -276,27 +283,28 @@ func (v *BackfillAnswerSkippedBackfillStep) GetReason() string { return v.Reason
 // BackfillAnswerStepsBackfillStep includes the requested fields of the GraphQL type BackfillStep.
 // The GraphQL type's documentation follows.
 //
-// A task that must run again.
+// A job that must run again.
 type BackfillAnswerStepsBackfillStep struct {
-	// From 1. The tasks of a wave can run at the same time, after all earlier waves. It is 0 if the task is skipped.
+	// The wave number, starting at 1, or 0 for a skipped job. Jobs in the same wave can run in parallel once all earlier
+	// waves have finished.
 	Wave int `json:"wave"`
-	// A process, or a data store of which no process is known to write it.
+	// The job, or a data store if no known job writes it.
 	Task Node `json:"task"`
-	// The dates to run the task for. It is null if the task has no date, and one run does it all.
+	// The dates to run the job for. Null if the job takes no date, so that a single run is enough.
 	Runs *DayRange `json:"runs"`
-	// Whether a run reads what an earlier one wrote, so that they must follow each other.
+	// Whether the runs must execute in order, because a run reads the output of an earlier run.
 	Sequential bool `json:"sequential"`
-	// The data stores of the task that change.
+	// The job's output data stores that change.
 	Outputs []Node `json:"outputs"`
-	// Their days that change.
+	// The dates that change in the outputs.
 	Partitions DayRange `json:"partitions"`
-	// The data stores from a changed one to an output.
+	// The path of data stores from a changed data store to one of the outputs.
 	Path []string `json:"path"`
-	// Why it must run for these dates, or why it is skipped.
+	// Why the job must run for these dates, or why it is skipped.
 	Reason string `json:"reason"`
-	// Whether the dates are a precaution, because the window of this task or of one upstream is not known.
+	// True if the dates are a conservative guess, because the date window of this job or an upstream job is unknown.
 	UnknownWindow bool `json:"unknownWindow"`
-	// Why the step is not certain, or null if it is.
+	// Why the step is uncertain, or null if it is certain.
 	Doubt string `json:"doubt"`
 }
 
@@ -330,15 +338,15 @@ func (v *BackfillAnswerStepsBackfillStep) GetUnknownWindow() bool { return v.Unk
 // GetDoubt returns BackfillAnswerStepsBackfillStep.Doubt, and is useful for accessing the field via an interface.
 func (v *BackfillAnswerStepsBackfillStep) GetDoubt() string { return v.Doubt }
 
-// Selects the tasks of a backfill. A task must match each list that is given.
+// Selects the jobs in a backfill. A job must match every list that you set.
 type BackfillFilter struct {
-	// The task has one of these owners.
+	// Include only jobs with one of these owners.
 	Owners []string `json:"owners"`
-	// It is in one of these namespaces.
+	// Include only jobs in these namespaces.
 	Namespaces []string `json:"namespaces"`
-	// It is of one of these kinds.
+	// Include only jobs of these kinds.
 	Kinds []string `json:"kinds"`
-	// It has none of these tags, each a name or name=value.
+	// Exclude jobs with any of these tags, each written as `name` or `name=value`.
 	WithoutTags []string `json:"withoutTags"`
 }
 
@@ -356,7 +364,8 @@ func (v *BackfillFilter) GetWithoutTags() []string { return v.WithoutTags }
 
 // BackfillOfRunResponse is returned by BackfillOfRun on success.
 type BackfillOfRunResponse struct {
-	// Returns the fewest tasks that must run again after data have been corrected, with their dates, in waves.
+	// Returns the smallest set of jobs to rerun after data has been corrected. The jobs are grouped into waves, and each
+	// comes with the dates to run it for.
 	Answer BackfillAnswer `json:"answer"`
 }
 
@@ -365,7 +374,8 @@ func (v *BackfillOfRunResponse) GetAnswer() BackfillAnswer { return v.Answer }
 
 // BackfillResponse is returned by Backfill on success.
 type BackfillResponse struct {
-	// Returns the fewest tasks that must run again after data have been corrected, with their dates, in waves.
+	// Returns the smallest set of jobs to rerun after data has been corrected. The jobs are grouped into waves, and each
+	// comes with the dates to run it for.
 	Answer BackfillAnswer `json:"answer"`
 }
 
@@ -414,21 +424,21 @@ func (v *CauseList) GetDoubts() []Doubt { return v.Doubts }
 //
 // Why a node is late or wrong.
 type CausesAnswer struct {
-	// The findings upstream that no other finding explains, the most likely first.
+	// The findings upstream that no other finding explains, most likely first.
 	Suspects []CausesAnswerSuspectsRootCauseSuspect `json:"suspects"`
 	// The number of suspects, including those beyond `first`.
 	SuspectCount int `json:"suspectCount"`
-	// The number of data stores and processes that were examined.
+	// The number of data stores and jobs that were examined.
 	Examined int `json:"examined"`
 	// Whether the limit was not reached, and all regions responded.
 	Complete bool `json:"complete"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []Doubt `json:"doubts"`
-	// Why not everything upstream was examined, or null if it was.
+	// Why some upstream nodes were not examined, or null if all were.
 	Truncated Truncation `json:"truncated"`
 }
 
@@ -463,13 +473,13 @@ func (v *CausesAnswer) GetTruncated() Truncation { return v.Truncated }
 type CausesAnswerSuspectsRootCauseSuspect struct {
 	// What is wrong.
 	Cause Finding `json:"cause"`
-	// What has raised or lowered the score, in words.
+	// The factors that raised or lowered the score.
 	Why []string `json:"why"`
-	// The number of steps on the path. A process and what it writes are one.
+	// The number of steps in the path. A job and its output count as one step.
 	Hops int `json:"hops"`
-	// The first 100 of the findings between it and the root that it explains, the oldest first.
+	// The first 100 findings that this suspect explains between itself and the root, oldest first.
 	Consequences []Finding `json:"consequences"`
-	// The number of all of these.
+	// The total number of consequences.
 	ConsequenceCount int `json:"consequenceCount"`
 }
 
@@ -490,8 +500,8 @@ func (v *CausesAnswerSuspectsRootCauseSuspect) GetConsequenceCount() int { retur
 
 // CausesResponse is returned by Causes on success.
 type CausesResponse struct {
-	// Returns why a node is late or wrong: the problems and changes upstream of it, with those that follow from others set apart. For
-	// a column, only the data stores that it depends on count.
+	// Explains why a node is late or wrong. Returns the problems and changes upstream of the node, and separates causes from
+	// their consequences. For a column, only the data stores that the column depends on are considered.
 	RootCause CausesAnswer `json:"rootCause"`
 }
 
@@ -501,25 +511,25 @@ func (v *CausesResponse) GetRootCause() CausesAnswer { return v.RootCause }
 // ChainTask includes the GraphQL fields of ChainTask requested by the fragment ChainTask.
 // The GraphQL type's documentation follows.
 //
-// A task that has to run for a deadline.
+// A job that must run for a deadline to be met.
 type ChainTask struct {
-	// The task.
+	// The job.
 	Process Node `json:"process"`
-	// How far it is.
+	// The job's progress.
 	State string `json:"state"`
 	// The ID of the run that `state` is about, if any.
 	RunId string `json:"runId"`
 	// The error of that run, if reported.
 	Error string `json:"error"`
-	// The median duration of its last 30 runs, in seconds.
+	// The median duration of the job's last 30 runs, in seconds.
 	UsualSeconds float64 `json:"usualSeconds"`
-	// When it started, or is expected to.
+	// The actual or expected start time.
 	Start time.Time `json:"start"`
-	// When it finished, or is expected to at the earliest.
+	// The actual finish time, or the earliest expected finish time.
 	Finish time.Time `json:"finish"`
-	// By when it must finish for this deadline to be kept.
+	// The latest time at which the job can finish without missing this deadline.
 	LatestFinish time.Time `json:"latestFinish"`
-	// The highest priority of all core nodes that need it.
+	// The highest priority of any node that depends on this job.
 	Priority string `json:"priority"`
 }
 
@@ -562,26 +572,26 @@ func (v *ChangeGlobalTableMembersResponse) GetAnswer() Change { return v.Answer 
 // ClusterCatalog includes the requested fields of the GraphQL type Catalog.
 // The GraphQL type's documentation follows.
 //
-// The catalog: the decisions of people about regions, names and global tables, which all gateways share.
+// The Headwater catalog: the settings that people maintain for regions, names and global tables. All gateways share it.
 type ClusterCatalog struct {
-	// The identity and the problems of the gateways' cluster. It is null at `headwater serve`.
+	// The gateway cluster's identity and problems. Null for `headwater serve`.
 	Cluster *ClusterStatus `json:"cluster"`
 }
 
 // GetCluster returns ClusterCatalog.Cluster, and is useful for accessing the field via an interface.
 func (v *ClusterCatalog) GetCluster() *ClusterStatus { return v.Cluster }
 
-// The kinds of problems of a cluster.
+// A kind of cluster problem.
 type ClusterProblemKind string
 
 const (
-	// The gateway does not answer.
+	// The gateway is not responding.
 	ClusterProblemKindUnreachable ClusterProblemKind = "UNREACHABLE"
 	// The gateway has not received the whole catalog yet, or has been removed.
 	ClusterProblemKindNoVote ClusterProblemKind = "NO_VOTE"
 	// The gateway belongs to another cluster, although one of the two clusters lists both gateways.
 	ClusterProblemKindOtherCluster ClusterProblemKind = "OTHER_CLUSTER"
-	// The gateway has another catalog after the same changes.
+	// The gateway's copy of the Headwater catalog differs, even though it applied the same changes.
 	ClusterProblemKindDifferentCatalog ClusterProblemKind = "DIFFERENT_CATALOG"
 	// The gateway has `Cluster.keptChanges`.
 	ClusterProblemKindKeptChanges ClusterProblemKind = "KEPT_CHANGES"
@@ -597,8 +607,9 @@ var AllClusterProblemKind = []ClusterProblemKind{
 
 // ClusterResponse is returned by Cluster on success.
 type ClusterResponse struct {
-	// Returns the catalog as this gateway knows it. That also works without a quorum of gateways; `ageSeconds` tells how old
-	// the data can be. `headwater serve` has a catalog of its own. A region behind gateways returns an UNAVAILABLE error.
+	// Returns this gateway's copy of the Headwater catalog. This works even if the gateways have no quorum; `ageSeconds`
+	// shows how stale the copy may be. `headwater serve` has its own catalog. A region behind gateways returns an
+	// UNAVAILABLE error.
 	Catalog ClusterCatalog `json:"catalog"`
 }
 
@@ -608,13 +619,14 @@ func (v *ClusterResponse) GetCatalog() ClusterCatalog { return v.Catalog }
 // ClusterStatus includes the requested fields of the GraphQL type Cluster.
 // The GraphQL type's documentation follows.
 //
-// The gateways' cluster, as the gateway that answers sees it.
+// The gateway cluster, as seen by the responding gateway.
 type ClusterStatus struct {
-	// The identity of the cluster. It is empty until the gateway has joined one, or an upgraded cluster has got one.
+	// The cluster's identity. Empty until the gateway has joined a cluster, or until an upgraded cluster has been assigned
+	// an identity.
 	Identity string `json:"identity"`
-	// A hash of this gateway's catalog. Gateways with the same version of the catalog have the same hash.
+	// A hash of this gateway's catalog. Gateways with the same version of the Headwater catalog have the same hash.
 	Hash string `json:"hash"`
-	// What is wrong with this gateway or with other members. Gateways ask each other every two seconds.
+	// Problems with this gateway or other members. Gateways check each other every two seconds.
 	Problems []ClusterStatusProblemsClusterProblem `json:"problems"`
 }
 
@@ -630,13 +642,13 @@ func (v *ClusterStatus) GetProblems() []ClusterStatusProblemsClusterProblem { re
 // ClusterStatusProblemsClusterProblem includes the requested fields of the GraphQL type ClusterProblem.
 // The GraphQL type's documentation follows.
 //
-// Something about a gateway that its operators should know.
+// A gateway problem that operators should know about.
 type ClusterStatusProblemsClusterProblem struct {
 	// The kind of problem.
 	Kind ClusterProblemKind `json:"kind"`
 	// The name of the gateway that the problem is about.
 	Gateway string `json:"gateway"`
-	// A description for people, with what to do.
+	// A description of the problem and how to fix it.
 	Message string `json:"message"`
 }
 
@@ -652,22 +664,22 @@ func (v *ClusterStatusProblemsClusterProblem) GetMessage() string { return v.Mes
 // ColumnStep includes the requested fields of the GraphQL type SqlChainStep.
 // The GraphQL type's documentation follows.
 //
-// The SQL with which one task computes one column.
+// The SQL that one job uses to compute one column.
 type ColumnStep struct {
-	// The task.
+	// The job.
 	Process Node `json:"process"`
-	// The data store that the task writes.
+	// The data store that the job writes.
 	DataStore Node `json:"dataStore"`
 	// The column of the data store.
 	Column string `json:"column"`
-	// The shortest SQL found that computes the column, in the dialect of the task.
+	// The shortest SQL found that computes the column, in the dialect of the job.
 	Sql string `json:"sql"`
 	// The conditions under which joins could be removed from the SQL without changing the result.
 	Assumes []string `json:"assumes"`
-	// The expressions that compute the column, the outermost first, with those of subqueries, CTEs and all branches of a UNION.
-	// It is empty if the column is only copied.
+	// The expressions that compute the column, outermost first, including those in subqueries, CTEs and all UNION branches.
+	// Empty if the column is only copied.
 	Formulas []ColumnStepFormulasSqlFormula `json:"formulas"`
-	// The filters and groupings of the statement that writes the column, in the order of its text.
+	// The filters and groupings in the statement that writes the column, in order of appearance.
 	Conditions []ColumnStepConditionsSqlCondition `json:"conditions"`
 }
 
@@ -697,14 +709,15 @@ func (v *ColumnStep) GetConditions() []ColumnStepConditionsSqlCondition { return
 //
 // A clause that selects or groups rows.
 type ColumnStepConditionsSqlCondition struct {
-	// What it does.
+	// Whether the clause filters or groups rows.
 	Kind string `json:"kind"`
 	// The whole clause in one line, without its keyword and comments. Positions in a GROUP BY are replaced by names.
 	Text string `json:"text"`
-	// The name of the CTE or the alias of the subquery that it is in. It is empty for the outermost query, and `(subquery)` without any name.
+	// The name of the CTE or the alias of the subquery that contains the clause. Empty for the outermost query, and
+	// `(subquery)` for an unnamed subquery.
 	Query string `json:"query"`
-	// False if it can neither change the values of the column nor remove its rows, as in a left-joined subquery that the column does
-	// not come from.
+	// False if the clause cannot change the column's values or remove its rows. An example is a filter in a left-joined
+	// subquery that the column does not come from.
 	OnPath bool `json:"onPath"`
 }
 
@@ -723,11 +736,11 @@ func (v *ColumnStepConditionsSqlCondition) GetOnPath() bool { return v.OnPath }
 // ColumnStepFormulasSqlFormula includes the requested fields of the GraphQL type SqlFormula.
 // The GraphQL type's documentation follows.
 //
-// An expression of a select list.
+// An expression in a select list.
 type ColumnStepFormulasSqlFormula struct {
-	// Its alias, or an empty string.
+	// The expression's alias, or an empty string.
 	Name string `json:"name"`
-	// Its text.
+	// The expression's SQL text.
 	Expression string `json:"expression"`
 }
 
@@ -739,8 +752,8 @@ func (v *ColumnStepFormulasSqlFormula) GetExpression() string { return v.Express
 
 // ColumnStepsResponse is returned by ColumnSteps on success.
 type ColumnStepsResponse struct {
-	// Returns the SQL that produces a column or a metric, task by task from its sources on. The SQL of each task is reduced
-	// to what the column needs.
+	// Returns the SQL that produces a column or metric, job by job, starting from its upstream tables. Each job's SQL is
+	// reduced to what the column needs.
 	SqlChain ColumnStepsSqlChain `json:"sqlChain"`
 }
 
@@ -750,18 +763,18 @@ func (v *ColumnStepsResponse) GetSqlChain() ColumnStepsSqlChain { return v.SqlCh
 // ColumnStepsSqlChain includes the requested fields of the GraphQL type SqlChain.
 // The GraphQL type's documentation follows.
 //
-// The SQL that produces a column, from its sources on: one step per task, reduced to what the column needs.
+// The SQL that produces a column, starting from its upstream tables. There is one step per job, reduced to the SQL that
+// the column needs.
 type ColumnStepsSqlChain struct {
-	// The steps in the order of the data flow. The last one writes the root.
+	// The steps, from upstream to downstream. The last step writes the root.
 	Steps []ColumnStep `json:"steps"`
-	// Whether no limit was reached and all regions responded. Tasks without known SQL are missing in `steps` even if this is
-	// true.
+	// Whether no limit was reached and all regions responded. Even if true, `steps` omits jobs whose SQL is unknown.
 	Complete bool `json:"complete"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []Doubt `json:"doubts"`
 }
 
@@ -783,7 +796,7 @@ func (v *ColumnStepsSqlChain) GetDoubts() []Doubt { return v.Doubts }
 // CountImpactImpact includes the requested fields of the GraphQL type Impact.
 // The GraphQL type's documentation follows.
 //
-// What a change breaks, and what it merely changes.
+// The nodes that a change would break or otherwise affect.
 type CountImpactImpact struct {
 	ImpactCounts `json:"-"`
 }
@@ -875,7 +888,7 @@ func (v *CountImpactImpact) __premarshalJSON() (*__premarshalCountImpactImpact, 
 
 // CountImpactResponse is returned by CountImpact on success.
 type CountImpactResponse struct {
-	// Returns what a change of a column, a data store or a task breaks, and what it merely changes.
+	// Returns the nodes that would break or change if you changed a column, data store or job.
 	Impact CountImpactImpact `json:"impact"`
 }
 
@@ -887,9 +900,9 @@ func (v *CountImpactResponse) GetImpact() CountImpactImpact { return v.Impact }
 //
 // A range of days. Both ends are included.
 type DayRange struct {
-	// The first day, such as 2026-03-01, or null for the earliest there is.
+	// The first day, such as 2026-03-01, or null for the earliest available day.
 	From string `json:"from"`
-	// The last day, or null for the latest there is.
+	// The last day, or null for the latest available day.
 	To string `json:"to"`
 }
 
@@ -902,43 +915,44 @@ func (v *DayRange) GetTo() string { return v.To }
 // Deadline includes the requested fields of the GraphQL type Deadline.
 // The GraphQL type's documentation follows.
 //
-// A core task or table, with the prediction for the deadline whose runs have begun last.
+// A job or table with a deadline or priority. The prediction applies to the latest occurrence of the deadline for which
+// runs have started.
 type Deadline struct {
-	// Its name in the catalog, or that of the task whose definition has the deadline.
+	// The deadline's name in the Headwater catalog, or the name of the task that defines the deadline.
 	Name string `json:"name"`
-	// The data store or process. Only its ID is known if it does not exist, or its region does not respond.
+	// The data store or job. If the node does not exist or its region does not respond, only its ID is available.
 	Node Node `json:"node"`
 	// The time of day or the cron expression. It is null if the node has only a priority.
 	At string `json:"at"`
 	// The time zone of `at`.
 	TimeZone string `json:"timeZone"`
-	// P0, the highest, to P9.
+	// The priority, from P0 (highest) to P9.
 	Priority string `json:"priority"`
-	// Why the node matters, if that was given.
+	// Why the node matters, if specified.
 	Why string `json:"why"`
-	// Whether `at` was set in the catalog, rather than in the definition of the task.
+	// True if `at` was set in the Headwater catalog rather than in the task definition.
 	Declared bool `json:"declared"`
-	// Whether the deadline is kept.
+	// Whether the deadline is met.
 	State string `json:"state"`
-	// The same as a sentence that continues the name, with the cause.
+	// The state and its cause, worded to form a sentence when placed after the name.
 	Reason string `json:"reason"`
 	// The time of the deadline.
 	Due time.Time `json:"due"`
 	// When the node was ready, or is expected to be.
 	Finish time.Time `json:"finish"`
-	// Whether it is ready.
+	// Whether the node is ready.
 	Done bool `json:"done"`
-	// The task that holds it up, if any.
+	// The job that is delaying the node, if any.
 	Blame DeadlineBlameChainTask `json:"blame"`
-	// The tasks that have to run, each after those that it waits for.
+	// The jobs that must run, each listed after its dependencies.
 	Tasks []DeadlineTasksChainTask `json:"tasks"`
-	// The tasks that decide `finish`, in order.
+	// The jobs that determine `finish`, in order.
 	CriticalPath []DeadlineCriticalPathChainTask `json:"criticalPath"`
-	// The processes upstream that report no runs. They are assumed to take no time.
+	// The upstream jobs that do not report runs. They are assumed to take no time.
 	Silent []Node `json:"silent"`
-	// The tests that fail on the chain.
+	// The failing tests in the dependency chain.
 	FailedTests []Finding `json:"failedTests"`
-	// The owners of the tasks, those that have to finish first at the top.
+	// The job owners, starting with those whose jobs must finish first.
 	Owners []DeadlineOwnersChainOwner `json:"owners"`
 }
 
@@ -999,7 +1013,7 @@ func (v *Deadline) GetOwners() []DeadlineOwnersChainOwner { return v.Owners }
 // DeadlineBlameChainTask includes the requested fields of the GraphQL type ChainTask.
 // The GraphQL type's documentation follows.
 //
-// A task that has to run for a deadline.
+// A job that must run for a deadline to be met.
 type DeadlineBlameChainTask struct {
 	ChainTask `json:"-"`
 }
@@ -1102,7 +1116,7 @@ func (v *DeadlineBlameChainTask) __premarshalJSON() (*__premarshalDeadlineBlameC
 // DeadlineCriticalPathChainTask includes the requested fields of the GraphQL type ChainTask.
 // The GraphQL type's documentation follows.
 //
-// A task that has to run for a deadline.
+// A job that must run for a deadline to be met.
 type DeadlineCriticalPathChainTask struct {
 	ChainTask `json:"-"`
 }
@@ -1205,17 +1219,18 @@ func (v *DeadlineCriticalPathChainTask) __premarshalJSON() (*__premarshalDeadlin
 // DeadlineOwnersChainOwner includes the requested fields of the GraphQL type ChainOwner.
 // The GraphQL type's documentation follows.
 //
-// An owner of tasks on a chain.
+// An owner of jobs in a deadline's dependency chain.
 type DeadlineOwnersChainOwner struct {
-	// The owner, or null for the tasks that have none.
+	// The owner, or null for the jobs that have none.
 	Name string `json:"name"`
-	// Whether they have signed for all these tasks, and none is now needed more than 10 minutes earlier.
+	// Whether the owner has signed off on all of these jobs, and no job is now needed more than 10 minutes earlier than
+	// agreed.
 	Signed bool `json:"signed"`
-	// Who last signed for them, if anybody.
+	// Who last signed off on the owner's behalf, if anyone.
 	SignedBy string `json:"signedBy"`
-	// When that was.
+	// When the last sign-off was recorded.
 	SignedAt time.Time `json:"signedAt"`
-	// Their tasks. What is asked of them is the `latestFinish` of each, the earliest first.
+	// The owner's jobs, earliest `latestFinish` first. The owner is asked to finish each job by that time.
 	Tasks []DeadlineOwnersChainOwnerTasksChainTask `json:"tasks"`
 }
 
@@ -1239,11 +1254,11 @@ func (v *DeadlineOwnersChainOwner) GetTasks() []DeadlineOwnersChainOwnerTasksCha
 // DeadlineOwnersChainOwnerTasksChainTask includes the requested fields of the GraphQL type ChainTask.
 // The GraphQL type's documentation follows.
 //
-// A task that has to run for a deadline.
+// A job that must run for a deadline to be met.
 type DeadlineOwnersChainOwnerTasksChainTask struct {
-	// The task.
+	// The job.
 	Process Node `json:"process"`
-	// By when it must finish for this deadline to be kept.
+	// The latest time at which the job can finish without missing this deadline.
 	LatestFinish time.Time `json:"latestFinish"`
 }
 
@@ -1256,9 +1271,9 @@ func (v *DeadlineOwnersChainOwnerTasksChainTask) GetLatestFinish() time.Time { r
 // DeadlineStatesDeadlines includes the requested fields of the GraphQL type Deadlines.
 // The GraphQL type's documentation follows.
 //
-// The core tasks and tables.
+// The jobs and tables that have a deadline or priority.
 type DeadlineStatesDeadlines struct {
-	// The deadlines: the worst state first, then by priority and time.
+	// The deadlines: worst state first, then by priority and time.
 	Deadlines []DeadlineStatesDeadlinesDeadlinesDeadline `json:"deadlines"`
 	// The number of deadlines, including those beyond `first`.
 	TotalCount int `json:"totalCount"`
@@ -1266,11 +1281,11 @@ type DeadlineStatesDeadlines struct {
 	Complete bool `json:"complete"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []Doubt `json:"doubts"`
-	// Why chains or deadlines are missing, or null if none is.
+	// Why some dependency chains or deadlines are missing, or null if none are.
 	Truncated Truncation `json:"truncated"`
 }
 
@@ -1300,21 +1315,22 @@ func (v *DeadlineStatesDeadlines) GetTruncated() Truncation { return v.Truncated
 // DeadlineStatesDeadlinesDeadlinesDeadline includes the requested fields of the GraphQL type Deadline.
 // The GraphQL type's documentation follows.
 //
-// A core task or table, with the prediction for the deadline whose runs have begun last.
+// A job or table with a deadline or priority. The prediction applies to the latest occurrence of the deadline for which
+// runs have started.
 type DeadlineStatesDeadlinesDeadlinesDeadline struct {
-	// Its name in the catalog, or that of the task whose definition has the deadline.
+	// The deadline's name in the Headwater catalog, or the name of the task that defines the deadline.
 	Name string `json:"name"`
-	// The data store or process. Only its ID is known if it does not exist, or its region does not respond.
+	// The data store or job. If the node does not exist or its region does not respond, only its ID is available.
 	Node Node `json:"node"`
-	// Whether the deadline is kept.
+	// Whether the deadline is met.
 	State string `json:"state"`
-	// P0, the highest, to P9.
+	// The priority, from P0 (highest) to P9.
 	Priority string `json:"priority"`
-	// The same as a sentence that continues the name, with the cause.
+	// The state and its cause, worded to form a sentence when placed after the name.
 	Reason string `json:"reason"`
 	// The time of the deadline.
 	Due time.Time `json:"due"`
-	// The task that holds it up, if any.
+	// The job that is delaying the node, if any.
 	Blame *DeadlineStatesDeadlinesDeadlinesDeadlineBlameChainTask `json:"blame"`
 }
 
@@ -1344,9 +1360,9 @@ func (v *DeadlineStatesDeadlinesDeadlinesDeadline) GetBlame() *DeadlineStatesDea
 // DeadlineStatesDeadlinesDeadlinesDeadlineBlameChainTask includes the requested fields of the GraphQL type ChainTask.
 // The GraphQL type's documentation follows.
 //
-// A task that has to run for a deadline.
+// A job that must run for a deadline to be met.
 type DeadlineStatesDeadlinesDeadlinesDeadlineBlameChainTask struct {
-	// The task.
+	// The job.
 	Process Node `json:"process"`
 	// The error of that run, if reported.
 	Error string `json:"error"`
@@ -1360,7 +1376,7 @@ func (v *DeadlineStatesDeadlinesDeadlinesDeadlineBlameChainTask) GetError() stri
 
 // DeadlineStatesResponse is returned by DeadlineStates on success.
 type DeadlineStatesResponse struct {
-	// Returns the core tasks and tables, and predicts whether they will be ready in time.
+	// Returns the jobs and tables that have a deadline or priority, and predicts whether they will be ready in time.
 	Deadlines DeadlineStatesDeadlines `json:"deadlines"`
 }
 
@@ -1370,10 +1386,10 @@ func (v *DeadlineStatesResponse) GetDeadlines() DeadlineStatesDeadlines { return
 // DeadlineTasksChainTask includes the requested fields of the GraphQL type ChainTask.
 // The GraphQL type's documentation follows.
 //
-// A task that has to run for a deadline.
+// A job that must run for a deadline to be met.
 type DeadlineTasksChainTask struct {
 	ChainTask `json:"-"`
-	// The IDs of the tasks that it waits for.
+	// The IDs of the jobs that this job waits for.
 	After []string `json:"after"`
 }
 
@@ -1481,21 +1497,21 @@ func (v *DeadlineTasksChainTask) __premarshalJSON() (*__premarshalDeadlineTasksC
 // DeadlinesAnswer includes the requested fields of the GraphQL type Deadlines.
 // The GraphQL type's documentation follows.
 //
-// The core tasks and tables.
+// The jobs and tables that have a deadline or priority.
 type DeadlinesAnswer struct {
-	// The deadlines: the worst state first, then by priority and time.
+	// The deadlines: worst state first, then by priority and time.
 	Deadlines []Deadline `json:"deadlines"`
 	// The number of deadlines, including those beyond `first`.
 	TotalCount int `json:"totalCount"`
 	// Whether no limit was reached, and all regions responded.
 	Complete bool `json:"complete"`
-	// Why chains or deadlines are missing, or null if none is.
+	// Why some dependency chains or deadlines are missing, or null if none are.
 	Truncated Truncation `json:"truncated"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []Doubt `json:"doubts"`
 }
 
@@ -1522,7 +1538,7 @@ func (v *DeadlinesAnswer) GetDoubts() []Doubt { return v.Doubts }
 
 // DeadlinesResponse is returned by Deadlines on success.
 type DeadlinesResponse struct {
-	// Returns the core tasks and tables, and predicts whether they will be ready in time.
+	// Returns the jobs and tables that have a deadline or priority, and predicts whether they will be ready in time.
 	Answer DeadlinesAnswer `json:"answer"`
 }
 
@@ -1531,17 +1547,17 @@ func (v *DeadlinesResponse) GetAnswer() DeadlinesAnswer { return v.Answer }
 
 // A change for `declare`.
 type DeclarationInput struct {
-	// What it is about.
+	// What the declaration is about.
 	Kind string `json:"kind"`
 	// What to do.
 	Action string `json:"action"`
-	// The node that has the owner, the description or the tag, or that the flow leads to.
+	// The node that the owner, description or tag belongs to. For an edge, the downstream node.
 	Of NodeRef `json:"of"`
-	// The data store or column where the flow begins, or the other process of a job.
+	// For an edge, the upstream data store or column. For JOB, the other job.
 	From NodeRef `json:"from"`
 	// The owner, the text of the description, or the tag as `name` or `name=value`.
 	Value string `json:"value"`
-	// The reason, for people.
+	// The reason, as free text.
 	Why string `json:"why"`
 }
 
@@ -1578,7 +1594,7 @@ func (v *DeclareAnswerReceipt) GetPosition() string { return v.Position }
 // DeclareGlobalTableResponse is returned by DeclareGlobalTable on success.
 type DeclareGlobalTableResponse struct {
 	// Adds a global table, or replaces its kind and its declared members. Members that come from data catalogs remain. The
-	// change is refused if a member would then belong to two global tables, under any of its names.
+	// change is rejected if a member would then belong to two global tables, under any of its names.
 	Answer Change `json:"answer"`
 }
 
@@ -1587,11 +1603,13 @@ func (v *DeclareGlobalTableResponse) GetAnswer() Change { return v.Answer }
 
 // DeclareResponse is returned by Declare on success.
 type DeclareResponse struct {
-	// Declares or removes flows, owners and descriptions, or withdraws that, and waits until the graph has applied it. Declarations
-	// outrank what producers report, and stay until they are withdrawn. A later one about the same thing replaces the earlier.
+	// Declares or removes edges, owners and descriptions, or withdraws earlier declarations. Waits until the changes are
+	// applied. Declarations override what producers report, and remain until you withdraw them. A new declaration replaces
+	// an earlier one about the same item.
 	//
-	// If a change is invalid, none is made, and there is an error for each such change. A gateway forwards the changes to the regions
-	// of the nodes; if one of these does not respond, others may have made their part. It is safe to repeat.
+	// If any change is invalid, nothing is applied, and you get one error per invalid change. A gateway forwards each change
+	// to the node's region. If one region does not respond, the others may still have applied their changes. This mutation
+	// is safe to retry.
 	Answer DeclareAnswerReceipt `json:"answer"`
 }
 
@@ -1619,7 +1637,7 @@ func (v *DefinedTagsResponse) GetTagSettings() DefinedTagsTagSettings { return v
 // DefinedTagsTagSettings includes the requested fields of the GraphQL type TagSettings.
 // The GraphQL type's documentation follows.
 //
-// What the catalog says about tags.
+// The tag settings in the Headwater catalog.
 type DefinedTagsTagSettings struct {
 	// The defined tags, sorted by name.
 	Definitions []DefinedTagsTagSettingsDefinitionsTagDefinition `json:"definitions"`
@@ -1633,9 +1651,9 @@ func (v *DefinedTagsTagSettings) GetDefinitions() []DefinedTagsTagSettingsDefini
 // DefinedTagsTagSettingsDefinitionsTagDefinition includes the requested fields of the GraphQL type TagDefinition.
 // The GraphQL type's documentation follows.
 //
-// A tag that headwater follows. Other tags stay where producers have put them.
+// A tag that Headwater tracks. Tags without a definition stay on the nodes where producers set them.
 type DefinedTagsTagSettingsDefinitionsTagDefinition struct {
-	// The name, in lower case.
+	// The name, in lowercase.
 	Name string `json:"name"`
 }
 
@@ -1656,10 +1674,10 @@ func (v *DeleteNodeDeleteNodeReceipt) GetPosition() string { return v.Position }
 
 // DeleteNodeResponse is returned by DeleteNode on success.
 type DeleteNodeResponse struct {
-	// Deletes a data store or a process as it is now, and waits until the graph has applied the deletion. The node comes back when a
-	// producer reports it again. If the deletion is not applied in time, the TIMEOUT error has its log position in
-	// `extensions.position`; use it as `atLeast` in a later query. Columns cannot be deleted. A gateway forwards the
-	// deletion to the node's region.
+	// Deletes a data store or job from the current graph, and waits until the deletion is applied. The node returns if a
+	// producer reports it again. If the deletion is not applied in time, the TIMEOUT error contains its log position in
+	// `extensions.position`, which you can pass as `atLeast` in a later query. Columns cannot be deleted. A gateway forwards
+	// the deletion to the node's region.
 	DeleteNode DeleteNodeDeleteNodeReceipt `json:"deleteNode"`
 }
 
@@ -1677,7 +1695,7 @@ func (v *DescribeResponse) GetNode() *Node { return v.Node }
 
 // DismissKeptChangesResponse is returned by DismissKeptChanges on success.
 type DismissKeptChangesResponse struct {
-	// Empties `Cluster.keptChanges` at the gateway that receives this request, which ends its problem `KEPT_CHANGES`.
+	// Clears `Cluster.keptChanges` on the gateway that receives this request, which resolves its `KEPT_CHANGES` problem.
 	Answer Change `json:"answer"`
 }
 
@@ -1710,20 +1728,20 @@ func (v *DoubtInput) GetChecksum() string { return v.Checksum }
 // DownstreamAnswer includes the requested fields of the GraphQL type Impact.
 // The GraphQL type's documentation follows.
 //
-// What a change breaks, and what it merely changes.
+// The nodes that a change would break or otherwise affect.
 type DownstreamAnswer struct {
 	// The node that changes.
 	Root Node `json:"root"`
-	// Why the answer was cut, or null. It cannot be continued.
+	// Why the answer was truncated, or null if it was not. You cannot fetch the remainder with a cursor.
 	Truncated Truncation `json:"truncated"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []Doubt `json:"doubts"`
-	// What is affected: first what breaks, then what changes, each the nearest first, and last what is not active. It includes what
-	// filters of the catalog hide.
+	// The affected nodes. Nodes that break come first, then nodes that change, each group sorted nearest first. Inactive
+	// nodes come last. Nodes hidden by filters in the Headwater catalog are included.
 	Affected []DownstreamAnswerAffected `json:"affected"`
 }
 
@@ -1750,13 +1768,14 @@ func (v *DownstreamAnswer) GetAffected() []DownstreamAnswerAffected { return v.A
 //
 // A node that a change affects.
 type DownstreamAnswerAffected struct {
-	// A data store. It is a process if that breaks and writes nothing, or if it fills the column that changes.
+	// The affected node, usually a data store. It is a job if that job breaks and has no outputs, or if the job populates
+	// the changed column.
 	Node Node `json:"node"`
 	// The columns that change or disappear. It is empty if the node breaks, or if any of its rows may change.
 	Columns []Node `json:"columns"`
-	// All nodes from which the change flows directly into this one.
+	// All nodes that pass the change directly to this node.
 	Inputs []string `json:"inputs"`
-	// The owners of the node, or else those of its task.
+	// The node's owners or, if it has none, the owners of its job.
 	Owners []string `json:"owners"`
 }
 
@@ -1774,7 +1793,7 @@ func (v *DownstreamAnswerAffected) GetOwners() []string { return v.Owners }
 
 // DownstreamResponse is returned by Downstream on success.
 type DownstreamResponse struct {
-	// Returns what a change of a column, a data store or a task breaks, and what it merely changes.
+	// Returns the nodes that would break or change if you changed a column, data store or job.
 	Impact DownstreamAnswer `json:"impact"`
 }
 
@@ -1784,7 +1803,7 @@ func (v *DownstreamResponse) GetImpact() DownstreamAnswer { return v.Impact }
 // FiltersCatalog includes the requested fields of the GraphQL type Catalog.
 // The GraphQL type's documentation follows.
 //
-// The catalog: the decisions of people about regions, names and global tables, which all gateways share.
+// The Headwater catalog: the settings that people maintain for regions, names and global tables. All gateways share it.
 type FiltersCatalog struct {
 	// The filters, sorted by name.
 	Filters []json.RawMessage `json:"filters"`
@@ -1795,8 +1814,9 @@ func (v *FiltersCatalog) GetFilters() []json.RawMessage { return v.Filters }
 
 // FiltersResponse is returned by Filters on success.
 type FiltersResponse struct {
-	// Returns the catalog as this gateway knows it. That also works without a quorum of gateways; `ageSeconds` tells how old
-	// the data can be. `headwater serve` has a catalog of its own. A region behind gateways returns an UNAVAILABLE error.
+	// Returns this gateway's copy of the Headwater catalog. This works even if the gateways have no quorum; `ageSeconds`
+	// shows how stale the copy may be. `headwater serve` has its own catalog. A region behind gateways returns an
+	// UNAVAILABLE error.
 	Catalog FiltersCatalog `json:"catalog"`
 }
 
@@ -1817,17 +1837,18 @@ func (v *FindAnyFoundNodeConnection) GetNodes() []Node { return v.Nodes }
 
 // FindAnyResponse is returned by FindAny on success.
 type FindAnyResponse struct {
-	// Searches data stores, columns and processes. Deleted nodes are not found.
+	// Searches data stores, columns and jobs. Deleted nodes are excluded.
 	//
-	// Names and paths of columns that contain the text come first: exact matches, then names that begin with it, then names
-	// that end in it as a word, then names with a word that begins with it, then the others.
+	// Names and column paths that contain the search text come first, in this order: exact matches, names that start with
+	// the text, names that end with it as a word, names with a word that starts with it, and all others.
 	//
-	// Within each of these classes the hottest data stores come first (see the report `heat`), up to 32 in all, and the
-	// other nodes follow by name. A search does not wait for heat: the first one after the server's start has it computed.
+	// Within each of these groups, the data stores that rank highest in the `heat` report come first, up to 32 in total. The
+	// other nodes are sorted by name. The first search after a server start triggers the heat calculation, but searches
+	// never wait for it.
 	//
-	// Then come the nodes that have all words of the text, in any order: in their name, in the name of a column's data store,
-	// in their description, or in their namespace, kind, platform and owners. This applies to texts of up to 16 words. A text in
-	// double quotes finds only the names that contain it.
+	// Next come nodes that match every search word, in any order. A word can match the name, the name of a column's data
+	// store, the description, namespace, kind, platform or owners. Word matching applies to searches of up to 16 words. Put
+	// the text in double quotes to find only names that contain it.
 	Found FindAnyFoundNodeConnection `json:"found"`
 }
 
@@ -1836,17 +1857,18 @@ func (v *FindAnyResponse) GetFound() FindAnyFoundNodeConnection { return v.Found
 
 // FindResponse is returned by Find on success.
 type FindResponse struct {
-	// Searches data stores, columns and processes. Deleted nodes are not found.
+	// Searches data stores, columns and jobs. Deleted nodes are excluded.
 	//
-	// Names and paths of columns that contain the text come first: exact matches, then names that begin with it, then names
-	// that end in it as a word, then names with a word that begins with it, then the others.
+	// Names and column paths that contain the search text come first, in this order: exact matches, names that start with
+	// the text, names that end with it as a word, names with a word that starts with it, and all others.
 	//
-	// Within each of these classes the hottest data stores come first (see the report `heat`), up to 32 in all, and the
-	// other nodes follow by name. A search does not wait for heat: the first one after the server's start has it computed.
+	// Within each of these groups, the data stores that rank highest in the `heat` report come first, up to 32 in total. The
+	// other nodes are sorted by name. The first search after a server start triggers the heat calculation, but searches
+	// never wait for it.
 	//
-	// Then come the nodes that have all words of the text, in any order: in their name, in the name of a column's data store,
-	// in their description, or in their namespace, kind, platform and owners. This applies to texts of up to 16 words. A text in
-	// double quotes finds only the names that contain it.
+	// Next come nodes that match every search word, in any order. A word can match the name, the name of a column's data
+	// store, the description, namespace, kind, platform or owners. Word matching applies to searches of up to 16 words. Put
+	// the text in double quotes to find only names that contain it.
 	Search FindSearchNodeConnection `json:"search"`
 }
 
@@ -1860,16 +1882,16 @@ func (v *FindResponse) GetSearch() FindSearchNodeConnection { return v.Search }
 type FindSearchNodeConnection struct {
 	// The nodes on this page.
 	Nodes []Node `json:"nodes"`
-	// The same, each with a cursor.
+	// The items on this page, each with a cursor.
 	Edges []FindSearchNodeConnectionEdgesNodeEdge `json:"edges"`
-	// If the search found nothing: up to five nodes that it would find but for a typing error, or for a third of its words.
-	// Otherwise the list is empty.
+	// If the search found nothing, up to five near matches. A near match differs by a typo, or lacks up to a third of the
+	// search words. Otherwise the list is empty.
 	Similar []Node `json:"similar"`
 	// The number of nodes on all pages. It is null if there are more than 10,000, if counting them took too long, or if
 	// `indexing` is true.
 	TotalCount *int `json:"totalCount"`
-	// True if matches by words may be missing, because their index is being built or is behind. Names that contain the text
-	// as it is are always found.
+	// True if word matches may be missing because the word index is being built or is out of date. Names that contain the
+	// exact search text are always found.
 	Indexing bool `json:"indexing"`
 	// Where this page is in the list.
 	PageInfo FindSearchNodeConnectionPageInfo `json:"pageInfo"`
@@ -1896,9 +1918,9 @@ func (v *FindSearchNodeConnection) GetPageInfo() FindSearchNodeConnectionPageInf
 // FindSearchNodeConnectionEdgesNodeEdge includes the requested fields of the GraphQL type NodeEdge.
 // The GraphQL type's documentation follows.
 //
-// An element of a page.
+// An item and its cursor.
 type FindSearchNodeConnectionEdgesNodeEdge struct {
-	// In a search by RELEVANCE, how many more data stores have a matching column of this name. Otherwise it is 0.
+	// In a RELEVANCE search, the number of other data stores that have a matching column with this name. Otherwise 0.
 	Namesakes int `json:"namesakes"`
 }
 
@@ -1910,7 +1932,7 @@ func (v *FindSearchNodeConnectionEdgesNodeEdge) GetNamesakes() int { return v.Na
 //
 // Where a page is in its list.
 type FindSearchNodeConnectionPageInfo struct {
-	// Whether there are elements after this page.
+	// Whether there are items after this page.
 	HasNextPage bool `json:"hasNextPage"`
 }
 
@@ -1919,17 +1941,18 @@ func (v *FindSearchNodeConnectionPageInfo) GetHasNextPage() bool { return v.HasN
 
 // FindTablesResponse is returned by FindTables on success.
 type FindTablesResponse struct {
-	// Searches data stores, columns and processes. Deleted nodes are not found.
+	// Searches data stores, columns and jobs. Deleted nodes are excluded.
 	//
-	// Names and paths of columns that contain the text come first: exact matches, then names that begin with it, then names
-	// that end in it as a word, then names with a word that begins with it, then the others.
+	// Names and column paths that contain the search text come first, in this order: exact matches, names that start with
+	// the text, names that end with it as a word, names with a word that starts with it, and all others.
 	//
-	// Within each of these classes the hottest data stores come first (see the report `heat`), up to 32 in all, and the
-	// other nodes follow by name. A search does not wait for heat: the first one after the server's start has it computed.
+	// Within each of these groups, the data stores that rank highest in the `heat` report come first, up to 32 in total. The
+	// other nodes are sorted by name. The first search after a server start triggers the heat calculation, but searches
+	// never wait for it.
 	//
-	// Then come the nodes that have all words of the text, in any order: in their name, in the name of a column's data store,
-	// in their description, or in their namespace, kind, platform and owners. This applies to texts of up to 16 words. A text in
-	// double quotes finds only the names that contain it.
+	// Next come nodes that match every search word, in any order. A word can match the name, the name of a column's data
+	// store, the description, namespace, kind, platform or owners. Word matching applies to searches of up to 16 words. Put
+	// the text in double quotes to find only names that contain it.
 	Search FindTablesSearchNodeConnection `json:"search"`
 }
 
@@ -1950,8 +1973,8 @@ func (v *FindTablesSearchNodeConnection) GetNodes() []Node { return v.Nodes }
 
 // FlagFlowResponse is returned by FlagFlow on success.
 type FlagFlowResponse struct {
-	// Flags a flow as wrong or missing, unless an open flag does. Every reader may do this. The lineage stays as it is until an editor
-	// accepts the flag, whose number is the `version` of the answer.
+	// Flags an edge as wrong or missing, unless an open flag already says so. Any reader can flag an edge. The lineage does
+	// not change until an editor accepts the flag. The `version` in the result is the flag's number.
 	Answer Change `json:"answer"`
 }
 
@@ -1961,31 +1984,31 @@ func (v *FlagFlowResponse) GetAnswer() Change { return v.Answer }
 // FlowFlag includes the requested fields of the GraphQL type FlowFlag.
 // The GraphQL type's documentation follows.
 //
-// A reader's claim that a flow is wrong or missing.
+// A reader's claim that an edge is wrong or missing.
 type FlowFlag struct {
 	// The number of the flag, for `resolveFlag`.
 	Number int `json:"number"`
-	// The claim.
+	// Whether the edge is flagged as wrong or as missing.
 	Kind string `json:"kind"`
-	// The data store where the flow begins, or null if the reader does not know.
+	// The data store where the edge begins, or null if the reader does not know.
 	From ReportedName `json:"from"`
-	// Its column, if any.
+	// The column in that data store, if any.
 	FromColumn string `json:"fromColumn"`
-	// The data store that the flow leads to.
+	// The data store that the edge leads to.
 	To ReportedName `json:"to"`
-	// Its column, if any.
+	// The column in that data store, if any.
 	ToColumn string `json:"toColumn"`
 	// The reader's reason, if one was given.
 	Why string `json:"why"`
-	// Who has flagged it.
+	// Who flagged the edge.
 	Who string `json:"who"`
-	// When that was.
+	// When the edge was flagged.
 	At time.Time `json:"at"`
-	// What has become of it.
+	// The review status.
 	State string `json:"state"`
-	// The editor who has resolved it, if any.
+	// The editor who resolved the flag, if any.
 	ResolvedBy string `json:"resolvedBy"`
-	// When that was.
+	// When the flag was resolved.
 	ResolvedAt time.Time `json:"resolvedAt"`
 	// The editor's reason, if one was given.
 	Note string `json:"note"`
@@ -2032,7 +2055,7 @@ func (v *FlowFlag) GetNote() string { return v.Note }
 
 // FlowFlagsResponse is returned by FlowFlags on success.
 type FlowFlagsResponse struct {
-	// Returns the flows that readers have flagged, the newest first.
+	// Returns the edges that readers have flagged, newest first.
 	Answer []FlowFlag `json:"answer"`
 }
 
@@ -2042,9 +2065,9 @@ func (v *FlowFlagsResponse) GetAnswer() []FlowFlag { return v.Answer }
 // GatewaysCatalog includes the requested fields of the GraphQL type Catalog.
 // The GraphQL type's documentation follows.
 //
-// The catalog: the decisions of people about regions, names and global tables, which all gateways share.
+// The Headwater catalog: the settings that people maintain for regions, names and global tables. All gateways share it.
 type GatewaysCatalog struct {
-	// The gateways with a vote, sorted by name.
+	// The voting gateways, sorted by name.
 	Gateways []json.RawMessage `json:"gateways"`
 }
 
@@ -2053,8 +2076,9 @@ func (v *GatewaysCatalog) GetGateways() []json.RawMessage { return v.Gateways }
 
 // GatewaysResponse is returned by Gateways on success.
 type GatewaysResponse struct {
-	// Returns the catalog as this gateway knows it. That also works without a quorum of gateways; `ageSeconds` tells how old
-	// the data can be. `headwater serve` has a catalog of its own. A region behind gateways returns an UNAVAILABLE error.
+	// Returns this gateway's copy of the Headwater catalog. This works even if the gateways have no quorum; `ageSeconds`
+	// shows how stale the copy may be. `headwater serve` has its own catalog. A region behind gateways returns an
+	// UNAVAILABLE error.
 	Catalog GatewaysCatalog `json:"catalog"`
 }
 
@@ -2064,7 +2088,7 @@ func (v *GatewaysResponse) GetCatalog() GatewaysCatalog { return v.Catalog }
 // GlobalTableCatalog includes the requested fields of the GraphQL type Catalog.
 // The GraphQL type's documentation follows.
 //
-// The catalog: the decisions of people about regions, names and global tables, which all gateways share.
+// The Headwater catalog: the settings that people maintain for regions, names and global tables. All gateways share it.
 type GlobalTableCatalog struct {
 	// One global table, or null if there is none with this name.
 	GlobalTable *GlobalTableCatalogGlobalTable `json:"globalTable"`
@@ -2082,7 +2106,7 @@ type GlobalTableCatalogGlobalTable struct {
 	Name string `json:"name"`
 	// How the members relate to each other.
 	Kind string `json:"kind"`
-	// Whether people declared the table. Otherwise it disappears with the last member that a data catalog lists.
+	// Whether the table was declared manually. If not, it disappears once no data catalog lists any of its members.
 	Declared bool `json:"declared"`
 	// The members, sorted by region, namespace and name.
 	Members Page `json:"members"`
@@ -2102,8 +2126,9 @@ func (v *GlobalTableCatalogGlobalTable) GetMembers() Page { return v.Members }
 
 // GlobalTableResponse is returned by GlobalTable on success.
 type GlobalTableResponse struct {
-	// Returns the catalog as this gateway knows it. That also works without a quorum of gateways; `ageSeconds` tells how old
-	// the data can be. `headwater serve` has a catalog of its own. A region behind gateways returns an UNAVAILABLE error.
+	// Returns this gateway's copy of the Headwater catalog. This works even if the gateways have no quorum; `ageSeconds`
+	// shows how stale the copy may be. `headwater serve` has its own catalog. A region behind gateways returns an
+	// UNAVAILABLE error.
 	Catalog GlobalTableCatalog `json:"catalog"`
 }
 
@@ -2113,7 +2138,7 @@ func (v *GlobalTableResponse) GetCatalog() GlobalTableCatalog { return v.Catalog
 // GlobalTablesCatalog includes the requested fields of the GraphQL type Catalog.
 // The GraphQL type's documentation follows.
 //
-// The catalog: the decisions of people about regions, names and global tables, which all gateways share.
+// The Headwater catalog: the settings that people maintain for regions, names and global tables. All gateways share it.
 type GlobalTablesCatalog struct {
 	// The global tables, sorted by name.
 	GlobalTables Page `json:"globalTables"`
@@ -2124,8 +2149,9 @@ func (v *GlobalTablesCatalog) GetGlobalTables() Page { return v.GlobalTables }
 
 // GlobalTablesResponse is returned by GlobalTables on success.
 type GlobalTablesResponse struct {
-	// Returns the catalog as this gateway knows it. That also works without a quorum of gateways; `ageSeconds` tells how old
-	// the data can be. `headwater serve` has a catalog of its own. A region behind gateways returns an UNAVAILABLE error.
+	// Returns this gateway's copy of the Headwater catalog. This works even if the gateways have no quorum; `ageSeconds`
+	// shows how stale the copy may be. `headwater serve` has its own catalog. A region behind gateways returns an
+	// UNAVAILABLE error.
 	Catalog GlobalTablesCatalog `json:"catalog"`
 }
 
@@ -2135,11 +2161,11 @@ func (v *GlobalTablesResponse) GetCatalog() GlobalTablesCatalog { return v.Catal
 // GraphDoubtsOverview includes the requested fields of the GraphQL type Overview.
 // The GraphQL type's documentation follows.
 //
-// The whole graph in groups.
+// The whole graph, combined into groups.
 type GraphDoubtsOverview struct {
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []Doubt `json:"doubts"`
 }
 
@@ -2151,9 +2177,9 @@ func (v *GraphDoubtsOverview) GetDoubts() []Doubt { return v.Doubts }
 
 // GraphDoubtsResponse is returned by GraphDoubts on success.
 type GraphDoubtsResponse struct {
-	// Returns the whole graph in groups, such as databases, with the flows between them. Groups can be opened one by one, down to
-	// single data stores. Data stores without flows are left out. Names that the catalog maps one by one are shown as reported.
-	// The overview of a large graph can be up to 30 seconds old.
+	// Returns the whole graph as groups, such as databases, and the edges between them. You can open groups one at a time,
+	// down to individual data stores. Data stores without edges are omitted. Names that the Headwater catalog maps
+	// individually are shown as they were reported. For a large graph, the overview can be up to 30 seconds old.
 	Overview GraphDoubtsOverview `json:"overview"`
 }
 
@@ -2163,29 +2189,31 @@ func (v *GraphDoubtsResponse) GetOverview() GraphDoubtsOverview { return v.Overv
 // ImpactAnswer includes the requested fields of the GraphQL type Impact.
 // The GraphQL type's documentation follows.
 //
-// What a change breaks, and what it merely changes.
+// The nodes that a change would break or otherwise affect.
 type ImpactAnswer struct {
 	// The node that changes.
 	Root Node `json:"root"`
-	// What is affected: first what breaks, then what changes, each the nearest first, and last what is not active. It includes what
-	// filters of the catalog hide.
+	// The affected nodes. Nodes that break come first, then nodes that change, each group sorted nearest first. Inactive
+	// nodes come last. Nodes hidden by filters in the Headwater catalog are included.
 	Affected []Affected `json:"affected"`
-	// The same by owner: those for whom the most breaks first, and what has no owner last.
+	// The affected nodes, grouped by owner. Owners with the most broken nodes come first, and nodes without an owner come
+	// last.
 	Owners []ImpactAnswerOwnersAffectedOwner `json:"owners"`
-	// The tests of data, such as those of dbt, that need the dropped or renamed node, or a column that stars have copied from it. They
-	// are the present ones, also with `asOf`. Readers whom a policy restricts get only those that belong to these data stores.
+	// The data tests, such as dbt tests, that depend on the dropped or renamed node, or on a column copied from it by
+	// `SELECT *`. Current tests are used, even with `asOf`. Restricted readers get only the tests that belong to these data
+	// stores.
 	Tests []ImpactAnswerTestsBrokenTest `json:"tests"`
-	// The flows that the scope leaves out.
+	// The edges that `scope` excludes.
 	Excluded []ImpactAnswerExcludedExcludedFlow `json:"excluded"`
 	// Whether no limit was reached and all regions responded.
 	Complete bool `json:"complete"`
-	// Why the answer was cut, or null. It cannot be continued.
+	// Why the answer was truncated, or null if it was not. You cannot fetch the remainder with a cursor.
 	Truncated Truncation `json:"truncated"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []Doubt `json:"doubts"`
 }
 
@@ -2222,13 +2250,13 @@ func (v *ImpactAnswer) GetDoubts() []Doubt { return v.Doubts }
 // ImpactAnswerExcludedExcludedFlow includes the requested fields of the GraphQL type ExcludedFlow.
 // The GraphQL type's documentation follows.
 //
-// A flow that no changed row passes.
+// An edge that carries none of the changed rows.
 type ImpactAnswerExcludedExcludedFlow struct {
 	// The data store whose rows change.
 	From Node `json:"from"`
-	// The data store that reads none of them. It can be affected by another flow.
+	// The data store that reads none of the changed rows. It may still be affected through another edge.
 	To Node `json:"to"`
-	// The argument: the predicate, and the condition that contradicts it.
+	// Why the edge is excluded: its predicate, and the condition that contradicts the predicate.
 	Reason string `json:"reason"`
 }
 
@@ -2244,13 +2272,13 @@ func (v *ImpactAnswerExcludedExcludedFlow) GetReason() string { return v.Reason 
 // ImpactAnswerOwnersAffectedOwner includes the requested fields of the GraphQL type AffectedOwner.
 // The GraphQL type's documentation follows.
 //
-// The affected nodes of one owner. A node with several owners counts for each.
+// The affected nodes that belong to one owner. A node with several owners is counted for each of them.
 type ImpactAnswerOwnersAffectedOwner struct {
 	// The owner, or null for the nodes that have none.
 	Owner string `json:"owner"`
 	// The number of active nodes that break.
 	Breaks int `json:"breaks"`
-	// The number of active nodes that merely change.
+	// The number of active nodes that change but do not break.
 	Changes int `json:"changes"`
 	// The nodes, in the order of `affected`.
 	Nodes []string `json:"nodes"`
@@ -2271,13 +2299,13 @@ func (v *ImpactAnswerOwnersAffectedOwner) GetNodes() []string { return v.Nodes }
 // ImpactAnswerTestsBrokenTest includes the requested fields of the GraphQL type BrokenTest.
 // The GraphQL type's documentation follows.
 //
-// A test of data that can no longer run after a change.
+// A data test that can no longer run after a change.
 type ImpactAnswerTestsBrokenTest struct {
 	// The name of the test.
 	Name string `json:"name"`
-	// What it reads, in words.
+	// A description of what the test reads.
 	Reason string `json:"reason"`
-	// Why it may still run, or null if it certainly breaks.
+	// Why the test might still run, or null if it definitely breaks.
 	Doubt string `json:"doubt"`
 }
 
@@ -2293,22 +2321,23 @@ func (v *ImpactAnswerTestsBrokenTest) GetDoubt() string { return v.Doubt }
 // ImpactCounts includes the GraphQL fields of Impact requested by the fragment ImpactCounts.
 // The GraphQL type's documentation follows.
 //
-// What a change breaks, and what it merely changes.
+// The nodes that a change would break or otherwise affect.
 type ImpactCounts struct {
 	// Whether no limit was reached and all regions responded.
 	Complete bool `json:"complete"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []Doubt `json:"doubts"`
-	// Why the answer was cut, or null. It cannot be continued.
+	// Why the answer was truncated, or null if it was not. You cannot fetch the remainder with a cursor.
 	Truncated Truncation `json:"truncated"`
-	// The same by owner: those for whom the most breaks first, and what has no owner last.
+	// The affected nodes, grouped by owner. Owners with the most broken nodes come first, and nodes without an owner come
+	// last.
 	Owners []ImpactCountsOwnersAffectedOwner `json:"owners"`
-	// What is affected: first what breaks, then what changes, each the nearest first, and last what is not active. It includes what
-	// filters of the catalog hide.
+	// The affected nodes. Nodes that break come first, then nodes that change, each group sorted nearest first. Inactive
+	// nodes come last. Nodes hidden by filters in the Headwater catalog are included.
 	Affected []ImpactCountsAffected `json:"affected"`
 }
 
@@ -2338,16 +2367,16 @@ func (v *ImpactCounts) GetAffected() []ImpactCountsAffected { return v.Affected 
 //
 // A node that a change affects.
 type ImpactCountsAffected struct {
-	// Whether it breaks.
+	// Whether the node breaks or only changes.
 	Effect string `json:"effect"`
-	// Why the effect is not certain, or null if it is.
+	// Why the effect is uncertain, or null if it is certain.
 	Doubt string `json:"doubt"`
-	// DORMANT or ONE_OFF if the change only arrives through a flow that no longer runs. The effect would then need another run of
-	// it, so the node also has a `doubt`.
+	// DORMANT or ONE_OFF if the change reaches the node only through an inactive edge. The node is then affected only if
+	// that edge's job runs again, so `doubt` is also set.
 	Activity string `json:"activity"`
-	// The start of the last run with that flow, or null if the node is ACTIVE.
+	// When the last run that used the inactive edge started, or null if the node is ACTIVE.
 	LastRunAt time.Time `json:"lastRunAt"`
-	// The task through which the change arrives, if one is known.
+	// The job through which the change reaches the node, if known.
 	Process *Node `json:"process"`
 }
 
@@ -2369,13 +2398,13 @@ func (v *ImpactCountsAffected) GetProcess() *Node { return v.Process }
 // ImpactCountsOwnersAffectedOwner includes the requested fields of the GraphQL type AffectedOwner.
 // The GraphQL type's documentation follows.
 //
-// The affected nodes of one owner. A node with several owners counts for each.
+// The affected nodes that belong to one owner. A node with several owners is counted for each of them.
 type ImpactCountsOwnersAffectedOwner struct {
 	// The owner, or null for the nodes that have none.
 	Owner string `json:"owner"`
 	// The number of active nodes that break.
 	Breaks int `json:"breaks"`
-	// The number of active nodes that merely change.
+	// The number of active nodes that change but do not break.
 	Changes int `json:"changes"`
 }
 
@@ -2390,7 +2419,7 @@ func (v *ImpactCountsOwnersAffectedOwner) GetChanges() int { return v.Changes }
 
 // ImpactResponse is returned by Impact on success.
 type ImpactResponse struct {
-	// Returns what a change of a column, a data store or a task breaks, and what it merely changes.
+	// Returns the nodes that would break or change if you changed a column, data store or job.
 	Answer ImpactAnswer `json:"answer"`
 }
 
@@ -2400,19 +2429,19 @@ func (v *ImpactResponse) GetAnswer() ImpactAnswer { return v.Answer }
 // IncidentsIncidentsIncidentConnection includes the requested fields of the GraphQL type IncidentConnection.
 // The GraphQL type's documentation follows.
 //
-// A page of the incidents.
+// A page of incidents.
 type IncidentsIncidentsIncidentConnection struct {
 	// The incidents on this page.
 	Nodes []IncidentsIncidentsIncidentConnectionNodesIncident `json:"nodes"`
 	// The number of incidents on all pages.
 	TotalCount int `json:"totalCount"`
-	// Whether all nodes were examined. It is false while a server reads the names of a large graph for the first time.
+	// Whether all nodes were examined. False while the server is loading the names in a large graph for the first time.
 	Complete bool `json:"complete"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []Doubt `json:"doubts"`
 }
 
@@ -2439,15 +2468,16 @@ func (v *IncidentsIncidentsIncidentConnection) GetDoubts() []Doubt { return v.Do
 // IncidentsIncidentsIncidentConnectionNodesIncident includes the requested fields of the GraphQL type Incident.
 // The GraphQL type's documentation follows.
 //
-// A problem that no other explains.
+// A problem that is not explained by any other problem.
 type IncidentsIncidentsIncidentConnectionNodesIncident struct {
-	// The problem. Its node has the owners to tell.
+	// The underlying problem. Its node lists the owners to notify.
 	Cause Finding `json:"cause"`
-	// The first 100 of the problems that follow from it.
+	// The first 100 problems that result from the cause.
 	Consequences []Finding `json:"consequences"`
-	// The number of all of these.
+	// The total number of consequences.
 	ConsequenceCount int `json:"consequenceCount"`
-	// The deadlines that need its node, and are missed or at risk. A failed test and a drop in rows delay none.
+	// The missed or at-risk deadlines that depend on the incident's node. Failed tests and drops in row count never delay a
+	// deadline.
 	Deadlines []IncidentsIncidentsIncidentConnectionNodesIncidentDeadlinesDeadline `json:"deadlines"`
 }
 
@@ -2472,17 +2502,18 @@ func (v *IncidentsIncidentsIncidentConnectionNodesIncident) GetDeadlines() []Inc
 // IncidentsIncidentsIncidentConnectionNodesIncidentDeadlinesDeadline includes the requested fields of the GraphQL type Deadline.
 // The GraphQL type's documentation follows.
 //
-// A core task or table, with the prediction for the deadline whose runs have begun last.
+// A job or table with a deadline or priority. The prediction applies to the latest occurrence of the deadline for which
+// runs have started.
 type IncidentsIncidentsIncidentConnectionNodesIncidentDeadlinesDeadline struct {
-	// Its name in the catalog, or that of the task whose definition has the deadline.
+	// The deadline's name in the Headwater catalog, or the name of the task that defines the deadline.
 	Name string `json:"name"`
-	// P0, the highest, to P9.
+	// The priority, from P0 (highest) to P9.
 	Priority string `json:"priority"`
-	// Whether the deadline is kept.
+	// Whether the deadline is met.
 	State string `json:"state"`
-	// The same as a sentence that continues the name, with the cause.
+	// The state and its cause, worded to form a sentence when placed after the name.
 	Reason string `json:"reason"`
-	// The data store or process. Only its ID is known if it does not exist, or its region does not respond.
+	// The data store or job. If the node does not exist or its region does not respond, only its ID is available.
 	Node Node `json:"node"`
 }
 
@@ -2513,8 +2544,9 @@ func (v *IncidentsIncidentsIncidentConnectionNodesIncidentDeadlinesDeadline) Get
 
 // IncidentsResponse is returned by Incidents on success.
 type IncidentsResponse struct {
-	// Returns what is wrong anywhere: each problem that no other explains, with those that follow from it. Incidents that endanger a
-	// deadline come first, by its priority, and then the newest. A test that only warns is none. Up to 250,000 nodes are examined.
+	// Returns the incidents in the whole graph. An incident is a problem that no other problem explains, together with its
+	// consequences. Incidents that put a deadline at risk come first, by deadline priority, and then the newest. A test that
+	// only warns is not an incident. Up to 250,000 nodes are examined.
 	Incidents IncidentsIncidentsIncidentConnection `json:"incidents"`
 }
 
@@ -2550,8 +2582,9 @@ func (v *JobsAroundResponse) GetAround() Node { return v.Around }
 
 // JoinGatewayResponse is returned by JoinGateway on success.
 type JoinGatewayResponse struct {
-	// Adds a gateway to the cluster, or changes its addresses. It is refused unless the gateway answers at both addresses
-	// and has no other cluster's catalog. The gateway gets its vote once it has the whole catalog. It is safe to repeat.
+	// Adds a gateway to the cluster, or changes its addresses. The gateway must respond at both addresses and must not hold
+	// another cluster's catalog. It becomes a voting member once it has received the whole Headwater catalog. This mutation
+	// is safe to retry.
 	Answer Change `json:"answer"`
 }
 
@@ -2561,9 +2594,9 @@ func (v *JoinGatewayResponse) GetAnswer() Change { return v.Answer }
 // KeptChangesCatalog includes the requested fields of the GraphQL type Catalog.
 // The GraphQL type's documentation follows.
 //
-// The catalog: the decisions of people about regions, names and global tables, which all gateways share.
+// The Headwater catalog: the settings that people maintain for regions, names and global tables. All gateways share it.
 type KeptChangesCatalog struct {
-	// The identity and the problems of the gateways' cluster. It is null at `headwater serve`.
+	// The gateway cluster's identity and problems. Null for `headwater serve`.
 	Cluster KeptChangesCatalogCluster `json:"cluster"`
 }
 
@@ -2573,12 +2606,12 @@ func (v *KeptChangesCatalog) GetCluster() KeptChangesCatalogCluster { return v.C
 // KeptChangesCatalogCluster includes the requested fields of the GraphQL type Cluster.
 // The GraphQL type's documentation follows.
 //
-// The gateways' cluster, as the gateway that answers sees it.
+// The gateway cluster, as seen by the responding gateway.
 type KeptChangesCatalogCluster struct {
-	// What is wrong with this gateway or with other members. Gateways ask each other every two seconds.
+	// Problems with this gateway or other members. Gateways check each other every two seconds.
 	Problems []KeptChangesCatalogClusterProblemsClusterProblem `json:"problems"`
-	// Changes that this gateway accepted while it was alone after the loss of its disk, and that are not in effect because
-	// they could not be repeated in the cluster. The oldest is first.
+	// Changes that this gateway accepted while it ran alone after losing its disk, oldest first. They are not in effect,
+	// because they could not be replayed in the cluster.
 	KeptChanges []json.RawMessage `json:"keptChanges"`
 }
 
@@ -2593,11 +2626,11 @@ func (v *KeptChangesCatalogCluster) GetKeptChanges() []json.RawMessage { return 
 // KeptChangesCatalogClusterProblemsClusterProblem includes the requested fields of the GraphQL type ClusterProblem.
 // The GraphQL type's documentation follows.
 //
-// Something about a gateway that its operators should know.
+// A gateway problem that operators should know about.
 type KeptChangesCatalogClusterProblemsClusterProblem struct {
 	// The kind of problem.
 	Kind ClusterProblemKind `json:"kind"`
-	// A description for people, with what to do.
+	// A description of the problem and how to fix it.
 	Message string `json:"message"`
 }
 
@@ -2609,8 +2642,9 @@ func (v *KeptChangesCatalogClusterProblemsClusterProblem) GetMessage() string { 
 
 // KeptChangesResponse is returned by KeptChanges on success.
 type KeptChangesResponse struct {
-	// Returns the catalog as this gateway knows it. That also works without a quorum of gateways; `ageSeconds` tells how old
-	// the data can be. `headwater serve` has a catalog of its own. A region behind gateways returns an UNAVAILABLE error.
+	// Returns this gateway's copy of the Headwater catalog. This works even if the gateways have no quorum; `ageSeconds`
+	// shows how stale the copy may be. `headwater serve` has its own catalog. A region behind gateways returns an
+	// UNAVAILABLE error.
 	Catalog KeptChangesCatalog `json:"catalog"`
 }
 
@@ -2619,7 +2653,7 @@ func (v *KeptChangesResponse) GetCatalog() KeptChangesCatalog { return v.Catalog
 
 // LastRunResponse is returned by LastRun on success.
 type LastRunResponse struct {
-	// Returns the runs of a process or the writes of a data store, with its tests, its problems and when it is due.
+	// Returns a job's runs or the writes to a data store, along with the node's tests, problems and due time.
 	Runs LastRunRunsRunHistory `json:"runs"`
 }
 
@@ -2629,25 +2663,25 @@ func (v *LastRunResponse) GetRuns() LastRunRunsRunHistory { return v.Runs }
 // LastRunRunsRunHistory includes the requested fields of the GraphQL type RunHistory.
 // The GraphQL type's documentation follows.
 //
-// What has happened to a data store or a process, within the retention of runs.
+// The history of a data store or job within the run retention period.
 type LastRunRunsRunHistory struct {
-	// When it is due next, or null if that is not known.
+	// When the next run or write is due, or null if unknown.
 	Due *LastRunRunsRunHistoryDue `json:"due"`
-	// The runs of a process, the newest first.
+	// The runs of a job, newest first.
 	Runs []LastRunRunsRunHistoryRunsRunRecord `json:"runs"`
-	// The writes of a data store, the newest first.
+	// The writes to a data store, newest first.
 	Writes []LastRunRunsRunHistoryWritesWriteRecord `json:"writes"`
-	// The last result of each test of the node, the failed ones first.
+	// The latest result of each test on the node, with failed tests first.
 	Tests []LastTestResult `json:"tests"`
-	// Its problems, the newest first, including those that are over.
+	// The node's problems, including resolved ones, newest first.
 	Problems []Finding `json:"problems"`
 	// Whether all regions responded.
 	Complete bool `json:"complete"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []Doubt `json:"doubts"`
 }
 
@@ -2685,7 +2719,7 @@ func (v *LastRunRunsRunHistory) GetDoubts() []Doubt { return v.Doubts }
 type LastRunRunsRunHistoryDue struct {
 	// The time. It is in the past if the node is late.
 	Time time.Time `json:"time"`
-	// The same in words.
+	// An explanation of the due time.
 	Why string `json:"why"`
 }
 
@@ -2698,15 +2732,15 @@ func (v *LastRunRunsRunHistoryDue) GetWhy() string { return v.Why }
 // LastRunRunsRunHistoryRunsRunRecord includes the requested fields of the GraphQL type RunRecord.
 // The GraphQL type's documentation follows.
 //
-// A run in the history of a process.
+// A run in the history of a job.
 type LastRunRunsRunHistoryRunsRunRecord struct {
 	// START, COMPLETE, FAIL or ABORT.
 	State string `json:"state"`
-	// The time of its first event.
+	// The time of the run's first event.
 	StartedAt time.Time `json:"startedAt"`
-	// When it ended, or null if it has not.
+	// When the run ended, or null if it has not ended.
 	EndedAt time.Time `json:"endedAt"`
-	// The first 1,000 bytes of its error, if reported.
+	// The first 1,000 bytes of the error message, if reported.
 	Error string `json:"error"`
 }
 
@@ -2725,9 +2759,9 @@ func (v *LastRunRunsRunHistoryRunsRunRecord) GetError() string { return v.Error 
 // LastRunRunsRunHistoryWritesWriteRecord includes the requested fields of the GraphQL type WriteRecord.
 // The GraphQL type's documentation follows.
 //
-// What one run has written to a data store, or a list of its partitions from a catalog.
+// One run's write to a data store, or a partition list from a database catalog.
 type LastRunRunsRunHistoryWritesWriteRecord struct {
-	// When the run completed, or the list arrived.
+	// When the run completed or the partition list arrived.
 	Time time.Time `json:"time"`
 	// The number of rows, if reported.
 	Rows *float64 `json:"rows"`
@@ -2742,15 +2776,15 @@ func (v *LastRunRunsRunHistoryWritesWriteRecord) GetRows() *float64 { return v.R
 // LastTestResult includes the requested fields of the GraphQL type TestResult.
 // The GraphQL type's documentation follows.
 //
-// The result of a test of quality.
+// The result of a data quality test.
 type LastTestResult struct {
 	// The name of the test.
 	Name string `json:"name"`
-	// The column that it tests, if any.
+	// The tested column, if any.
 	Column string `json:"column"`
-	// Whether it passed.
+	// Whether the test passed.
 	Passed bool `json:"passed"`
-	// When it was reported.
+	// When the result was reported.
 	Time time.Time `json:"time"`
 }
 
@@ -2770,8 +2804,8 @@ func (v *LastTestResult) GetTime() time.Time { return v.Time }
 type LayerInput struct {
 	// The name of the layer.
 	Name string `json:"name"`
-	// Patterns for the names of its data stores, in which * matches any text and case is ignored. A pattern matches the whole
-	// name, or the rest after any dot or slash: `stg_*` and `staging.*` both match `shop.staging.stg_orders`.
+	// Case-insensitive name patterns for the layer's data stores, where * matches any text. A pattern can match the whole
+	// name, or the part after any dot or slash. For example, `stg_*` and `staging.*` both match `shop.staging.stg_orders`.
 	Patterns []string `json:"patterns"`
 	// Whether data may skip the layer.
 	Optional bool `json:"optional"`
@@ -2789,7 +2823,7 @@ func (v *LayerInput) GetOptional() bool { return v.Optional }
 // LayersCatalog includes the requested fields of the GraphQL type Catalog.
 // The GraphQL type's documentation follows.
 //
-// The catalog: the decisions of people about regions, names and global tables, which all gateways share.
+// The Headwater catalog: the settings that people maintain for regions, names and global tables. All gateways share it.
 type LayersCatalog struct {
 	// The layers of the warehouse, or null if none are set.
 	Layering LayersCatalogLayering `json:"layering"`
@@ -2801,9 +2835,9 @@ func (v *LayersCatalog) GetLayering() LayersCatalogLayering { return v.Layering 
 // LayersCatalogLayering includes the requested fields of the GraphQL type Layering.
 // The GraphQL type's documentation follows.
 //
-// The layers of the warehouse, for the report `layers`. It has either a preset or layers.
+// The warehouse layers used by the `layers` report: either a preset or a list of layers.
 type LayersCatalogLayering struct {
-	// The layers, in the direction of the data.
+	// The layers, from upstream to downstream.
 	Layers []json.RawMessage `json:"layers"`
 }
 
@@ -2812,8 +2846,9 @@ func (v *LayersCatalogLayering) GetLayers() []json.RawMessage { return v.Layers 
 
 // LayersResponse is returned by Layers on success.
 type LayersResponse struct {
-	// Returns the catalog as this gateway knows it. That also works without a quorum of gateways; `ageSeconds` tells how old
-	// the data can be. `headwater serve` has a catalog of its own. A region behind gateways returns an UNAVAILABLE error.
+	// Returns this gateway's copy of the Headwater catalog. This works even if the gateways have no quorum; `ageSeconds`
+	// shows how stale the copy may be. `headwater serve` has its own catalog. A region behind gateways returns an
+	// UNAVAILABLE error.
 	Catalog LayersCatalog `json:"catalog"`
 }
 
@@ -2823,9 +2858,9 @@ func (v *LayersResponse) GetCatalog() LayersCatalog { return v.Catalog }
 // LeaderCatalog includes the requested fields of the GraphQL type Catalog.
 // The GraphQL type's documentation follows.
 //
-// The catalog: the decisions of people about regions, names and global tables, which all gateways share.
+// The Headwater catalog: the settings that people maintain for regions, names and global tables. All gateways share it.
 type LeaderCatalog struct {
-	// The version of the catalog. Every change increases it.
+	// The version of the Headwater catalog. Every change increases it.
 	Version int `json:"version"`
 	// The name of the gateway that leads the cluster. It is empty if there is no leader, and then changes are not accepted.
 	// `headwater serve` reports the name of its region.
@@ -2840,8 +2875,9 @@ func (v *LeaderCatalog) GetLeader() string { return v.Leader }
 
 // LeaderResponse is returned by Leader on success.
 type LeaderResponse struct {
-	// Returns the catalog as this gateway knows it. That also works without a quorum of gateways; `ageSeconds` tells how old
-	// the data can be. `headwater serve` has a catalog of its own. A region behind gateways returns an UNAVAILABLE error.
+	// Returns this gateway's copy of the Headwater catalog. This works even if the gateways have no quorum; `ageSeconds`
+	// shows how stale the copy may be. `headwater serve` has its own catalog. A region behind gateways returns an
+	// UNAVAILABLE error.
 	Catalog LeaderCatalog `json:"catalog"`
 }
 
@@ -2850,8 +2886,8 @@ func (v *LeaderResponse) GetCatalog() LeaderCatalog { return v.Catalog }
 
 // LeaveGatewayResponse is returned by LeaveGateway on success.
 type LeaveGatewayResponse struct {
-	// Removes a gateway from the cluster, even if it no longer runs. The change is refused if the remaining gateways would
-	// have no quorum. It is safe to repeat.
+	// Removes a gateway from the cluster, even if it no longer runs. The change is rejected if the remaining gateways would
+	// have no quorum. It is safe to retry.
 	Answer Change `json:"answer"`
 }
 
@@ -2861,18 +2897,18 @@ func (v *LeaveGatewayResponse) GetAnswer() Change { return v.Answer }
 // LineageAnswer includes the requested fields of the GraphQL type Lineage.
 // The GraphQL type's documentation follows.
 //
-// The lineage of a node: what flows into it and out of it.
+// A node's upstream and downstream lineage.
 type LineageAnswer struct {
-	// The node that was asked for, or the first of several.
+	// The requested node, or the first one if you requested several.
 	Root Node `json:"root"`
-	// The nodes of this page, the nearest first. The root is on the first page. If it is a process, the data stores that it
-	// writes are 0 hops away.
+	// The nodes on this page, nearest first. The root is on the first page. If it is a job, the data stores that it writes
+	// are 0 hops away.
 	Nodes []LineageAnswerNodesLineageNode `json:"nodes"`
-	// The flows between nodes of this page, and between this page and earlier ones.
+	// The edges between nodes on this page, and between this page and earlier ones.
 	Edges []LineageAnswerEdgesLineageEdge `json:"edges"`
 	// Whether the answer has all nodes and edges: it was not truncated, and all regions responded.
 	Complete bool `json:"complete"`
-	// Whether the graph, or the filters of the catalog, have changed since the previous page.
+	// Whether the graph or the filters in the Headwater catalog have changed since the previous page.
 	Changed bool `json:"changed"`
 	// The revision of the graph that the answer is based on, for example `eu#77`, or `eu#77,us#3` for several regions.
 	Revision string `json:"revision"`
@@ -2880,9 +2916,9 @@ type LineageAnswer struct {
 	Truncated Truncation `json:"truncated"`
 	// The regions that did not respond, or have not reached `atLeast`.
 	Gaps []Gap `json:"gaps"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []Doubt `json:"doubts"`
 	// The number of nodes that were left out on purpose.
 	Hidden LineageAnswerHidden `json:"hidden"`
@@ -2924,23 +2960,23 @@ func (v *LineageAnswer) GetHidden() LineageAnswerHidden { return v.Hidden }
 // LineageAnswerEdgesLineageEdge includes the requested fields of the GraphQL type LineageEdge.
 // The GraphQL type's documentation follows.
 //
-// A flow of data between two nodes.
+// An edge, which shows data moving from one node to another.
 type LineageAnswerEdgesLineageEdge struct {
 	// The ID of the node that the data comes from.
 	From string `json:"from"`
 	// The ID of the node that the data goes to.
 	To string `json:"to"`
-	// The kinds of dependency. They are known only at COLUMN granularity, and if a producer reports them.
+	// The dependency kinds. Available only at COLUMN granularity, and only if a producer reports them.
 	Kinds []string `json:"kinds"`
-	// Whether the flow is known only between the data stores, not between their columns.
+	// Whether this is a table-level edge: the data stores are known, but the columns are not.
 	Coarse bool `json:"coarse"`
 	// Whether different regions reported the two nodes.
 	CrossRegion bool `json:"crossRegion"`
-	// Whether any job still moves data along the edge. A flow into a view is active for as long as the view exists.
+	// Whether any job still moves data along the edge. An edge into a view is active for as long as the view exists.
 	Activity string `json:"activity"`
-	// The start of the last run with this flow if it is dormant or a one-off, and otherwise null.
+	// For a dormant or one-off edge, when the last run that used it started. Otherwise null.
 	LastRunAt time.Time `json:"lastRunAt"`
-	// The sources that report the flow, one for each process and origin.
+	// Where the edge was reported from, with one entry per job and origin.
 	Sources []LineageAnswerEdgesLineageEdgeSourcesFlowSource `json:"sources"`
 }
 
@@ -2973,11 +3009,11 @@ func (v *LineageAnswerEdgesLineageEdge) GetSources() []LineageAnswerEdgesLineage
 // LineageAnswerEdgesLineageEdgeSourcesFlowSource includes the requested fields of the GraphQL type FlowSource.
 // The GraphQL type's documentation follows.
 //
-// A source that reports a flow.
+// A system or person that reports an edge.
 type LineageAnswerEdgesLineageEdgeSourcesFlowSource struct {
-	// The system that reports the flow, for example `openlineage` or `declared`.
+	// The system that reports the edge, for example `openlineage` or `declared`.
 	Origin string `json:"origin"`
-	// The process that makes the flow, or null if the data store itself reports it, such as a view.
+	// The job that creates the edge, or null if the edge comes from the data store itself, as with a view.
 	Process *Node `json:"process"`
 }
 
@@ -2994,8 +3030,8 @@ func (v *LineageAnswerEdgesLineageEdgeSourcesFlowSource) GetProcess() *Node { re
 type LineageAnswerHidden struct {
 	// Nodes that do not match the filter in the query.
 	Filtered int `json:"filtered"`
-	// Data stores, or at PROCESS granularity processes, that filters of the catalog hide. Lineage passes through them without
-	// a hop, and edges between their neighbours replace them. In a truncated answer, some may belong to other pages.
+	// Data stores hidden by filters in the Headwater catalog, or hidden jobs at PROCESS granularity. They do not count as
+	// hops, and their neighbors are connected directly instead. In a truncated answer, some may belong to other pages.
 	Unimportant int `json:"unimportant"`
 }
 
@@ -3008,10 +3044,10 @@ func (v *LineageAnswerHidden) GetUnimportant() int { return v.Unimportant }
 // LineageAnswerNodesLineageNode includes the requested fields of the GraphQL type LineageNode.
 // The GraphQL type's documentation follows.
 //
-// A node in a lineage.
+// A node in a lineage result.
 type LineageAnswerNodesLineageNode struct {
-	// The number of hops from the root: negative upstream, positive downstream, and 0 for the root itself. If the node is in
-	// both directions, the nearer one counts, and downstream if they are equal.
+	// The number of hops from the root: negative for upstream, positive for downstream, and 0 for the root itself. If the
+	// node is both upstream and downstream, the shorter distance is used. In a tie, downstream is used.
 	Distance int `json:"distance"`
 	// The number of hops upstream, or null if the node is not upstream. A truncated answer may have only one of `upstream`
 	// and `downstream` for a node in both directions.
@@ -3037,23 +3073,23 @@ func (v *LineageAnswerNodesLineageNode) GetNode() Node { return v.Node }
 // LineageCheckAnswer includes the requested fields of the GraphQL type LineageCheck.
 // The GraphQL type's documentation follows.
 //
-// How the lineage of tables compares with the files that queries have read and written.
+// A comparison of table-level lineage with the files that queries read and wrote.
 type LineageCheckAnswer struct {
 	// The number of jobs that have read and written files of known tables. If it is 0, nothing was compared.
 	Jobs int `json:"jobs"`
-	// The number of folders that belong to no known table.
+	// The number of directories that do not belong to a known table.
 	UnknownFolders int `json:"unknownFolders"`
-	// The flows that only one side has, those with the most jobs first.
+	// The edges found only in the lineage graph or only in the audit log, highest job count first.
 	Disagreements []LineageCheckAnswerDisagreementsDisagreement `json:"disagreements"`
-	// The beginning of the first day that is compared. It is later than asked for if the retention ends before.
+	// The start of the first day compared. This is later than you requested if the range exceeds the retention period.
 	From time.Time `json:"from"`
-	// Whether all regions responded, and `disagreements` was not cut at 10,000.
+	// Whether all regions responded, and `disagreements` was not truncated at 10,000.
 	Complete bool `json:"complete"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []Doubt `json:"doubts"`
 }
 
@@ -3086,17 +3122,17 @@ func (v *LineageCheckAnswer) GetDoubts() []Doubt { return v.Doubts }
 // LineageCheckAnswerDisagreementsDisagreement includes the requested fields of the GraphQL type Disagreement.
 // The GraphQL type's documentation follows.
 //
-// A flow between tables that either the lineage or the audit log lacks.
+// An edge between two tables that is missing from either the lineage graph or the audit log.
 type LineageCheckAnswerDisagreementsDisagreement struct {
-	// Which of them.
+	// Where the edge is missing.
 	Kind string `json:"kind"`
-	// The source.
+	// The upstream table.
 	From ReportedName `json:"from"`
 	// The table that was written.
 	To ReportedName `json:"to"`
-	// The number of jobs that show it.
+	// The number of jobs that show the disagreement.
 	Jobs int `json:"jobs"`
-	// One of them: the ID of a query of Hive, of a DAG of Tez, or of a job of MapReduce.
+	// An example job: the ID of a Hive query, Tez DAG or MapReduce job.
 	Job string `json:"job"`
 }
 
@@ -3117,7 +3153,7 @@ func (v *LineageCheckAnswerDisagreementsDisagreement) GetJob() string { return v
 
 // LineageCheckResponse is returned by LineageCheck on success.
 type LineageCheckResponse struct {
-	// Compares the lineage of tables with the files that queries have read and written, according to the audit log of HDFS.
+	// Compares table-level lineage with the files that queries read and wrote, according to the HDFS audit log.
 	Answer LineageCheckAnswer `json:"answer"`
 }
 
@@ -3126,8 +3162,8 @@ func (v *LineageCheckResponse) GetAnswer() LineageCheckAnswer { return v.Answer 
 
 // LineageResponse is returned by Lineage on success.
 type LineageResponse struct {
-	// Returns the lineage of a node: what flows into it and out of it. Each node is listed once, the nearest first. If the
-	// server's time limit is reached, the answer has the nodes found until then, and `truncated` is set.
+	// Returns a node's upstream and downstream lineage. Each node is listed once, nearest first. If the query reaches the
+	// server's time limit, it returns the nodes found so far and sets `truncated`.
 	Lineage LineageAnswer `json:"lineage"`
 }
 
@@ -3137,19 +3173,20 @@ func (v *LineageResponse) GetLineage() LineageAnswer { return v.Lineage }
 // LineageRun includes the GraphQL fields of LineageRun requested by the fragment LineageRun.
 // The GraphQL type's documentation follows.
 //
-// A run with the data stores that it has used. For a failed or open run, these are the ones that it set out to use.
+// A run and the data stores that it used. For a failed or unfinished run, these are the data stores that it intended to
+// use.
 type LineageRun struct {
-	// Its process.
+	// The run's job.
 	Process Node `json:"process"`
 	// The ID that the producer gave the run.
 	RunId string `json:"runId"`
 	// START, COMPLETE, FAIL or ABORT.
 	State string `json:"state"`
-	// The time of its earliest event.
+	// The time of the run's earliest event.
 	StartedAt time.Time `json:"startedAt"`
-	// When it ended, or null if it has not.
+	// When the run ended, or null if it has not ended.
 	EndedAt time.Time `json:"endedAt"`
-	// What it has written.
+	// What the run wrote.
 	Outputs []RunData `json:"outputs"`
 }
 
@@ -3174,14 +3211,15 @@ func (v *LineageRun) GetOutputs() []RunData { return v.Outputs }
 // ListImpactImpact includes the requested fields of the GraphQL type Impact.
 // The GraphQL type's documentation follows.
 //
-// What a change breaks, and what it merely changes.
+// The nodes that a change would break or otherwise affect.
 type ListImpactImpact struct {
 	ImpactCounts `json:"-"`
-	// The tests of data, such as those of dbt, that need the dropped or renamed node, or a column that stars have copied from it. They
-	// are the present ones, also with `asOf`. Readers whom a policy restricts get only those that belong to these data stores.
+	// The data tests, such as dbt tests, that depend on the dropped or renamed node, or on a column copied from it by
+	// `SELECT *`. Current tests are used, even with `asOf`. Restricted readers get only the tests that belong to these data
+	// stores.
 	Tests []ListImpactImpactTestsBrokenTest `json:"tests"`
-	// What is affected: first what breaks, then what changes, each the nearest first, and last what is not active. It includes what
-	// filters of the catalog hide.
+	// The affected nodes. Nodes that break come first, then nodes that change, each group sorted nearest first. Inactive
+	// nodes come last. Nodes hidden by filters in the Headwater catalog are included.
 	Affected []ListImpactImpactAffected `json:"affected"`
 }
 
@@ -3281,26 +3319,28 @@ func (v *ListImpactImpact) __premarshalJSON() (*__premarshalListImpactImpact, er
 //
 // A node that a change affects.
 type ListImpactImpactAffected struct {
-	// A data store. It is a process if that breaks and writes nothing, or if it fills the column that changes.
+	// The affected node, usually a data store. It is a job if that job breaks and has no outputs, or if the job populates
+	// the changed column.
 	Node Node `json:"node"`
-	// Whether it breaks.
+	// Whether the node breaks or only changes.
 	Effect string `json:"effect"`
-	// The cause in words, with the line of the SQL if one is to blame.
+	// An explanation of the cause, including the responsible SQL line if there is one.
 	Reason string `json:"reason"`
-	// Why the effect is not certain, or null if it is.
+	// Why the effect is uncertain, or null if it is certain.
 	Doubt string `json:"doubt"`
-	// DORMANT or ONE_OFF if the change only arrives through a flow that no longer runs. The effect would then need another run of
-	// it, so the node also has a `doubt`.
+	// DORMANT or ONE_OFF if the change reaches the node only through an inactive edge. The node is then affected only if
+	// that edge's job runs again, so `doubt` is also set.
 	Activity string `json:"activity"`
-	// The start of the last run with that flow, or null if the node is ACTIVE.
+	// When the last run that used the inactive edge started, or null if the node is ACTIVE.
 	LastRunAt time.Time `json:"lastRunAt"`
-	// The number of hops of the path.
+	// The number of hops in the path.
 	Distance int `json:"distance"`
-	// The owners of the node, or else those of its task.
+	// The node's owners or, if it has none, the owners of its job.
 	Owners []string `json:"owners"`
-	// The highest priority of the core nodes that it is or feeds within the answer: P0, P1 … It is null if there is none.
+	// The highest priority (P0, P1 …) among this node and the nodes downstream of it in the answer. Null if none of them has
+	// a priority.
 	Priority string `json:"priority"`
-	// The task through which the change arrives, if one is known.
+	// The job through which the change reaches the node, if known.
 	Process *Node `json:"process"`
 	// The columns that change or disappear. It is empty if the node breaks, or if any of its rows may change.
 	Columns []Node `json:"columns"`
@@ -3342,11 +3382,11 @@ func (v *ListImpactImpactAffected) GetColumns() []Node { return v.Columns }
 // ListImpactImpactTestsBrokenTest includes the requested fields of the GraphQL type BrokenTest.
 // The GraphQL type's documentation follows.
 //
-// A test of data that can no longer run after a change.
+// A data test that can no longer run after a change.
 type ListImpactImpactTestsBrokenTest struct {
 	// The name of the test.
 	Name string `json:"name"`
-	// Why it may still run, or null if it certainly breaks.
+	// Why the test might still run, or null if it definitely breaks.
 	Doubt string `json:"doubt"`
 }
 
@@ -3358,7 +3398,7 @@ func (v *ListImpactImpactTestsBrokenTest) GetDoubt() string { return v.Doubt }
 
 // ListImpactResponse is returned by ListImpact on success.
 type ListImpactResponse struct {
-	// Returns what a change of a column, a data store or a task breaks, and what it merely changes.
+	// Returns the nodes that would break or change if you changed a column, data store or job.
 	Impact ListImpactImpact `json:"impact"`
 }
 
@@ -3368,7 +3408,7 @@ func (v *ListImpactResponse) GetImpact() ListImpactImpact { return v.Impact }
 // NamespaceRulesCatalog includes the requested fields of the GraphQL type Catalog.
 // The GraphQL type's documentation follows.
 //
-// The catalog: the decisions of people about regions, names and global tables, which all gateways share.
+// The Headwater catalog: the settings that people maintain for regions, names and global tables. All gateways share it.
 type NamespaceRulesCatalog struct {
 	// The rules that decide which region the tables of a namespace belong to, sorted by namespace.
 	NamespaceRules []json.RawMessage `json:"namespaceRules"`
@@ -3379,8 +3419,9 @@ func (v *NamespaceRulesCatalog) GetNamespaceRules() []json.RawMessage { return v
 
 // NamespaceRulesResponse is returned by NamespaceRules on success.
 type NamespaceRulesResponse struct {
-	// Returns the catalog as this gateway knows it. That also works without a quorum of gateways; `ageSeconds` tells how old
-	// the data can be. `headwater serve` has a catalog of its own. A region behind gateways returns an UNAVAILABLE error.
+	// Returns this gateway's copy of the Headwater catalog. This works even if the gateways have no quorum; `ageSeconds`
+	// shows how stale the copy may be. `headwater serve` has its own catalog. A region behind gateways returns an
+	// UNAVAILABLE error.
 	Catalog NamespaceRulesCatalog `json:"catalog"`
 }
 
@@ -3390,7 +3431,7 @@ func (v *NamespaceRulesResponse) GetCatalog() NamespaceRulesCatalog { return v.C
 // NamespacesOverview includes the requested fields of the GraphQL type Overview.
 // The GraphQL type's documentation follows.
 //
-// The whole graph in groups.
+// The whole graph, combined into groups.
 type NamespacesOverview struct {
 	// The groups, sorted by ID.
 	Groups []NamespacesOverviewGroupsNodeGroup `json:"groups"`
@@ -3402,7 +3443,7 @@ func (v *NamespacesOverview) GetGroups() []NamespacesOverviewGroupsNodeGroup { r
 // NamespacesOverviewGroupsNodeGroup includes the requested fields of the GraphQL type NodeGroup.
 // The GraphQL type's documentation follows.
 //
-// A group of data stores, columns or processes.
+// A group of data stores, columns or jobs.
 type NamespacesOverviewGroupsNodeGroup struct {
 	// What the members have in common, for example the name of a database. It is empty for nodes without owners, tags or application.
 	Name string `json:"name"`
@@ -3413,9 +3454,9 @@ func (v *NamespacesOverviewGroupsNodeGroup) GetName() string { return v.Name }
 
 // NamespacesResponse is returned by Namespaces on success.
 type NamespacesResponse struct {
-	// Returns the whole graph in groups, such as databases, with the flows between them. Groups can be opened one by one, down to
-	// single data stores. Data stores without flows are left out. Names that the catalog maps one by one are shown as reported.
-	// The overview of a large graph can be up to 30 seconds old.
+	// Returns the whole graph as groups, such as databases, and the edges between them. You can open groups one at a time,
+	// down to individual data stores. Data stores without edges are omitted. Names that the Headwater catalog maps
+	// individually are shown as they were reported. For a large graph, the overview can be up to 30 seconds old.
 	Overview NamespacesOverview `json:"overview"`
 }
 
@@ -3425,7 +3466,7 @@ func (v *NamespacesResponse) GetOverview() NamespacesOverview { return v.Overvie
 // NamingRulesCatalog includes the requested fields of the GraphQL type Catalog.
 // The GraphQL type's documentation follows.
 //
-// The catalog: the decisions of people about regions, names and global tables, which all gateways share.
+// The Headwater catalog: the settings that people maintain for regions, names and global tables. All gateways share it.
 type NamingRulesCatalog struct {
 	// The naming rules, sorted by region, namespace and prefix.
 	NamingRules []json.RawMessage `json:"namingRules"`
@@ -3436,8 +3477,9 @@ func (v *NamingRulesCatalog) GetNamingRules() []json.RawMessage { return v.Namin
 
 // NamingRulesResponse is returned by NamingRules on success.
 type NamingRulesResponse struct {
-	// Returns the catalog as this gateway knows it. That also works without a quorum of gateways; `ageSeconds` tells how old
-	// the data can be. `headwater serve` has a catalog of its own. A region behind gateways returns an UNAVAILABLE error.
+	// Returns this gateway's copy of the Headwater catalog. This works even if the gateways have no quorum; `ageSeconds`
+	// shows how stale the copy may be. `headwater serve` has its own catalog. A region behind gateways returns an
+	// UNAVAILABLE error.
 	Catalog NamingRulesCatalog `json:"catalog"`
 }
 
@@ -3455,11 +3497,11 @@ func (v *NodeIDResponse) GetNode() Node { return v.Node }
 
 // Selects nodes. All fields that are not empty must match, and at least one is required.
 type NodePattern struct {
-	// The namespace, where `*` matches any number of characters. Empty: any.
+	// The namespace, where `*` matches any number of characters. An empty string matches any value.
 	Namespace string `json:"namespace"`
-	// The name, where `*` matches any number of characters. Empty: any.
+	// The name, where `*` matches any number of characters. An empty string matches any value.
 	Name string `json:"name"`
-	// The name of a tag. Empty: nodes with any tags, or none.
+	// A tag name. An empty string matches all nodes, with or without tags.
 	Tag string `json:"tag"`
 }
 
@@ -3475,7 +3517,7 @@ func (v *NodePattern) GetTag() string { return v.Tag }
 // NoticesCatalog includes the requested fields of the GraphQL type Catalog.
 // The GraphQL type's documentation follows.
 //
-// The catalog: the decisions of people about regions, names and global tables, which all gateways share.
+// The Headwater catalog: the settings that people maintain for regions, names and global tables. All gateways share it.
 type NoticesCatalog struct {
 	// The notices, sorted by name, including expired ones.
 	Notices []json.RawMessage `json:"notices"`
@@ -3486,8 +3528,9 @@ func (v *NoticesCatalog) GetNotices() []json.RawMessage { return v.Notices }
 
 // NoticesResponse is returned by Notices on success.
 type NoticesResponse struct {
-	// Returns the catalog as this gateway knows it. That also works without a quorum of gateways; `ageSeconds` tells how old
-	// the data can be. `headwater serve` has a catalog of its own. A region behind gateways returns an UNAVAILABLE error.
+	// Returns this gateway's copy of the Headwater catalog. This works even if the gateways have no quorum; `ageSeconds`
+	// shows how stale the copy may be. `headwater serve` has its own catalog. A region behind gateways returns an
+	// UNAVAILABLE error.
 	Catalog NoticesCatalog `json:"catalog"`
 }
 
@@ -3497,29 +3540,29 @@ func (v *NoticesResponse) GetCatalog() NoticesCatalog { return v.Catalog }
 // Notification includes the GraphQL fields of Notification requested by the fragment Notification.
 // The GraphQL type's documentation follows.
 //
-// A message for one receiver. Its texts are plain, without markup.
+// A message for one receiver, in plain text without markup.
 type Notification struct {
-	// Identifies the message, and stays the same if it is repeated.
+	// Identifies the message. The key stays the same if the message is resent.
 	Key string `json:"key"`
-	// The same for all messages of one incident.
+	// An identifier shared by all messages about the same incident.
 	Incident string `json:"incident"`
 	// What the message is about.
 	Status string `json:"status"`
-	// The event of the cause.
+	// The type of event that caused the message.
 	Event string `json:"event"`
-	// The node of the cause. Names are cut after 200 bytes.
+	// The node where the cause occurred. Names are truncated to 200 bytes.
 	Node ReportedName `json:"node"`
-	// When that happened which the message reports.
+	// When the event happened.
 	Time time.Time `json:"time"`
 	// The headline.
 	Title string `json:"title"`
 	// The evidence for the cause, and the first consequences.
 	Lines []string `json:"lines"`
-	// The URL of the picture of the cause.
+	// The URL that opens the lineage graph around the cause.
 	Link string `json:"link"`
 	// The name of the receiver.
 	Receiver string `json:"receiver"`
-	// The names of the first 20 rules that ask for it.
+	// The names of the first 20 rules that triggered the message.
 	Rules []string `json:"rules"`
 }
 
@@ -3559,13 +3602,13 @@ func (v *Notification) GetRules() []string { return v.Rules }
 // NotificationDelivery includes the requested fields of the GraphQL type NotificationDelivery.
 // The GraphQL type's documentation follows.
 //
-// A message with the state of its delivery.
+// A message and its delivery status.
 type NotificationDelivery struct {
-	// How far its delivery is.
+	// The delivery status.
 	State string `json:"state"`
-	// When it was made.
+	// When the message was created.
 	QueuedAt time.Time `json:"queuedAt"`
-	// How often sending it was begun.
+	// The number of delivery attempts started.
 	Attempts int `json:"attempts"`
 	// Why the last attempt failed, or null.
 	Error string `json:"error"`
@@ -3591,7 +3634,7 @@ func (v *NotificationDelivery) GetMessage() NotificationDeliveryMessageNotificat
 // NotificationDeliveryMessageNotification includes the requested fields of the GraphQL type Notification.
 // The GraphQL type's documentation follows.
 //
-// A message for one receiver. Its texts are plain, without markup.
+// A message for one receiver, in plain text without markup.
 type NotificationDeliveryMessageNotification struct {
 	Notification `json:"-"`
 }
@@ -3712,19 +3755,19 @@ func (v *NotificationDeliveryMessageNotification) __premarshalJSON() (*__premars
 //
 // What a rule would have sent.
 type NotificationDryRunAnswer struct {
-	// When the time begins that was examined.
+	// The start of the examined time range.
 	From time.Time `json:"from"`
-	// The number of all messages.
+	// The total number of messages.
 	TotalCount int `json:"totalCount"`
-	// Whether all regions have answered, and the rule covers no more nodes than are examined.
+	// Whether all regions responded and all nodes covered by the rule were examined.
 	Complete bool `json:"complete"`
-	// The regions that have not answered.
+	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []Doubt `json:"doubts"`
-	// The last messages, the oldest first.
+	// The most recent messages, oldest first.
 	Messages []NotificationDryRunAnswerMessagesNotification `json:"messages"`
 }
 
@@ -3754,7 +3797,7 @@ func (v *NotificationDryRunAnswer) GetMessages() []NotificationDryRunAnswerMessa
 // NotificationDryRunAnswerMessagesNotification includes the requested fields of the GraphQL type Notification.
 // The GraphQL type's documentation follows.
 //
-// A message for one receiver. Its texts are plain, without markup.
+// A message for one receiver, in plain text without markup.
 type NotificationDryRunAnswerMessagesNotification struct {
 	Notification `json:"-"`
 }
@@ -3882,8 +3925,8 @@ func (v *NotificationDryRunAnswerMessagesNotification) __premarshalJSON() (*__pr
 
 // NotificationDryRunResponse is returned by NotificationDryRun on success.
 type NotificationDryRunResponse struct {
-	// Returns what a rule would have sent if it had been made some days ago. It uses today's lineage, and sends nothing. Set
-	// either `name` or `rule`.
+	// Previews the messages that a rule would have sent over the past few days. The preview uses the current lineage and
+	// sends nothing. Set either `name` or `rule`.
 	Answer NotificationDryRunAnswer `json:"answer"`
 }
 
@@ -3895,13 +3938,13 @@ func (v *NotificationDryRunResponse) GetAnswer() NotificationDryRunAnswer { retu
 //
 // A receiver of notifications.
 type NotificationReceiver struct {
-	// The name by which rules refer to it.
+	// The name that rules use to refer to the receiver.
 	Name string `json:"name"`
-	// Its protocol.
+	// The receiver's protocol.
 	Kind string `json:"kind"`
-	// The number of messages that wait.
+	// The number of messages waiting to be sent.
 	Pending int `json:"pending"`
-	// When it last accepted a message, or null if it never has.
+	// When the receiver last accepted a message, or null if it never has.
 	LastSuccess time.Time `json:"lastSuccess"`
 	// When a request last failed, or null if none has.
 	LastFailure time.Time `json:"lastFailure"`
@@ -3939,7 +3982,7 @@ func (v *NotificationReceiversResponse) GetAnswer() []NotificationReceiver { ret
 // NotificationRule includes the requested fields of the GraphQL type NotificationRule.
 // The GraphQL type's documentation follows.
 //
-// A rule that sends events of nodes to a receiver.
+// A rule that notifies a receiver of events on selected nodes.
 type NotificationRule struct {
 	// The name of the rule.
 	Name string `json:"name"`
@@ -3949,7 +3992,7 @@ type NotificationRule struct {
 	Match NotificationRuleMatchCatalogPattern `json:"match"`
 	// The owner of the nodes, or null for any.
 	Owner string `json:"owner"`
-	// Whether the events of everything upstream count too.
+	// Whether to include events from all upstream nodes.
 	Upstream bool `json:"upstream"`
 	// The events.
 	Events []string `json:"events"`
@@ -3957,7 +4000,7 @@ type NotificationRule struct {
 	Receiver string `json:"receiver"`
 	// Who changed the rule last.
 	Who string `json:"who"`
-	// When that was. The rule ignores what began earlier.
+	// When the rule was last changed. The rule ignores anything that began earlier.
 	Since time.Time `json:"since"`
 }
 
@@ -3988,15 +4031,15 @@ func (v *NotificationRule) GetWho() string { return v.Who }
 // GetSince returns NotificationRule.Since, and is useful for accessing the field via an interface.
 func (v *NotificationRule) GetSince() time.Time { return v.Since }
 
-// A rule for notifications. Set either `of`, or `match` and `owner`, of which one is enough.
+// A notification rule. Set either `of`, or at least one of `match` and `owner`.
 type NotificationRuleInput struct {
-	// One data store or process. The processes that write a data store count as a part of it.
+	// A single data store or job to watch. Watching a data store includes the jobs that write it.
 	Of NodeRef `json:"of"`
-	// The data stores and processes that match. A data store has the tags of its columns.
+	// Watch the data stores and jobs that match this pattern. Column tags count as tags of their data store.
 	Match NodePattern `json:"match"`
-	// The data stores and processes of this owner.
+	// Watch the data stores and jobs with this owner.
 	Owner string `json:"owner"`
-	// Whether the events of everything upstream count too.
+	// Whether to include events from all upstream nodes.
 	Upstream bool `json:"upstream"`
 	// The events. Default: all.
 	Events []string `json:"events"`
@@ -4027,11 +4070,11 @@ func (v *NotificationRuleInput) GetReceiver() string { return v.Receiver }
 //
 // Selects the nodes that a filter or a notice applies to. All fields that are not empty must match.
 type NotificationRuleMatchCatalogPattern struct {
-	// The namespace, where `*` matches any number of characters. Empty: any.
+	// The namespace, where `*` matches any number of characters. An empty string matches any value.
 	Namespace string `json:"namespace"`
-	// The name, where `*` matches any number of characters. Empty: any.
+	// The name, where `*` matches any number of characters. An empty string matches any value.
 	Name string `json:"name"`
-	// The name of a tag. Empty: nodes with any tags, or none.
+	// A tag name. An empty string matches all nodes, with or without tags.
 	Tag string `json:"tag"`
 }
 
@@ -4046,7 +4089,7 @@ func (v *NotificationRuleMatchCatalogPattern) GetTag() string { return v.Tag }
 
 // NotificationRulesResponse is returned by NotificationRules on success.
 type NotificationRulesResponse struct {
-	// Returns the rules for notifications, sorted by name. A region behind gateways returns an UNAVAILABLE error.
+	// Returns the notification rules, sorted by name. A region behind gateways returns an UNAVAILABLE error.
 	Answer []NotificationRule `json:"answer"`
 }
 
@@ -4055,7 +4098,7 @@ func (v *NotificationRulesResponse) GetAnswer() []NotificationRule { return v.An
 
 // NotificationsResponse is returned by Notifications on success.
 type NotificationsResponse struct {
-	// Returns the messages that wait, and the last 200 that were sent or given up, the newest first.
+	// Returns the pending messages and the last 200 sent or abandoned messages, newest first.
 	Answer []NotificationDelivery `json:"answer"`
 }
 
@@ -4065,7 +4108,7 @@ func (v *NotificationsResponse) GetAnswer() []NotificationDelivery { return v.An
 // PoliciesCatalog includes the requested fields of the GraphQL type Catalog.
 // The GraphQL type's documentation follows.
 //
-// The catalog: the decisions of people about regions, names and global tables, which all gateways share.
+// The Headwater catalog: the settings that people maintain for regions, names and global tables. All gateways share it.
 type PoliciesCatalog struct {
 	// The policies, sorted by tag.
 	Policies []json.RawMessage `json:"policies"`
@@ -4076,8 +4119,9 @@ func (v *PoliciesCatalog) GetPolicies() []json.RawMessage { return v.Policies }
 
 // PoliciesResponse is returned by Policies on success.
 type PoliciesResponse struct {
-	// Returns the catalog as this gateway knows it. That also works without a quorum of gateways; `ageSeconds` tells how old
-	// the data can be. `headwater serve` has a catalog of its own. A region behind gateways returns an UNAVAILABLE error.
+	// Returns this gateway's copy of the Headwater catalog. This works even if the gateways have no quorum; `ageSeconds`
+	// shows how stale the copy may be. `headwater serve` has its own catalog. A region behind gateways returns an
+	// UNAVAILABLE error.
 	Catalog PoliciesCatalog `json:"catalog"`
 }
 
@@ -4087,9 +4131,9 @@ func (v *PoliciesResponse) GetCatalog() PoliciesCatalog { return v.Catalog }
 // ProbableDuplicatesCatalog includes the requested fields of the GraphQL type Catalog.
 // The GraphQL type's documentation follows.
 //
-// The catalog: the decisions of people about regions, names and global tables, which all gateways share.
+// The Headwater catalog: the settings that people maintain for regions, names and global tables. All gateways share it.
 type ProbableDuplicatesCatalog struct {
-	// Returns data stores that are probably one, although no rule can know, so that an editor can confirm it.
+	// Returns probable duplicates that no rule can resolve, so that an editor can review and merge the data stores.
 	ProbableDuplicates ProbableDuplicatesCatalogProbableDuplicates `json:"probableDuplicates"`
 }
 
@@ -4101,7 +4145,7 @@ func (v *ProbableDuplicatesCatalog) GetProbableDuplicates() ProbableDuplicatesCa
 // ProbableDuplicatesCatalogProbableDuplicates includes the requested fields of the GraphQL type ProbableDuplicates.
 // The GraphQL type's documentation follows.
 //
-// Pairs of data stores that are probably one.
+// Pairs of data stores that are probably duplicates.
 type ProbableDuplicatesCatalogProbableDuplicates struct {
 	// The pairs, sorted by `from`.
 	Pairs []json.RawMessage `json:"pairs"`
@@ -4117,8 +4161,9 @@ func (v *ProbableDuplicatesCatalogProbableDuplicates) GetComplete() bool { retur
 
 // ProbableDuplicatesResponse is returned by ProbableDuplicates on success.
 type ProbableDuplicatesResponse struct {
-	// Returns the catalog as this gateway knows it. That also works without a quorum of gateways; `ageSeconds` tells how old
-	// the data can be. `headwater serve` has a catalog of its own. A region behind gateways returns an UNAVAILABLE error.
+	// Returns this gateway's copy of the Headwater catalog. This works even if the gateways have no quorum; `ageSeconds`
+	// shows how stale the copy may be. `headwater serve` has its own catalog. A region behind gateways returns an
+	// UNAVAILABLE error.
 	Catalog ProbableDuplicatesCatalog `json:"catalog"`
 }
 
@@ -4128,10 +4173,10 @@ func (v *ProbableDuplicatesResponse) GetCatalog() ProbableDuplicatesCatalog { re
 // ReadersLineage includes the requested fields of the GraphQL type Lineage.
 // The GraphQL type's documentation follows.
 //
-// The lineage of a node: what flows into it and out of it.
+// A node's upstream and downstream lineage.
 type ReadersLineage struct {
-	// The nodes of this page, the nearest first. The root is on the first page. If it is a process, the data stores that it
-	// writes are 0 hops away.
+	// The nodes on this page, nearest first. The root is on the first page. If it is a job, the data stores that it writes
+	// are 0 hops away.
 	Nodes []ReadersLineageNodesLineageNode `json:"nodes"`
 	// Whether the answer has all nodes and edges: it was not truncated, and all regions responded.
 	Complete bool `json:"complete"`
@@ -4139,9 +4184,9 @@ type ReadersLineage struct {
 	Truncated Truncation `json:"truncated"`
 	// The regions that did not respond, or have not reached `atLeast`.
 	Gaps []Gap `json:"gaps"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []Doubt `json:"doubts"`
 }
 
@@ -4166,10 +4211,10 @@ func (v *ReadersLineage) GetDoubts() []Doubt { return v.Doubts }
 // ReadersLineageNodesLineageNode includes the requested fields of the GraphQL type LineageNode.
 // The GraphQL type's documentation follows.
 //
-// A node in a lineage.
+// A node in a lineage result.
 type ReadersLineageNodesLineageNode struct {
-	// The number of hops from the root: negative upstream, positive downstream, and 0 for the root itself. If the node is in
-	// both directions, the nearer one counts, and downstream if they are equal.
+	// The number of hops from the root: negative for upstream, positive for downstream, and 0 for the root itself. If the
+	// node is both upstream and downstream, the shorter distance is used. In a tie, downstream is used.
 	Distance int `json:"distance"`
 	// The node.
 	Node Node `json:"node"`
@@ -4185,8 +4230,8 @@ func (v *ReadersLineageNodesLineageNode) GetNode() Node { return v.Node }
 type ReadersResponse struct {
 	// Returns one node, or null if there is no node with that name or ID.
 	Node Node `json:"node"`
-	// Returns the lineage of a node: what flows into it and out of it. Each node is listed once, the nearest first. If the
-	// server's time limit is reached, the answer has the nodes found until then, and `truncated` is set.
+	// Returns a node's upstream and downstream lineage. Each node is listed once, nearest first. If the query reaches the
+	// server's time limit, it returns the nodes found so far and sets `truncated`.
 	Lineage ReadersLineage `json:"lineage"`
 }
 
@@ -4201,23 +4246,24 @@ func (v *ReadersResponse) GetLineage() ReadersLineage { return v.Lineage }
 //
 // Who has read tagged data stores.
 type ReadsAnswer struct {
-	// Whether the data store in `of` has an audited tag now. If not, its reads are not being kept. It is null without `of`.
+	// Whether the data store in `of` currently has an audited tag. If not, its reads are not being recorded. Null if you
+	// omit `of`.
 	Audited *bool `json:"audited"`
-	// The sums by user and data store for the whole time range, the most reads first.
+	// Totals per user and data store for the whole time range, highest read count first.
 	Readers []ReadsAnswerReadersReader `json:"readers"`
-	// A page of the single reads, the newest first.
+	// A page of individual reads, newest first.
 	Reads []ReadsAnswerReadsRead `json:"reads"`
-	// The value of `after` for the next page, or null on the last.
+	// The value to pass as `after` to get the next page. Null on the last page.
 	Next string `json:"next"`
-	// The beginning of the time range. It is later than asked for if the retention ends before.
+	// The start of the time range. This is later than you requested if the range exceeds the retention period.
 	From time.Time `json:"from"`
-	// Whether all regions responded, and `readers` was not cut at 10,000.
+	// Whether all regions responded, and `readers` was not truncated at 10,000.
 	Complete bool `json:"complete"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []Doubt `json:"doubts"`
 }
 
@@ -4251,17 +4297,17 @@ func (v *ReadsAnswer) GetDoubts() []Doubt { return v.Doubts }
 // ReadsAnswerReadersReader includes the requested fields of the GraphQL type Reader.
 // The GraphQL type's documentation follows.
 //
-// The reads of one user of one data store.
+// A summary of one user's reads from one data store.
 type ReadsAnswerReadersReader struct {
-	// The user of the database. It is empty if the log has none.
+	// The database user. Empty if the log does not name a user.
 	User string `json:"user"`
 	// The data store.
 	DataStore ReportedName `json:"dataStore"`
-	// The tags for which the last read was kept.
+	// The tags that caused the last read to be recorded.
 	Tags []string `json:"tags"`
 	// The number of queries.
 	Reads int `json:"reads"`
-	// The time of the last one.
+	// The time of the last read.
 	LastRead time.Time `json:"lastRead"`
 }
 
@@ -4283,23 +4329,24 @@ func (v *ReadsAnswerReadersReader) GetLastRead() time.Time { return v.LastRead }
 // ReadsAnswerReadsRead includes the requested fields of the GraphQL type Read.
 // The GraphQL type's documentation follows.
 //
-// What one query has read of one data store.
+// What one query read from one data store.
 type ReadsAnswerReadsRead struct {
 	// When the query ran.
 	Time time.Time `json:"time"`
-	// The user of the database. It is empty if the log has none.
+	// The database user. Empty if the log does not name a user.
 	User string `json:"user"`
 	// The data store.
 	DataStore ReportedName `json:"dataStore"`
-	// The view that the query names instead of the data store, if any, or `a guessed schema` if it names no schema that has it.
+	// The view through which the query read the data store, if any. The value is `a guessed schema` if the query does not
+	// name a database schema that contains the data store.
 	Through string `json:"through"`
-	// The tags for which the read was kept, each written as `name` or `name=value`.
+	// The tags that caused the read to be recorded, each as `name` or `name=value`.
 	Tags []string `json:"tags"`
-	// The columns that it is known to have read, in lower case.
+	// The columns that the query is known to have read, in lowercase.
 	Columns []string `json:"columns"`
-	// Whether it has read no others.
+	// Whether `columns` lists every column that the query read.
 	AllColumnsKnown bool `json:"allColumnsKnown"`
-	// The first 2,000 bytes of its SQL, with '?' for strings and 0 for numbers.
+	// The first 2,000 bytes of the SQL, with strings replaced by '?' and numbers by 0.
 	Statement string `json:"statement"`
 }
 
@@ -4329,8 +4376,8 @@ func (v *ReadsAnswerReadsRead) GetStatement() string { return v.Statement }
 
 // ReadsResponse is returned by Reads on success.
 type ReadsResponse struct {
-	// Returns who has read tagged data stores. It needs the role `auditor`, and `user`, `of` or both. A read is kept if its data
-	// store, or a column of that, had an audited tag when the log arrived.
+	// Returns who has read tagged data stores. Requires the `auditor` role. Set `user`, `of` or both. A read is recorded if
+	// the data store, or one of its columns, had an audited tag when the query log arrived.
 	Answer ReadsAnswer `json:"answer"`
 }
 
@@ -4340,17 +4387,17 @@ func (v *ReadsResponse) GetAnswer() ReadsAnswer { return v.Answer }
 // RecentChangesRecentChanges includes the requested fields of the GraphQL type RecentChanges.
 // The GraphQL type's documentation follows.
 //
-// What changed last.
+// The most recent changes to the lineage graph.
 type RecentChangesRecentChanges struct {
-	// The changes, the latest first.
+	// The changes, latest first.
 	Changes []RecentChangesRecentChangesChangesRecentChange `json:"changes"`
 	// Whether all regions responded.
 	Complete bool `json:"complete"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []Doubt `json:"doubts"`
 }
 
@@ -4374,12 +4421,12 @@ func (v *RecentChangesRecentChanges) GetDoubts() []Doubt { return v.Doubts }
 // RecentChangesRecentChangesChangesRecentChange includes the requested fields of the GraphQL type RecentChange.
 // The GraphQL type's documentation follows.
 //
-// The latest change of a node.
+// The latest change to a node.
 type RecentChangesRecentChangesChangesRecentChange struct {
 	// The job, or the table that someone described or deleted.
 	Node Node `json:"node"`
-	// When it happened: when the run began that brought the change. The lineage right before that time is the one before the
-	// change.
+	// When the change happened, which is the start of the run that introduced it. Query the lineage just before this time to
+	// see the previous state.
 	Time time.Time `json:"time"`
 	// What happened.
 	Kind string `json:"kind"`
@@ -4396,9 +4443,9 @@ func (v *RecentChangesRecentChangesChangesRecentChange) GetKind() string { retur
 
 // RecentChangesResponse is returned by RecentChanges on success.
 type RecentChangesResponse struct {
-	// Returns what changed last: jobs that now read or write something else, and tables with other columns, owners or tags. Runs
-	// that change nothing do not count. A node is listed once, with its latest change. What a job reports about a
-	// table, such as its schema, counts as a change of the job.
+	// Returns the most recent changes: jobs whose inputs or outputs changed, and tables whose columns, owners or tags
+	// changed. Runs that change nothing are ignored. Each node is listed once, with its latest change. A change in what a
+	// job reports about a table, such as the table schema, counts as a change to the job.
 	RecentChanges RecentChangesRecentChanges `json:"recentChanges"`
 }
 
@@ -4407,9 +4454,10 @@ func (v *RecentChangesResponse) GetRecentChanges() RecentChangesRecentChanges { 
 
 // RecoverGatewayResponse is returned by RecoverGateway on success.
 type RecoverGatewayResponse struct {
-	// Ends the loss of a quorum: the gateway that receives this request founds a new cluster with its catalog. Members that
-	// run on an empty folder join it, and all others are removed. Changes that only lost gateways had are lost. It is
-	// refused if there is a quorum, or if another gateway has newer changes.
+	// Recovers from a lost quorum. The gateway that receives this request starts a new cluster from its copy of the
+	// Headwater catalog. Members running with an empty directory join the new cluster, and all other members are removed.
+	// Changes stored only on lost gateways are lost. The request is rejected if a quorum exists or another gateway has newer
+	// changes.
 	Answer Change `json:"answer"`
 }
 
@@ -4438,7 +4486,7 @@ func (v *RegionalName) GetName() string { return v.Name }
 // RegionsAndTableCatalog includes the requested fields of the GraphQL type Catalog.
 // The GraphQL type's documentation follows.
 //
-// The catalog: the decisions of people about regions, names and global tables, which all gateways share.
+// The Headwater catalog: the settings that people maintain for regions, names and global tables. All gateways share it.
 type RegionsAndTableCatalog struct {
 	// The regions, sorted by name.
 	Regions []RegionsAndTableCatalogRegionsCatalogRegion `json:"regions"`
@@ -4461,7 +4509,7 @@ func (v *RegionsAndTableCatalog) GetGlobalTable() RegionsAndTableCatalogGlobalTa
 //
 // A logical table whose data is stored in several regions.
 type RegionsAndTableCatalogGlobalTable struct {
-	// Whether people declared the table. Otherwise it disappears with the last member that a data catalog lists.
+	// Whether the table was declared manually. If not, it disappears once no data catalog lists any of its members.
 	Declared bool `json:"declared"`
 }
 
@@ -4471,7 +4519,7 @@ func (v *RegionsAndTableCatalogGlobalTable) GetDeclared() bool { return v.Declar
 // RegionsAndTableCatalogRegionsCatalogRegion includes the requested fields of the GraphQL type CatalogRegion.
 // The GraphQL type's documentation follows.
 //
-// A region in the catalog.
+// A region in the Headwater catalog.
 type RegionsAndTableCatalogRegionsCatalogRegion struct {
 	// The name of the region.
 	Name string `json:"name"`
@@ -4482,8 +4530,9 @@ func (v *RegionsAndTableCatalogRegionsCatalogRegion) GetName() string { return v
 
 // RegionsAndTableResponse is returned by RegionsAndTable on success.
 type RegionsAndTableResponse struct {
-	// Returns the catalog as this gateway knows it. That also works without a quorum of gateways; `ageSeconds` tells how old
-	// the data can be. `headwater serve` has a catalog of its own. A region behind gateways returns an UNAVAILABLE error.
+	// Returns this gateway's copy of the Headwater catalog. This works even if the gateways have no quorum; `ageSeconds`
+	// shows how stale the copy may be. `headwater serve` has its own catalog. A region behind gateways returns an
+	// UNAVAILABLE error.
 	Catalog RegionsAndTableCatalog `json:"catalog"`
 }
 
@@ -4493,7 +4542,7 @@ func (v *RegionsAndTableResponse) GetCatalog() RegionsAndTableCatalog { return v
 // RegionsCatalog includes the requested fields of the GraphQL type Catalog.
 // The GraphQL type's documentation follows.
 //
-// The catalog: the decisions of people about regions, names and global tables, which all gateways share.
+// The Headwater catalog: the settings that people maintain for regions, names and global tables. All gateways share it.
 type RegionsCatalog struct {
 	// The regions, sorted by name.
 	Regions []json.RawMessage `json:"regions"`
@@ -4504,8 +4553,9 @@ func (v *RegionsCatalog) GetRegions() []json.RawMessage { return v.Regions }
 
 // RegionsResponse is returned by Regions on success.
 type RegionsResponse struct {
-	// Returns the catalog as this gateway knows it. That also works without a quorum of gateways; `ageSeconds` tells how old
-	// the data can be. `headwater serve` has a catalog of its own. A region behind gateways returns an UNAVAILABLE error.
+	// Returns this gateway's copy of the Headwater catalog. This works even if the gateways have no quorum; `ageSeconds`
+	// shows how stale the copy may be. `headwater serve` has its own catalog. A region behind gateways returns an
+	// UNAVAILABLE error.
 	Catalog RegionsCatalog `json:"catalog"`
 }
 
@@ -4514,7 +4564,7 @@ func (v *RegionsResponse) GetCatalog() RegionsCatalog { return v.Catalog }
 
 // RemoveAliasResponse is returned by RemoveAlias on success.
 type RemoveAliasResponse struct {
-	// Removes an alias. That is refused if a data store would then belong to two global tables.
+	// Removes an alias. Fails if a data store would then belong to two global tables.
 	Answer Change `json:"answer"`
 }
 
@@ -4523,7 +4573,7 @@ func (v *RemoveAliasResponse) GetAnswer() Change { return v.Answer }
 
 // RemoveDeadlineResponse is returned by RemoveDeadline on success.
 type RemoveDeadlineResponse struct {
-	// Removes a deadline from the catalog, with its signatures.
+	// Removes a deadline and its sign-offs from the Headwater catalog.
 	Answer Change `json:"answer"`
 }
 
@@ -4541,7 +4591,7 @@ func (v *RemoveFilterResponse) GetAnswer() Change { return v.Answer }
 
 // RemoveGlobalTableResponse is returned by RemoveGlobalTable on success.
 type RemoveGlobalTableResponse struct {
-	// Removes a global table. That is refused while it has members that come from a data catalog.
+	// Removes a global table. Fails if the table still has members that come from a data catalog.
 	Answer Change `json:"answer"`
 }
 
@@ -4577,7 +4627,7 @@ func (v *RemoveNoticeResponse) GetAnswer() Change { return v.Answer }
 
 // RemoveNotificationRuleResponse is returned by RemoveNotificationRule on success.
 type RemoveNotificationRuleResponse struct {
-	// Removes a rule for notifications.
+	// Removes a notification rule.
 	Answer Change `json:"answer"`
 }
 
@@ -4586,7 +4636,7 @@ func (v *RemoveNotificationRuleResponse) GetAnswer() Change { return v.Answer }
 
 // RemovePolicyResponse is returned by RemovePolicy on success.
 type RemovePolicyResponse struct {
-	// Removes the policy of a tag, so that all readers see the nodes that have it. It requires the role admin.
+	// Removes a tag's policy, so that all readers can see nodes with that tag. Requires the admin role.
 	Answer Change `json:"answer"`
 }
 
@@ -4595,7 +4645,7 @@ func (v *RemovePolicyResponse) GetAnswer() Change { return v.Answer }
 
 // RemoveRegionResponse is returned by RemoveRegion on success.
 type RemoveRegionResponse struct {
-	// Removes a region. That is refused while rules, aliases or global tables use it; the error lists them.
+	// Removes a region. Fails if any rules, aliases or global tables still use the region. The error lists them.
 	Answer Change `json:"answer"`
 }
 
@@ -4604,7 +4654,8 @@ func (v *RemoveRegionResponse) GetAnswer() Change { return v.Answer }
 
 // RemoveTagDefinitionResponse is returned by RemoveTagDefinition on success.
 type RemoveTagDefinitionResponse struct {
-	// Removes the definition of a tag that no rule sets. The tag stays where producers and editors have put it.
+	// Removes a tag's definition, provided that no rule sets the tag. The tag stays on the nodes where producers and editors
+	// set it.
 	Answer Change `json:"answer"`
 }
 
@@ -4632,15 +4683,15 @@ func (v *ReopenDoubtsResponse) GetAnswer() Change { return v.Answer }
 // ReportInfo includes the requested fields of the GraphQL type ReportInfo.
 // The GraphQL type's documentation follows.
 //
-// A report that can be asked for.
+// An available report.
 type ReportInfo struct {
 	// The name for `Query.report`.
 	Name string `json:"name"`
-	// The title, for people.
+	// The display title.
 	Title string `json:"title"`
-	// What it shows.
+	// What the report shows.
 	Description string `json:"description"`
-	// Its options.
+	// The report's options.
 	Options []ReportInfoOptionsReportOption `json:"options"`
 }
 
@@ -4659,15 +4710,15 @@ func (v *ReportInfo) GetOptions() []ReportInfoOptionsReportOption { return v.Opt
 // ReportInfoOptionsReportOption includes the requested fields of the GraphQL type ReportOption.
 // The GraphQL type's documentation follows.
 //
-// A setting of a report.
+// A report option.
 type ReportInfoOptionsReportOption struct {
 	// The name of the option.
 	Name string `json:"name"`
-	// What it does.
+	// What the option does.
 	Description string `json:"description"`
-	// The value that it has unless it is set.
+	// The default value.
 	Default string `json:"default"`
-	// The values that it can have. If the list is empty, it is a whole number.
+	// The allowed values. If the list is empty, the option takes a whole number.
 	Choices []string `json:"choices"`
 }
 
@@ -4685,15 +4736,15 @@ func (v *ReportInfoOptionsReportOption) GetChoices() []string { return v.Choices
 
 // ReportOfTagResponse is returned by ReportOfTag on success.
 type ReportOfTagResponse struct {
-	// Returns a report on the whole graph. For a small graph it is computed for the request. For a large one the answer has
-	// the last result with its age, and the next one is computed in the background.
+	// Returns a report on the whole graph. For a small graph, the report is computed on request. For a large graph, you get
+	// the most recent result and its age, while a new result is computed in the background.
 	Answer json.RawMessage `json:"answer"`
 }
 
 // GetAnswer returns ReportOfTagResponse.Answer, and is useful for accessing the field via an interface.
 func (v *ReportOfTagResponse) GetAnswer() json.RawMessage { return v.Answer }
 
-// A value for an option of a report.
+// A value for a report option.
 type ReportOptionInput struct {
 	// The name of the option.
 	Name string `json:"name"`
@@ -4709,8 +4760,8 @@ func (v *ReportOptionInput) GetValue() string { return v.Value }
 
 // ReportResponse is returned by Report on success.
 type ReportResponse struct {
-	// Returns a report on the whole graph. For a small graph it is computed for the request. For a large one the answer has
-	// the last result with its age, and the next one is computed in the background.
+	// Returns a report on the whole graph. For a small graph, the report is computed on request. For a large graph, you get
+	// the most recent result and its age, while a new result is computed in the background.
 	Answer json.RawMessage `json:"answer"`
 }
 
@@ -4720,16 +4771,16 @@ func (v *ReportResponse) GetAnswer() json.RawMessage { return v.Answer }
 // ReportRowsReport includes the requested fields of the GraphQL type Report.
 // The GraphQL type's documentation follows.
 //
-// A table about the whole graph.
+// An analysis of the whole graph, in table form.
 type ReportRowsReport struct {
-	// Whether there is a result. If not, the first one is being computed: all lists are empty, `complete` is false, and the
-	// client should ask again.
+	// Whether a result is available. If false, the first result is still being computed: all lists are empty, `complete` is
+	// false, and you should retry later.
 	Ready bool `json:"ready"`
-	// The time of the state of the graph that the result describes. It is null unless `ready`.
+	// The point in time that the result describes. Null unless `ready` is true.
 	Time time.Time `json:"time"`
 	// A few figures about the whole report, regardless of filters.
 	Summary []ReportRowsReportSummaryReportFigure `json:"summary"`
-	// What could not be known, in sentences.
+	// Notes on anything that the report could not determine.
 	Notes []string `json:"notes"`
 	// The columns, in the order of `ReportRow.cells`.
 	Columns []ReportRowsReportColumnsReportColumn `json:"columns"`
@@ -4737,17 +4788,17 @@ type ReportRowsReport struct {
 	Rows []ReportRowsReportRowsReportRow `json:"rows"`
 	// The number of rows on all pages.
 	TotalCount int `json:"totalCount"`
-	// The number of further rows of the selected kinds that were found, but are too many to be listed.
+	// The number of additional rows of the selected kinds that were omitted because there are too many to list.
 	OmittedCount int `json:"omittedCount"`
-	// The number of selected rows that are findings. Omitted ones count unless a namespace or an owner is selected.
+	// The number of selected rows that are findings. This includes omitted rows, unless you filter by namespace or owner.
 	FindingCount int `json:"findingCount"`
 	// Whether everything was examined, no row is omitted, and all regions responded.
 	Complete bool `json:"complete"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []Doubt `json:"doubts"`
 }
 
@@ -4795,7 +4846,7 @@ func (v *ReportRowsReport) GetDoubts() []Doubt { return v.Doubts }
 //
 // A column of a report.
 type ReportRowsReportColumnsReportColumn struct {
-	// The title, for people.
+	// The display title.
 	Title string `json:"title"`
 	// The type of its values.
 	Type string `json:"type"`
@@ -4814,7 +4865,7 @@ func (v *ReportRowsReportColumnsReportColumn) GetType() string { return v.Type }
 type ReportRowsReportRowsReportRow struct {
 	// The name of one of `Report.kinds`.
 	Kind string `json:"kind"`
-	// The name of the node, followed by # and the path for a column, or the name of the group.
+	// The name of the node or group. For a column, the name is followed by # and the column path.
 	Name string `json:"name"`
 	// The namespace of the node or the group, if it has one.
 	Namespace string `json:"namespace"`
@@ -4844,7 +4895,7 @@ func (v *ReportRowsReportRowsReportRow) GetCells() []ReportRowsReportRowsReportR
 // ReportRowsReportRowsReportRowCellsReportValue includes the requested fields of the GraphQL type ReportValue.
 // The GraphQL type's documentation follows.
 //
-// A value in a report. If it is not known, it has neither a text nor a number.
+// A value in a report. If the value is unknown, both `text` and `number` are null.
 type ReportRowsReportRowsReportRowCellsReportValue struct {
 	ReportValue `json:"-"`
 }
@@ -4915,9 +4966,9 @@ func (v *ReportRowsReportRowsReportRowCellsReportValue) __premarshalJSON() (*__p
 // ReportRowsReportSummaryReportFigure includes the requested fields of the GraphQL type ReportFigure.
 // The GraphQL type's documentation follows.
 //
-// A figure about a whole report.
+// A summary figure for a whole report.
 type ReportRowsReportSummaryReportFigure struct {
-	// What it measures.
+	// What the figure measures.
 	Label string `json:"label"`
 	// The type of the value.
 	Type string `json:"type"`
@@ -4939,7 +4990,7 @@ func (v *ReportRowsReportSummaryReportFigure) GetValue() ReportRowsReportSummary
 // ReportRowsReportSummaryReportFigureValueReportValue includes the requested fields of the GraphQL type ReportValue.
 // The GraphQL type's documentation follows.
 //
-// A value in a report. If it is not known, it has neither a text nor a number.
+// A value in a report. If the value is unknown, both `text` and `number` are null.
 type ReportRowsReportSummaryReportFigureValueReportValue struct {
 	ReportValue `json:"-"`
 }
@@ -5011,8 +5062,8 @@ func (v *ReportRowsReportSummaryReportFigureValueReportValue) __premarshalJSON()
 
 // ReportRowsResponse is returned by ReportRows on success.
 type ReportRowsResponse struct {
-	// Returns a report on the whole graph. For a small graph it is computed for the request. For a large one the answer has
-	// the last result with its age, and the next one is computed in the background.
+	// Returns a report on the whole graph. For a small graph, the report is computed on request. For a large graph, you get
+	// the most recent result and its age, while a new result is computed in the background.
 	Report ReportRowsReport `json:"report"`
 }
 
@@ -5022,11 +5073,11 @@ func (v *ReportRowsResponse) GetReport() ReportRowsReport { return v.Report }
 // ReportValue includes the GraphQL fields of ReportValue requested by the fragment ReportValue.
 // The GraphQL type's documentation follows.
 //
-// A value in a report. If it is not known, it has neither a text nor a number.
+// A value in a report. If the value is unknown, both `text` and `number` are null.
 type ReportValue struct {
 	// The value, if its type is TEXT.
 	Text string `json:"text"`
-	// The value, if it has another type.
+	// The value, if its type is not TEXT.
 	Number *float64 `json:"number"`
 	// Whether the value is an estimate.
 	Estimated bool `json:"estimated"`
@@ -5052,7 +5103,7 @@ func (v *ReportsResponse) GetAnswer() []ReportInfo { return v.Answer }
 
 // ResolveFlagResponse is returned by ResolveFlag on success.
 type ResolveFlagResponse struct {
-	// Closes a flag. Accepting one that has `from` removes or declares its flow, as `declare` does.
+	// Closes a flag. If you accept a flag that has `from`, its edge is removed or declared, as with `declare`.
 	Answer Change `json:"answer"`
 }
 
@@ -5068,11 +5119,11 @@ type RetireJobsAnswer struct {
 	Applied bool `json:"applied"`
 	// The number of jobs.
 	Count int `json:"count"`
-	// The number of selected jobs that stay because they have created a view.
+	// The number of selected jobs that are kept because they created a view.
 	Spared int `json:"spared"`
-	// The first of them, those that have not run for longest first.
+	// Up to `first` of the jobs, longest idle first.
 	Jobs []RetireJobsAnswerJobsIdleJob `json:"jobs"`
-	// The regions that have not responded. After `apply`, repeat the change for them.
+	// The regions that did not respond. If you used `apply`, repeat the change for these regions.
 	Gaps []Gap `json:"gaps"`
 }
 
@@ -5096,17 +5147,17 @@ func (v *RetireJobsAnswer) GetGaps() []Gap { return v.Gaps }
 //
 // A job that is dormant or one-off.
 type RetireJobsAnswerJobsIdleJob struct {
-	// Its region.
+	// The region.
 	Region string `json:"region"`
-	// Its namespace.
+	// The namespace.
 	Namespace string `json:"namespace"`
-	// Its name.
+	// The name.
 	Name string `json:"name"`
-	// Its environment, or null for production.
+	// The job's environment, or null for production.
 	Environment string `json:"environment"`
-	// Its activity before the retirement.
+	// The job's activity before it was retired.
 	Activity string `json:"activity"`
-	// When its last run began.
+	// When the job's last run started.
 	LastRunAt time.Time `json:"lastRunAt"`
 }
 
@@ -5130,8 +5181,8 @@ func (v *RetireJobsAnswerJobsIdleJob) GetLastRunAt() time.Time { return v.LastRu
 
 // RetireJobsResponse is returned by RetireJobs on success.
 type RetireJobsResponse struct {
-	// Ends dormant and one-off jobs, except those that have created a view which still exists. A job that runs again comes back.
-	// All selectors that are set must match.
+	// Retires dormant and one-off jobs, except jobs that created a view that still exists. A retired job returns if it runs
+	// again. All selectors that you set must match.
 	Answer RetireJobsAnswer `json:"answer"`
 }
 
@@ -5141,27 +5192,27 @@ func (v *RetireJobsResponse) GetAnswer() RetireJobsAnswer { return v.Answer }
 // RetractAnswer includes the requested fields of the GraphQL type Retraction.
 // The GraphQL type's documentation follows.
 //
-// What a retraction has done, or would do.
+// The result or preview of a retraction.
 type RetractAnswer struct {
 	// False for a preview.
 	Applied bool `json:"applied"`
-	// The number of selected reports. A report is what one message says about one job or data store.
+	// The number of selected records. A record is what one message says about one job or data store.
 	Reports int `json:"reports"`
-	// How many of the reports were selected by their event time, because their arrival is not on record.
+	// The number of records that were selected by event time because their arrival time is unknown.
 	Estimated int `json:"estimated"`
-	// The number of jobs and data stores that return.
+	// The number of jobs and data stores that are restored.
 	Added int `json:"added"`
-	// The number of jobs and data stores whose own current report changes.
+	// The number of jobs and data stores whose own current record changes.
 	Changed int `json:"changed"`
 	// The number of jobs and data stores that disappear.
 	Deleted int `json:"deleted"`
-	// What can't be restored exactly, in words.
+	// Notes on anything that cannot be restored exactly.
 	Caveats []string `json:"caveats"`
-	// Who sent the other reports.
+	// Who sent the records that have a known arrival time.
 	Senders []RetractAnswerSendersReportSender `json:"senders"`
-	// The first of these changes, deletions first. Changes of past lineage and of runs are not listed.
+	// Up to `first` of the changes, starting with deletions. Changes to historical lineage and to runs are not listed.
 	Changes []undo.Change `json:"changes"`
-	// The regions that have not responded. After `apply`, repeat the retraction for them.
+	// The regions that did not respond. If you used `apply`, repeat the retraction for these regions.
 	Gaps []Gap `json:"gaps"`
 }
 
@@ -5198,19 +5249,19 @@ func (v *RetractAnswer) GetGaps() []Gap { return v.Gaps }
 // RetractAnswerSendersReportSender includes the requested fields of the GraphQL type ReportSender.
 // The GraphQL type's documentation follows.
 //
-// The selected reports of one client and source in one region.
+// The selected records from one client and one `source` in one region.
 type RetractAnswerSendersReportSender struct {
 	// The region.
 	Region string `json:"region"`
-	// The identity, such as `token airflow`. It is null for what the server has read itself.
+	// The client's identity, such as `token airflow`. Null for data that the server read itself.
 	Client string `json:"client"`
-	// The source, as `retract` takes it.
+	// Where the records came from, in the format of the `source` argument of `retract`.
 	Source string `json:"source"`
-	// The number of reports.
+	// The number of records.
 	Reports int `json:"reports"`
-	// When the first one arrived.
+	// When the first record arrived.
 	FirstArrival time.Time `json:"firstArrival"`
-	// When the last one arrived.
+	// When the last record arrived.
 	LastArrival time.Time `json:"lastArrival"`
 }
 
@@ -5234,8 +5285,8 @@ func (v *RetractAnswerSendersReportSender) GetLastArrival() time.Time { return v
 
 // RetractResponse is returned by Retract on success.
 type RetractResponse struct {
-	// Removes the reports that arrived in a span of time, and restores what they had replaced. All selectors that are set must
-	// match, and `apply` needs at least one. A retraction can't be undone. It is safe to repeat.
+	// Removes the lineage that arrived during a time range, and restores what it replaced. All selectors that you set must
+	// match, and `apply` requires at least one selector. A retraction cannot be undone. It is safe to retry.
 	Answer RetractAnswer `json:"answer"`
 }
 
@@ -5247,23 +5298,23 @@ func (v *RetractResponse) GetAnswer() RetractAnswer { return v.Answer }
 //
 // Why a node is late or wrong.
 type RootCauseAnswer struct {
-	// The node that was asked about.
+	// The requested node.
 	Root Node `json:"root"`
-	// The findings upstream that no other finding explains, the most likely first.
+	// The findings upstream that no other finding explains, most likely first.
 	Suspects []RootCauseAnswerSuspectsRootCauseSuspect `json:"suspects"`
 	// The number of suspects, including those beyond `first`.
 	SuspectCount int `json:"suspectCount"`
-	// The number of data stores and processes that were examined.
+	// The number of data stores and jobs that were examined.
 	Examined int `json:"examined"`
 	// Whether the limit was not reached, and all regions responded.
 	Complete bool `json:"complete"`
-	// Why not everything upstream was examined, or null if it was.
+	// Why some upstream nodes were not examined, or null if all were.
 	Truncated Truncation `json:"truncated"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []Doubt `json:"doubts"`
 }
 
@@ -5301,17 +5352,17 @@ func (v *RootCauseAnswer) GetDoubts() []Doubt { return v.Doubts }
 type RootCauseAnswerSuspectsRootCauseSuspect struct {
 	// What is wrong.
 	Cause Finding `json:"cause"`
-	// A number from 0 to 1 that orders the suspects. It is no probability.
+	// A score from 0 to 1 that ranks the suspects. It is not a probability.
 	Score float64 `json:"score"`
-	// What has raised or lowered the score, in words.
+	// The factors that raised or lowered the score.
 	Why []string `json:"why"`
-	// The number of steps on the path. A process and what it writes are one.
+	// The number of steps in the path. A job and its output count as one step.
 	Hops int `json:"hops"`
-	// The data stores and processes from the suspect to the root, on a shortest way.
+	// The data stores and jobs on a shortest path from the suspect to the root.
 	Path []Node `json:"path"`
-	// The first 100 of the findings between it and the root that it explains, the oldest first.
+	// The first 100 findings that this suspect explains between itself and the root, oldest first.
 	Consequences []Finding `json:"consequences"`
-	// The number of all of these.
+	// The total number of consequences.
 	ConsequenceCount int `json:"consequenceCount"`
 }
 
@@ -5340,23 +5391,24 @@ func (v *RootCauseAnswerSuspectsRootCauseSuspect) GetConsequenceCount() int {
 
 // RootCauseResponse is returned by RootCause on success.
 type RootCauseResponse struct {
-	// Returns why a node is late or wrong: the problems and changes upstream of it, with those that follow from others set apart. For
-	// a column, only the data stores that it depends on count.
+	// Explains why a node is late or wrong. Returns the problems and changes upstream of the node, and separates causes from
+	// their consequences. For a column, only the data stores that the column depends on are considered.
 	Answer RootCauseAnswer `json:"answer"`
 }
 
 // GetAnswer returns RootCauseResponse.Answer, and is useful for accessing the field via an interface.
 func (v *RootCauseResponse) GetAnswer() RootCauseAnswer { return v.Answer }
 
-// A condition that all changed rows satisfy, before and after the change. It has either values, or one or both ends of a range.
+// A condition that all changed rows satisfy, both before and after the change. Specify either a list of values, or one or
+// both ends of a range.
 type RowCondition struct {
 	// A column of the data store that changes.
 	Column string `json:"column"`
 	// The values that the column can have.
 	Values []string `json:"values"`
-	// Its lowest value: a number, or a day such as 2026-03-01.
+	// The column's lowest value: a number, or a date such as 2026-03-01.
 	From string `json:"from"`
-	// Its highest value.
+	// The column's highest value.
 	To string `json:"to"`
 }
 
@@ -5375,17 +5427,19 @@ func (v *RowCondition) GetTo() string { return v.To }
 // RunData includes the GraphQL fields of RunData requested by the fragment RunData.
 // The GraphQL type's documentation follows.
 //
-// A data store as one run has read or written it.
+// One input or output of a run.
 type RunData struct {
 	// The namespace of the data store.
 	Namespace string `json:"namespace"`
 	// The name of the data store.
 	Name string `json:"name"`
-	// The partitions, or none if they are not known. A read can have a range of days, with open ends: `dt=2026-03-01..2026-03-07`.
+	// The partitions, or an empty list if unknown. For a read, an entry can be a date range such as
+	// `dt=2026-03-01..2026-03-07`. Either end of a range can be open.
 	Partitions []string `json:"partitions"`
-	// How it is known that the run has used the data store.
+	// How Headwater knows that the run used the data store.
 	Basis string `json:"basis"`
-	// When all of an output had been written again, or null if it has not. Only set for the run itself and its completed consumers.
+	// When the output was completely overwritten, or null if it has not been. Set only for the requested run and its
+	// completed consumers.
 	ReplacedAt time.Time `json:"replacedAt"`
 }
 
@@ -5411,21 +5465,22 @@ func (v *RunData) GetReplacedAt() time.Time { return v.ReplacedAt }
 type RunLineageAnswer struct {
 	// The run.
 	Run RunLineageAnswerRunLineageRun `json:"run"`
-	// The links from the runs whose writes were in its inputs when it read them, the newest first.
+	// Links from the runs that wrote the data that this run read, newest first.
 	Producers []RunLineageAnswerProducersRunLink `json:"producers"`
-	// One link to each run that has read its outputs before they were written again, directly or through other runs; the nearest first.
+	// One link to each run that read this run's outputs before they were overwritten, either directly or through other runs.
+	// The nearest runs come first.
 	Consumers []RunLineageAnswerConsumersRunLink `json:"consumers"`
 	// Runs before this time have expired, and are not among the producers.
 	RetainedSince time.Time `json:"retainedSince"`
 	// Whether no limit was reached and all regions responded.
 	Complete bool `json:"complete"`
-	// Why the answer was cut, or null. It cannot be continued.
+	// Why the answer was truncated, or null if it was not. You cannot fetch the remainder with a cursor.
 	Truncated Truncation `json:"truncated"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []Doubt `json:"doubts"`
 }
 
@@ -5459,17 +5514,17 @@ func (v *RunLineageAnswer) GetDoubts() []Doubt { return v.Doubts }
 // RunLineageAnswerConsumersRunLink includes the requested fields of the GraphQL type RunLink.
 // The GraphQL type's documentation follows.
 //
-// Data that one run has written and another has read.
+// Data that one run wrote and another run read.
 type RunLineageAnswerConsumersRunLink struct {
-	// The run that has read them, directly or through views.
+	// The run that read the data, directly or through views.
 	Reader RunLineageAnswerConsumersRunLinkReaderLineageRun `json:"reader"`
-	// The run that has written them.
+	// The run that wrote the data.
 	Writer RunLineageAnswerConsumersRunLinkWriterLineageRun `json:"writer"`
-	// The output of the writer, with those of its partitions that the reader may have read.
+	// The writer's output, with the partitions that the reader may have read.
 	Through RunLineageAnswerConsumersRunLinkThroughRunData `json:"through"`
 	// What the link is inferred from.
 	Evidence string `json:"evidence"`
-	// The number of links from the run that was asked about, including this one.
+	// The number of links from the requested run, including this link.
 	Distance int `json:"distance"`
 }
 
@@ -5497,7 +5552,8 @@ func (v *RunLineageAnswerConsumersRunLink) GetDistance() int { return v.Distance
 // RunLineageAnswerConsumersRunLinkReaderLineageRun includes the requested fields of the GraphQL type LineageRun.
 // The GraphQL type's documentation follows.
 //
-// A run with the data stores that it has used. For a failed or open run, these are the ones that it set out to use.
+// A run and the data stores that it used. For a failed or unfinished run, these are the data stores that it intended to
+// use.
 type RunLineageAnswerConsumersRunLinkReaderLineageRun struct {
 	LineageRun `json:"-"`
 }
@@ -5594,13 +5650,14 @@ func (v *RunLineageAnswerConsumersRunLinkReaderLineageRun) __premarshalJSON() (*
 // RunLineageAnswerConsumersRunLinkThroughRunData includes the requested fields of the GraphQL type RunData.
 // The GraphQL type's documentation follows.
 //
-// A data store as one run has read or written it.
+// One input or output of a run.
 type RunLineageAnswerConsumersRunLinkThroughRunData struct {
 	// The namespace of the data store.
 	Namespace string `json:"namespace"`
 	// The name of the data store.
 	Name string `json:"name"`
-	// The partitions, or none if they are not known. A read can have a range of days, with open ends: `dt=2026-03-01..2026-03-07`.
+	// The partitions, or an empty list if unknown. For a read, an entry can be a date range such as
+	// `dt=2026-03-01..2026-03-07`. Either end of a range can be open.
 	Partitions []string `json:"partitions"`
 }
 
@@ -5618,7 +5675,8 @@ func (v *RunLineageAnswerConsumersRunLinkThroughRunData) GetPartitions() []strin
 // RunLineageAnswerConsumersRunLinkWriterLineageRun includes the requested fields of the GraphQL type LineageRun.
 // The GraphQL type's documentation follows.
 //
-// A run with the data stores that it has used. For a failed or open run, these are the ones that it set out to use.
+// A run and the data stores that it used. For a failed or unfinished run, these are the data stores that it intended to
+// use.
 type RunLineageAnswerConsumersRunLinkWriterLineageRun struct {
 	// The ID that the producer gave the run.
 	RunId string `json:"runId"`
@@ -5630,11 +5688,11 @@ func (v *RunLineageAnswerConsumersRunLinkWriterLineageRun) GetRunId() string { r
 // RunLineageAnswerProducersRunLink includes the requested fields of the GraphQL type RunLink.
 // The GraphQL type's documentation follows.
 //
-// Data that one run has written and another has read.
+// Data that one run wrote and another run read.
 type RunLineageAnswerProducersRunLink struct {
-	// The run that has written them.
+	// The run that wrote the data.
 	Writer RunLineageAnswerProducersRunLinkWriterLineageRun `json:"writer"`
-	// The output of the writer, with those of its partitions that the reader may have read.
+	// The writer's output, with the partitions that the reader may have read.
 	Through RunLineageAnswerProducersRunLinkThroughRunData `json:"through"`
 	// What the link is inferred from.
 	Evidence string `json:"evidence"`
@@ -5656,13 +5714,14 @@ func (v *RunLineageAnswerProducersRunLink) GetEvidence() string { return v.Evide
 // RunLineageAnswerProducersRunLinkThroughRunData includes the requested fields of the GraphQL type RunData.
 // The GraphQL type's documentation follows.
 //
-// A data store as one run has read or written it.
+// One input or output of a run.
 type RunLineageAnswerProducersRunLinkThroughRunData struct {
 	// The namespace of the data store.
 	Namespace string `json:"namespace"`
 	// The name of the data store.
 	Name string `json:"name"`
-	// The partitions, or none if they are not known. A read can have a range of days, with open ends: `dt=2026-03-01..2026-03-07`.
+	// The partitions, or an empty list if unknown. For a read, an entry can be a date range such as
+	// `dt=2026-03-01..2026-03-07`. Either end of a range can be open.
 	Partitions []string `json:"partitions"`
 }
 
@@ -5680,15 +5739,16 @@ func (v *RunLineageAnswerProducersRunLinkThroughRunData) GetPartitions() []strin
 // RunLineageAnswerProducersRunLinkWriterLineageRun includes the requested fields of the GraphQL type LineageRun.
 // The GraphQL type's documentation follows.
 //
-// A run with the data stores that it has used. For a failed or open run, these are the ones that it set out to use.
+// A run and the data stores that it used. For a failed or unfinished run, these are the data stores that it intended to
+// use.
 type RunLineageAnswerProducersRunLinkWriterLineageRun struct {
-	// Its process.
+	// The run's job.
 	Process Node `json:"process"`
 	// The ID that the producer gave the run.
 	RunId string `json:"runId"`
 	// START, COMPLETE, FAIL or ABORT.
 	State string `json:"state"`
-	// The time of its earliest event.
+	// The time of the run's earliest event.
 	StartedAt time.Time `json:"startedAt"`
 }
 
@@ -5709,10 +5769,11 @@ func (v *RunLineageAnswerProducersRunLinkWriterLineageRun) GetStartedAt() time.T
 // RunLineageAnswerRunLineageRun includes the requested fields of the GraphQL type LineageRun.
 // The GraphQL type's documentation follows.
 //
-// A run with the data stores that it has used. For a failed or open run, these are the ones that it set out to use.
+// A run and the data stores that it used. For a failed or unfinished run, these are the data stores that it intended to
+// use.
 type RunLineageAnswerRunLineageRun struct {
 	LineageRun `json:"-"`
-	// What it has read.
+	// What the run read.
 	Inputs []RunData `json:"inputs"`
 }
 
@@ -5801,8 +5862,8 @@ func (v *RunLineageAnswerRunLineageRun) __premarshalJSON() (*__premarshalRunLine
 
 // RunLineageResponse is returned by RunLineage on success.
 type RunLineageResponse struct {
-	// Returns what one run has read and written, which runs had written its inputs, and which have consumed its outputs since.
-	// The error is NOT_FOUND if the run was not reported or has expired.
+	// Returns what one run read and wrote, which runs wrote its inputs, and which runs have since read its outputs. Fails
+	// with NOT_FOUND if the run was never reported or has expired.
 	Answer RunLineageAnswer `json:"answer"`
 }
 
@@ -5812,29 +5873,29 @@ func (v *RunLineageResponse) GetAnswer() RunLineageAnswer { return v.Answer }
 // RunsAnswer includes the requested fields of the GraphQL type RunHistory.
 // The GraphQL type's documentation follows.
 //
-// What has happened to a data store or a process, within the retention of runs.
+// The history of a data store or job within the run retention period.
 type RunsAnswer struct {
 	// The node.
 	Node Node `json:"node"`
-	// When it is due next, or null if that is not known.
+	// When the next run or write is due, or null if unknown.
 	Due *RunsAnswerDue `json:"due"`
-	// The runs of a process, the newest first.
+	// The runs of a job, newest first.
 	Runs []RunsAnswerRunsRunRecord `json:"runs"`
-	// The writes of a data store, the newest first.
+	// The writes to a data store, newest first.
 	Writes []RunsAnswerWritesWriteRecord `json:"writes"`
-	// The last result of each test of the node, the failed ones first.
+	// The latest result of each test on the node, with failed tests first.
 	Tests []RunsAnswerTestsTestResult `json:"tests"`
-	// Its problems, the newest first, including those that are over.
+	// The node's problems, including resolved ones, newest first.
 	Problems []Finding `json:"problems"`
-	// The value of `at` for the next page of runs or writes, or null on the last.
+	// The value to pass as `at` to get the next page of runs or writes. Null on the last page.
 	Next string `json:"next"`
 	// Whether all regions responded.
 	Complete bool `json:"complete"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []Doubt `json:"doubts"`
 }
 
@@ -5878,9 +5939,9 @@ func (v *RunsAnswer) GetDoubts() []Doubt { return v.Doubts }
 type RunsAnswerDue struct {
 	// The time. It is in the past if the node is late.
 	Time time.Time `json:"time"`
-	// How it is known.
+	// What the due time is based on.
 	Basis string `json:"basis"`
-	// The same in words.
+	// An explanation of the due time.
 	Why string `json:"why"`
 }
 
@@ -5896,25 +5957,25 @@ func (v *RunsAnswerDue) GetWhy() string { return v.Why }
 // RunsAnswerRunsRunRecord includes the requested fields of the GraphQL type RunRecord.
 // The GraphQL type's documentation follows.
 //
-// A run in the history of a process.
+// A run in the history of a job.
 type RunsAnswerRunsRunRecord struct {
 	// The ID that the producer gave the run.
 	RunId string `json:"runId"`
 	// START, COMPLETE, FAIL or ABORT.
 	State string `json:"state"`
-	// The time of its first event.
+	// The time of the run's first event.
 	StartedAt time.Time `json:"startedAt"`
-	// When it ended, or null if it has not.
+	// When the run ended, or null if it has not ended.
 	EndedAt time.Time `json:"endedAt"`
-	// The time that it ran for, if reported.
+	// The run's logical (scheduled) time, if reported.
 	NominalTime time.Time `json:"nominalTime"`
-	// The first 1,000 bytes of its error, if reported.
+	// The first 1,000 bytes of the error message, if reported.
 	Error string `json:"error"`
-	// The number of rows that it wrote, if reported.
+	// The number of rows written, if reported.
 	Rows *float64 `json:"rows"`
-	// Its cost, or else that in the definition of its task, if any.
+	// The run's cost, falling back to the cost in the task definition, if any.
 	Cost *float64 `json:"cost"`
-	// The results of the tests that it reported.
+	// The test results that the run reported.
 	Tests []RunsAnswerRunsRunRecordTestsTestResult `json:"tests"`
 }
 
@@ -5948,13 +6009,13 @@ func (v *RunsAnswerRunsRunRecord) GetTests() []RunsAnswerRunsRunRecordTestsTestR
 // RunsAnswerRunsRunRecordTestsTestResult includes the requested fields of the GraphQL type TestResult.
 // The GraphQL type's documentation follows.
 //
-// The result of a test of quality.
+// The result of a data quality test.
 type RunsAnswerRunsRunRecordTestsTestResult struct {
 	// The name of the test.
 	Name string `json:"name"`
-	// The column that it tests, if any.
+	// The tested column, if any.
 	Column string `json:"column"`
-	// Whether it passed.
+	// Whether the test passed.
 	Passed bool `json:"passed"`
 	// Whether a failure is only a warning.
 	Warning bool `json:"warning"`
@@ -5975,17 +6036,17 @@ func (v *RunsAnswerRunsRunRecordTestsTestResult) GetWarning() bool { return v.Wa
 // RunsAnswerTestsTestResult includes the requested fields of the GraphQL type TestResult.
 // The GraphQL type's documentation follows.
 //
-// The result of a test of quality.
+// The result of a data quality test.
 type RunsAnswerTestsTestResult struct {
 	// The name of the test.
 	Name string `json:"name"`
-	// The column that it tests, if any.
+	// The tested column, if any.
 	Column string `json:"column"`
-	// Whether it passed.
+	// Whether the test passed.
 	Passed bool `json:"passed"`
 	// Whether a failure is only a warning.
 	Warning bool `json:"warning"`
-	// When it was reported.
+	// When the result was reported.
 	Time time.Time `json:"time"`
 }
 
@@ -6007,15 +6068,15 @@ func (v *RunsAnswerTestsTestResult) GetTime() time.Time { return v.Time }
 // RunsAnswerWritesWriteRecord includes the requested fields of the GraphQL type WriteRecord.
 // The GraphQL type's documentation follows.
 //
-// What one run has written to a data store, or a list of its partitions from a catalog.
+// One run's write to a data store, or a partition list from a database catalog.
 type RunsAnswerWritesWriteRecord struct {
-	// When the run completed, or the list arrived.
+	// When the run completed or the partition list arrived.
 	Time time.Time `json:"time"`
-	// The process, or null for a list.
+	// The job, or null for a partition list.
 	Process Node `json:"process"`
 	// The ID of the run.
 	RunId string `json:"runId"`
-	// The partitions, as far as they were reported.
+	// The partitions, if reported.
 	Partitions []string `json:"partitions"`
 	// The number of rows, if reported.
 	Rows *float64 `json:"rows"`
@@ -6038,7 +6099,7 @@ func (v *RunsAnswerWritesWriteRecord) GetRows() *float64 { return v.Rows }
 
 // RunsResponse is returned by Runs on success.
 type RunsResponse struct {
-	// Returns the runs of a process or the writes of a data store, with its tests, its problems and when it is due.
+	// Returns a job's runs or the writes to a data store, along with the node's tests, problems and due time.
 	Answer RunsAnswer `json:"answer"`
 }
 
@@ -6047,8 +6108,8 @@ func (v *RunsResponse) GetAnswer() RunsAnswer { return v.Answer }
 
 // SQLChainResponse is returned by SQLChain on success.
 type SQLChainResponse struct {
-	// Returns the SQL that produces a column or a metric, task by task from its sources on. The SQL of each task is reduced
-	// to what the column needs.
+	// Returns the SQL that produces a column or metric, job by job, starting from its upstream tables. Each job's SQL is
+	// reduced to what the column needs.
 	SqlChain SQLChainSqlChain `json:"sqlChain"`
 }
 
@@ -6058,18 +6119,18 @@ func (v *SQLChainResponse) GetSqlChain() SQLChainSqlChain { return v.SqlChain }
 // SQLChainSqlChain includes the requested fields of the GraphQL type SqlChain.
 // The GraphQL type's documentation follows.
 //
-// The SQL that produces a column, from its sources on: one step per task, reduced to what the column needs.
+// The SQL that produces a column, starting from its upstream tables. There is one step per job, reduced to the SQL that
+// the column needs.
 type SQLChainSqlChain struct {
-	// The steps in the order of the data flow. The last one writes the root.
+	// The steps, from upstream to downstream. The last step writes the root.
 	Steps []SQLChainSqlChainStepsSqlChainStep `json:"steps"`
-	// Whether no limit was reached and all regions responded. Tasks without known SQL are missing in `steps` even if this is
-	// true.
+	// Whether no limit was reached and all regions responded. Even if true, `steps` omits jobs whose SQL is unknown.
 	Complete bool `json:"complete"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []Doubt `json:"doubts"`
 }
 
@@ -6091,17 +6152,17 @@ func (v *SQLChainSqlChain) GetDoubts() []Doubt { return v.Doubts }
 // SQLChainSqlChainStepsSqlChainStep includes the requested fields of the GraphQL type SqlChainStep.
 // The GraphQL type's documentation follows.
 //
-// The SQL with which one task computes one column.
+// The SQL that one job uses to compute one column.
 type SQLChainSqlChainStepsSqlChainStep struct {
-	// The task.
+	// The job.
 	Process Node `json:"process"`
-	// The data store that the task writes.
+	// The data store that the job writes.
 	DataStore Node `json:"dataStore"`
 	// The column of the data store.
 	Column string `json:"column"`
 	// The number of hops between the column and the root.
 	Distance int `json:"distance"`
-	// The shortest SQL found that computes the column, in the dialect of the task.
+	// The shortest SQL found that computes the column, in the dialect of the job.
 	Sql string `json:"sql"`
 	// The conditions under which joins could be removed from the SQL without changing the result.
 	Assumes []string `json:"assumes"`
@@ -6132,7 +6193,7 @@ func (v *SQLChainSqlChainStepsSqlChainStep) GetDialect() string { return v.Diale
 
 // SetAliasResponse is returned by SetAlias on success.
 type SetAliasResponse struct {
-	// Makes one name an alias of another, or changes an alias. An alias cycle is refused.
+	// Makes one name an alias of another, or changes an alias. An alias cycle is rejected.
 	Answer Change `json:"answer"`
 }
 
@@ -6141,7 +6202,7 @@ func (v *SetAliasResponse) GetAnswer() Change { return v.Answer }
 
 // SetDeadlineResponse is returned by SetDeadline on success.
 type SetDeadlineResponse struct {
-	// Marks a data store or a process as core, or changes that. Signatures stay.
+	// Sets or updates the deadline and priority of a data store or job. Existing sign-offs are kept.
 	Answer Change `json:"answer"`
 }
 
@@ -6150,7 +6211,7 @@ func (v *SetDeadlineResponse) GetAnswer() Change { return v.Answer }
 
 // SetFilterResponse is returned by SetFilter on success.
 type SetFilterResponse struct {
-	// Adds or changes a filter, which hides nodes that do not matter in `lineage`. Other queries still show them.
+	// Adds or updates a filter, which hides unimportant nodes from `lineage`. Other queries still show them.
 	Answer Change `json:"answer"`
 }
 
@@ -6159,7 +6220,8 @@ func (v *SetFilterResponse) GetAnswer() Change { return v.Answer }
 
 // SetLayersResponse is returned by SetLayers on success.
 type SetLayersResponse struct {
-	// Sets the layers of the warehouse: a preset, or a list. With neither, the report `layers` detects a preset again.
+	// Sets the warehouse layers from a preset or a list. If you omit both, the `layers` report goes back to detecting a
+	// preset automatically.
 	Answer Change `json:"answer"`
 }
 
@@ -6168,7 +6230,7 @@ func (v *SetLayersResponse) GetAnswer() Change { return v.Answer }
 
 // SetNamespaceRuleResponse is returned by SetNamespaceRule on success.
 type SetNamespaceRuleResponse struct {
-	// Sets whether the tables of a namespace belong to one region, or each region that reports them has its own.
+	// Sets whether the tables in a namespace belong to one region, or are separate tables in each region that reports them.
 	Answer Change `json:"answer"`
 }
 
@@ -6177,8 +6239,8 @@ func (v *SetNamespaceRuleResponse) GetAnswer() Change { return v.Answer }
 
 // SetNamingRuleResponse is returned by SetNamingRule on success.
 type SetNamingRuleResponse struct {
-	// Adds or changes a naming rule, which replaces the namespace and the prefix of names. With such a rule, the tables
-	// `hive.…` of a Trino server can be those of the Hive metastore behind it, for example. A cycle of rules is refused.
+	// Adds or updates a naming rule, which replaces the namespace and prefix of matching names. For example, a rule can map
+	// a Trino server's `hive.…` tables to the Hive metastore behind it. Rules that form a cycle are rejected.
 	Answer Change `json:"answer"`
 }
 
@@ -6187,7 +6249,7 @@ func (v *SetNamingRuleResponse) GetAnswer() Change { return v.Answer }
 
 // SetNoticeResponse is returned by SetNotice on success.
 type SetNoticeResponse struct {
-	// Adds or changes a notice, which is shown with some nodes; see `Node.notices`.
+	// Adds or updates a notice, which is shown on matching nodes. See `Node.notices`.
 	Answer Change `json:"answer"`
 }
 
@@ -6196,7 +6258,7 @@ func (v *SetNoticeResponse) GetAnswer() Change { return v.Answer }
 
 // SetNotificationRuleResponse is returned by SetNotificationRule on success.
 type SetNotificationRuleResponse struct {
-	// Adds or replaces a rule for notifications. It ignores what began before this change.
+	// Adds or replaces a notification rule. The rule ignores anything that began before this change.
 	Answer Change `json:"answer"`
 }
 
@@ -6205,7 +6267,7 @@ func (v *SetNotificationRuleResponse) GetAnswer() Change { return v.Answer }
 
 // SetPolicyResponse is returned by SetPolicy on success.
 type SetPolicyResponse struct {
-	// Adds or replaces the policy of a tag. It requires the role admin.
+	// Adds or replaces a tag's policy. Requires the admin role.
 	Answer Change `json:"answer"`
 }
 
@@ -6232,7 +6294,7 @@ func (v *SetSecurityLevelsResponse) GetAnswer() Change { return v.Answer }
 
 // SetTagRulesResponse is returned by SetTagRules on success.
 type SetTagRulesResponse struct {
-	// Adds or replaces rules that set tags, and defines those of their tags that are not defined.
+	// Adds or replaces tag rules. Any undefined tags that the rules set are defined automatically.
 	Answer Change `json:"answer"`
 }
 
@@ -6244,18 +6306,18 @@ func (v *SetTagRulesResponse) GetAnswer() Change { return v.Answer }
 //
 // The shortest paths between two nodes.
 type ShortestPathsPaths struct {
-	// The paths, each as a list of node IDs that begins with `from` and ends with `to`. If a path enters a data store and
-	// leaves it through a column, it has both.
+	// The paths, each as a list of node IDs that starts with `from` and ends with `to`. If a path enters a data store and
+	// leaves through one of its columns, the list includes both nodes.
 	Paths [][]string `json:"paths"`
 	// The nodes on all paths, sorted by ID.
 	Nodes []Node `json:"nodes"`
-	// Whether these are all shortest paths, or it is certain that there is none.
+	// True if all shortest paths are listed, or if there is definitely no path.
 	Complete bool `json:"complete"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []Doubt `json:"doubts"`
 }
 
@@ -6279,9 +6341,9 @@ func (v *ShortestPathsPaths) GetDoubts() []Doubt { return v.Doubts }
 
 // ShortestPathsResponse is returned by ShortestPaths on success.
 type ShortestPathsResponse struct {
-	// Returns the shortest paths between two nodes along the flow of data. They all have the same length. The list is empty
-	// if there is no path. Between processes there are paths only at PROCESS granularity, between data stores and columns
-	// only at the others.
+	// Returns the shortest downstream paths from one node to another, or an empty list if there is no path. All paths have
+	// the same length. Use PROCESS granularity for paths between jobs, and the other granularities for paths between data
+	// stores or columns.
 	Paths ShortestPathsPaths `json:"paths"`
 }
 
@@ -6290,7 +6352,8 @@ func (v *ShortestPathsResponse) GetPaths() ShortestPathsPaths { return v.Paths }
 
 // SignDeadlineResponse is returned by SignDeadline on success.
 type SignDeadlineResponse struct {
-	// Records that an owner promises to finish their tasks on a chain by the times that are asked of them now. It is safe to repeat.
+	// Records an owner's commitment to finish their jobs in a deadline's dependency chain by the currently required times.
+	// It is safe to retry.
 	Answer Change `json:"answer"`
 }
 
@@ -6323,29 +6386,31 @@ func (v *SomeOwnersNearNodeConnection) GetNodes() []Node { return v.Nodes }
 
 // SomeOwnersResponse is returned by SomeOwners on success.
 type SomeOwnersResponse struct {
-	// Searches data stores, columns and processes. Deleted nodes are not found.
+	// Searches data stores, columns and jobs. Deleted nodes are excluded.
 	//
-	// Names and paths of columns that contain the text come first: exact matches, then names that begin with it, then names
-	// that end in it as a word, then names with a word that begins with it, then the others.
+	// Names and column paths that contain the search text come first, in this order: exact matches, names that start with
+	// the text, names that end with it as a word, names with a word that starts with it, and all others.
 	//
-	// Within each of these classes the hottest data stores come first (see the report `heat`), up to 32 in all, and the
-	// other nodes follow by name. A search does not wait for heat: the first one after the server's start has it computed.
+	// Within each of these groups, the data stores that rank highest in the `heat` report come first, up to 32 in total. The
+	// other nodes are sorted by name. The first search after a server start triggers the heat calculation, but searches
+	// never wait for it.
 	//
-	// Then come the nodes that have all words of the text, in any order: in their name, in the name of a column's data store,
-	// in their description, or in their namespace, kind, platform and owners. This applies to texts of up to 16 words. A text in
-	// double quotes finds only the names that contain it.
+	// Next come nodes that match every search word, in any order. A word can match the name, the name of a column's data
+	// store, the description, namespace, kind, platform or owners. Word matching applies to searches of up to 16 words. Put
+	// the text in double quotes to find only names that contain it.
 	Near SomeOwnersNearNodeConnection `json:"near"`
-	// Searches data stores, columns and processes. Deleted nodes are not found.
+	// Searches data stores, columns and jobs. Deleted nodes are excluded.
 	//
-	// Names and paths of columns that contain the text come first: exact matches, then names that begin with it, then names
-	// that end in it as a word, then names with a word that begins with it, then the others.
+	// Names and column paths that contain the search text come first, in this order: exact matches, names that start with
+	// the text, names that end with it as a word, names with a word that starts with it, and all others.
 	//
-	// Within each of these classes the hottest data stores come first (see the report `heat`), up to 32 in all, and the
-	// other nodes follow by name. A search does not wait for heat: the first one after the server's start has it computed.
+	// Within each of these groups, the data stores that rank highest in the `heat` report come first, up to 32 in total. The
+	// other nodes are sorted by name. The first search after a server start triggers the heat calculation, but searches
+	// never wait for it.
 	//
-	// Then come the nodes that have all words of the text, in any order: in their name, in the name of a column's data store,
-	// in their description, or in their namespace, kind, platform and owners. This applies to texts of up to 16 words. A text in
-	// double quotes finds only the names that contain it.
+	// Next come nodes that match every search word, in any order. A word can match the name, the name of a column's data
+	// store, the description, namespace, kind, platform or owners. Word matching applies to searches of up to 16 words. Put
+	// the text in double quotes to find only names that contain it.
 	Any SomeOwnersAnyNodeConnection `json:"any"`
 }
 
@@ -6364,9 +6429,9 @@ type SourceStatesRegionsRegion struct {
 	Name string `json:"name"`
 	// Whether the region responds, and applies the events that it accepts.
 	Healthy bool `json:"healthy"`
-	// Why the region is not healthy. It is null if it is.
+	// Why the region is unhealthy, or null if it is healthy.
 	Problem string `json:"problem"`
-	// The sources that the region pulls, or whose scans clients send, sorted by name. It is null if the region does not respond.
+	// The connected sources that the region polls or that clients scan, sorted by name. Null if the region does not respond.
 	Sources []SourceStatesRegionsRegionSourcesSource `json:"sources"`
 }
 
@@ -6387,23 +6452,24 @@ func (v *SourceStatesRegionsRegion) GetSources() []SourceStatesRegionsRegionSour
 // SourceStatesRegionsRegionSourcesSource includes the requested fields of the GraphQL type Source.
 // The GraphQL type's documentation follows.
 //
-// A place that a region gets tasks and data stores from, such as a folder or a database.
+// A connected source, such as a directory or database, from which a region gets jobs and data stores.
 type SourceStatesRegionsRegionSourcesSource struct {
-	// The name of the source.
+	// The name of the connected source.
 	Name string `json:"name"`
-	// folder, database, tasks, schema-registry, dbt or log, among others.
+	// The type of connected source, such as `folder`, `database`, `tasks`, `schema-registry`, `dbt` or `log`.
 	Kind string `json:"kind"`
-	// Whether the region pulls it periodically. Otherwise a client sends it.
+	// True if the region polls the connected source, false if a client sends its contents.
 	Pulled bool `json:"pulled"`
-	// When the last one without an error ended, or null if none has.
+	// When the last successful poll or scan ended, or null if none has succeeded.
 	LastSuccess time.Time `json:"lastSuccess"`
-	// Why the last one failed, was partial or was suddenly empty, or null. Such a pull deletes nothing.
+	// Why the last poll or scan failed, was partial or was unexpectedly empty. Otherwise null. Nothing is deleted in these
+	// cases.
 	Error string `json:"error"`
-	// The number of tasks and data stores that the source has in the graph.
+	// The number of jobs and data stores in the graph that come from this connected source.
 	Items int `json:"items"`
-	// The number of all of these.
+	// The total number of problems.
 	ProblemCount int `json:"problemCount"`
-	// The first of the things that the last one did not understand.
+	// The first problems from the last poll or scan. Each is something that could not be analyzed.
 	Problems []SourceStatesRegionsRegionSourcesSourceProblemsSourceProblem `json:"problems"`
 }
 
@@ -6436,11 +6502,11 @@ func (v *SourceStatesRegionsRegionSourcesSource) GetProblems() []SourceStatesReg
 // SourceStatesRegionsRegionSourcesSourceProblemsSourceProblem includes the requested fields of the GraphQL type SourceProblem.
 // The GraphQL type's documentation follows.
 //
-// Something in a source that was not understood.
+// Something in a connected source that could not be analyzed.
 type SourceStatesRegionsRegionSourcesSourceProblemsSourceProblem struct {
-	// The file, table or routine, or null if it concerns the source as a whole.
+	// The file, table or routine, or null if the problem affects the whole connected source.
 	Where string `json:"where"`
-	// What was not understood.
+	// What could not be analyzed.
 	Reason string `json:"reason"`
 }
 
@@ -6466,15 +6532,15 @@ func (v *SourceStatesResponse) GetRegions() []SourceStatesRegionsRegion { return
 // StatusCatalog includes the requested fields of the GraphQL type Catalog.
 // The GraphQL type's documentation follows.
 //
-// The catalog: the decisions of people about regions, names and global tables, which all gateways share.
+// The Headwater catalog: the settings that people maintain for regions, names and global tables. All gateways share it.
 type StatusCatalog struct {
-	// The version of the catalog. Every change increases it.
+	// The version of the Headwater catalog. Every change increases it.
 	Version int `json:"version"`
 	// The name of the gateway that leads the cluster. It is empty if there is no leader, and then changes are not accepted.
 	// `headwater serve` reports the name of its region.
 	Leader string `json:"leader"`
-	// The time in seconds since this gateway last heard from the leader, which is how old the data can be. It is 0 at the
-	// leader, and null if the gateway has not heard from a leader since it started.
+	// The number of seconds since this gateway last heard from the leader, which is how stale the data may be. The value is
+	// 0 on the leader, and null if the gateway has not heard from a leader since it started.
 	AgeSeconds *float64 `json:"ageSeconds"`
 }
 
@@ -6494,7 +6560,7 @@ func (v *StatusCatalog) GetAgeSeconds() *float64 { return v.AgeSeconds }
 type StatusRegionsRegion struct {
 	// The name of the region.
 	Name string `json:"name"`
-	// Why the region is not healthy. It is null if it is.
+	// Why the region is unhealthy, or null if it is healthy.
 	Problem *string `json:"problem"`
 }
 
@@ -6506,8 +6572,9 @@ func (v *StatusRegionsRegion) GetProblem() *string { return v.Problem }
 
 // StatusResponse is returned by Status on success.
 type StatusResponse struct {
-	// Returns the catalog as this gateway knows it. That also works without a quorum of gateways; `ageSeconds` tells how old
-	// the data can be. `headwater serve` has a catalog of its own. A region behind gateways returns an UNAVAILABLE error.
+	// Returns this gateway's copy of the Headwater catalog. This works even if the gateways have no quorum; `ageSeconds`
+	// shows how stale the copy may be. `headwater serve` has its own catalog. A region behind gateways returns an
+	// UNAVAILABLE error.
 	Catalog StatusCatalog `json:"catalog"`
 	// Returns the regions that this server knows, sorted by name.
 	Regions []StatusRegionsRegion `json:"regions"`
@@ -6522,10 +6589,10 @@ func (v *StatusResponse) GetRegions() []StatusRegionsRegion { return v.Regions }
 // SuspectsCatalog includes the requested fields of the GraphQL type Catalog.
 // The GraphQL type's documentation follows.
 //
-// The catalog: the decisions of people about regions, names and global tables, which all gateways share.
+// The Headwater catalog: the settings that people maintain for regions, names and global tables. All gateways share it.
 type SuspectsCatalog struct {
-	// Namespaces that several regions report although no rule tells whether they mean the same tables. Until there is a
-	// rule, their tables are treated as different ones.
+	// Namespaces that several regions report, with no rule to say whether they refer to the same tables. Until you add a
+	// rule, each region's tables are treated as separate.
 	Suspects []json.RawMessage `json:"suspects"`
 }
 
@@ -6534,8 +6601,9 @@ func (v *SuspectsCatalog) GetSuspects() []json.RawMessage { return v.Suspects }
 
 // SuspectsResponse is returned by Suspects on success.
 type SuspectsResponse struct {
-	// Returns the catalog as this gateway knows it. That also works without a quorum of gateways; `ageSeconds` tells how old
-	// the data can be. `headwater serve` has a catalog of its own. A region behind gateways returns an UNAVAILABLE error.
+	// Returns this gateway's copy of the Headwater catalog. This works even if the gateways have no quorum; `ageSeconds`
+	// shows how stale the copy may be. `headwater serve` has its own catalog. A region behind gateways returns an
+	// UNAVAILABLE error.
 	Catalog SuspectsCatalog `json:"catalog"`
 }
 
@@ -6554,15 +6622,15 @@ func (v *TableWithColumnsResponse) GetNode() Node { return v.Node }
 // TagDefinition includes the requested fields of the GraphQL type TagDefinition.
 // The GraphQL type's documentation follows.
 //
-// A tag that headwater follows. Other tags stay where producers have put them.
+// A tag that Headwater tracks. Tags without a definition stay on the nodes where producers set them.
 type TagDefinition struct {
-	// The name, in lower case.
+	// The name, in lowercase.
 	Name string `json:"name"`
 	// The security level of data with the tag, if it has one.
 	Level string `json:"level"`
-	// Whether it propagates along flows of values.
+	// Whether the tag propagates downstream with the tagged values.
 	Propagates bool `json:"propagates"`
-	// What it means, if that was given.
+	// What the tag means, if specified.
 	Why string `json:"why"`
 }
 
@@ -6581,9 +6649,9 @@ func (v *TagDefinition) GetWhy() string { return v.Why }
 // TagDefinitions includes the GraphQL fields of TagSettings requested by the fragment TagDefinitions.
 // The GraphQL type's documentation follows.
 //
-// What the catalog says about tags.
+// The tag settings in the Headwater catalog.
 type TagDefinitions struct {
-	// The scale of security levels, the lowest first. A node gets a level by a tag with its name.
+	// The security levels, lowest first. To give a node a level, tag it with the level's name.
 	Levels []string `json:"levels"`
 	// The defined tags, sorted by name.
 	Definitions []TagDefinition `json:"definitions"`
@@ -6749,11 +6817,11 @@ func (v *TagRule) GetDescription() string { return v.Description }
 // TagRuleDryRunAnswer includes the requested fields of the GraphQL type TagRuleDryRun.
 // The GraphQL type's documentation follows.
 //
-// What some rules would tag first, before propagation and exceptions.
+// The nodes that the rules would tag directly, before propagation and exceptions are applied.
 type TagRuleDryRunAnswer struct {
 	// Up to `first` of the matches, in no particular order.
 	Matches []TagRuleDryRunAnswerMatchesTagRuleMatch `json:"matches"`
-	// The number of all matches.
+	// The total number of matches.
 	TotalCount int `json:"totalCount"`
 	// The number of data stores that were compared.
 	Examined int `json:"examined"`
@@ -6761,9 +6829,9 @@ type TagRuleDryRunAnswer struct {
 	Complete bool `json:"complete"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []Doubt `json:"doubts"`
 }
 
@@ -6807,18 +6875,18 @@ func (v *TagRuleDryRunAnswerMatchesTagRuleMatch) GetNode() Node { return v.Node 
 
 // TagRuleDryRunResponse is returned by TagRuleDryRun on success.
 type TagRuleDryRunResponse struct {
-	// Returns what some rules would tag, and changes nothing. It reads all data stores.
+	// Previews what the given rules would tag, without changing anything. This query examines all data stores.
 	Answer TagRuleDryRunAnswer `json:"answer"`
 }
 
 // GetAnswer returns TagRuleDryRunResponse.Answer, and is useful for accessing the field via an interface.
 func (v *TagRuleDryRunResponse) GetAnswer() TagRuleDryRunAnswer { return v.Answer }
 
-// A rule that tags what matches all of its conditions. With `column` or `type` it tags columns, with `description` alone both
-// columns and data stores, and with none of the three data stores. Regular expressions have the syntax of RE2, ignore case, and
-// may match any part of a text.
+// A rule that tags every node that matches all of its conditions. A rule with `column` or `type` tags columns. A rule with
+// only `description` tags both columns and data stores. A rule with none of these three fields tags data stores. Regular
+// expressions use RE2 syntax, are case-insensitive, and can match anywhere in the text.
 type TagRuleInput struct {
-	// The name of the rule. It has the same form as the name of a region.
+	// The name of the rule, in the same format as a region name.
 	Name string `json:"name"`
 	// The name of the tag.
 	Tag string `json:"tag"`
@@ -6828,7 +6896,7 @@ type TagRuleInput struct {
 	Match NodePattern `json:"match"`
 	// A regular expression for the path of a column. `firstName` and `First Name` are also tried as `first_name`.
 	Column string `json:"column"`
-	// A regular expression for the paths of columns that are left out.
+	// A regular expression for column paths to exclude.
 	Except string `json:"except"`
 	// A regular expression for the type of a column.
 	Type string `json:"type"`
@@ -6865,11 +6933,11 @@ func (v *TagRuleInput) GetDescription() string { return v.Description }
 //
 // Selects the nodes that a filter or a notice applies to. All fields that are not empty must match.
 type TagRuleMatchCatalogPattern struct {
-	// The namespace, where `*` matches any number of characters. Empty: any.
+	// The namespace, where `*` matches any number of characters. An empty string matches any value.
 	Namespace string `json:"namespace"`
-	// The name, where `*` matches any number of characters. Empty: any.
+	// The name, where `*` matches any number of characters. An empty string matches any value.
 	Name string `json:"name"`
-	// The name of a tag. Empty: nodes with any tags, or none.
+	// A tag name. An empty string matches all nodes, with or without tags.
 	Tag string `json:"tag"`
 }
 
@@ -6885,7 +6953,7 @@ func (v *TagRuleMatchCatalogPattern) GetTag() string { return v.Tag }
 // TagSettingsAnswer includes the requested fields of the GraphQL type TagSettings.
 // The GraphQL type's documentation follows.
 //
-// What the catalog says about tags.
+// The tag settings in the Headwater catalog.
 type TagSettingsAnswer struct {
 	TagDefinitions `json:"-"`
 }
@@ -6963,7 +7031,7 @@ func (v *TagSettingsResponse) GetAnswer() TagSettingsAnswer { return v.Answer }
 // TagSettingsWithRulesAnswerTagSettings includes the requested fields of the GraphQL type TagSettings.
 // The GraphQL type's documentation follows.
 //
-// What the catalog says about tags.
+// The tag settings in the Headwater catalog.
 type TagSettingsWithRulesAnswerTagSettings struct {
 	TagDefinitions `json:"-"`
 	// The rules, sorted by name.
@@ -7160,10 +7228,11 @@ func (v *TagSettingsWithRulesResponse) GetAnswer() TagSettingsWithRulesAnswerTag
 // TagSuggestionRulesAnswerTagSettings includes the requested fields of the GraphQL type TagSettings.
 // The GraphQL type's documentation follows.
 //
-// What the catalog says about tags.
+// The tag settings in the Headwater catalog.
 type TagSuggestionRulesAnswerTagSettings struct {
-	// Rules that find what may be personal data, such as `owner_name`, also by descriptions. They are wrong too often to be
-	// set: pass them to `tagRuleDryRun`, and `declare` the tag for the columns that a person accepts.
+	// Rules that find possible personal data, such as `owner_name`, including by description. They produce too many false
+	// matches to be applied automatically. Pass them to `tagRuleDryRun`, review the matches, and use `declare` to tag the
+	// correct ones.
 	SuggestionRules []TagSuggestionRulesAnswerTagSettingsSuggestionRulesTagRule `json:"suggestionRules"`
 }
 
@@ -7297,19 +7366,19 @@ func (v *TagSuggestionRulesResponse) GetAnswer() TagSuggestionRulesAnswerTagSett
 // TagSuggestionsAnswer includes the requested fields of the GraphQL type TagRuleDryRun.
 // The GraphQL type's documentation follows.
 //
-// What some rules would tag first, before propagation and exceptions.
+// The nodes that the rules would tag directly, before propagation and exceptions are applied.
 type TagSuggestionsAnswer struct {
 	// Up to `first` of the matches, in no particular order.
 	Matches []TagSuggestionsAnswerMatchesTagRuleMatch `json:"matches"`
-	// The number of all matches.
+	// The total number of matches.
 	TotalCount int `json:"totalCount"`
 	// Whether all regions responded, and all data stores were compared within the time limit.
 	Complete bool `json:"complete"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []Doubt `json:"doubts"`
 }
 
@@ -7352,7 +7421,7 @@ func (v *TagSuggestionsAnswerMatchesTagRuleMatch) GetNode() Node { return v.Node
 
 // TagSuggestionsResponse is returned by TagSuggestions on success.
 type TagSuggestionsResponse struct {
-	// Returns what some rules would tag, and changes nothing. It reads all data stores.
+	// Previews what the given rules would tag, without changing anything. This query examines all data stores.
 	Answer TagSuggestionsAnswer `json:"answer"`
 }
 
@@ -7364,17 +7433,18 @@ func (v *TagSuggestionsResponse) GetAnswer() TagSuggestionsAnswer { return v.Ans
 //
 // Nodes with defined tags.
 type TaggedAnswer struct {
-	// A page of them: first those that certainly have their tag, each the nearest to its source first.
+	// A page of tagged nodes. Nodes that definitely have the tag come first. Within each group, the nodes nearest to the
+	// tag's origin come first.
 	Places []TaggedAnswerPlacesTaggedNode `json:"places"`
 	// The number of places on all pages.
 	TotalCount int `json:"totalCount"`
-	// Whether all regions responded, and tags have followed all changes.
+	// Whether all regions responded and tag propagation is up to date.
 	Complete bool `json:"complete"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []Doubt `json:"doubts"`
 }
 
@@ -7401,11 +7471,11 @@ func (v *TaggedAnswer) GetDoubts() []Doubt { return v.Doubts }
 //
 // One tag on one node.
 type TaggedAnswerPlacesTaggedNode struct {
-	// A column, or a data store or process as a whole. It may be deleted.
+	// A column, or a data store or job as a whole. It may be deleted.
 	Node Node `json:"node"`
 	// The tag.
 	Tag Tag `json:"tag"`
-	// The nodes by which the tag has arrived, from its source to `node`, on a shortest way.
+	// A shortest path along which the tag propagated, from its origin to `node`.
 	Path []Node `json:"path"`
 }
 
@@ -7420,7 +7490,7 @@ func (v *TaggedAnswerPlacesTaggedNode) GetPath() []Node { return v.Path }
 
 // TaggedResponse is returned by Tagged on success.
 type TaggedResponse struct {
-	// Returns where defined tags are, and by which paths they have got there.
+	// Returns the nodes that have defined tags, and the paths along which the tags propagated.
 	Answer TaggedAnswer `json:"answer"`
 }
 
@@ -7438,7 +7508,7 @@ func (v *TaskWithSQLResponse) GetNode() Node { return v.Node }
 
 // TrackQualityResponse is returned by TrackQuality on success.
 type TrackQualityResponse struct {
-	// Starts or stops recording the scores of the report `quality` once a day. The catalog keeps the last 180 records.
+	// Starts or stops recording the `quality` report's scores once a day. The Headwater catalog keeps the last 180 records.
 	Answer Change `json:"answer"`
 }
 
@@ -7448,31 +7518,32 @@ func (v *TrackQualityResponse) GetAnswer() Change { return v.Answer }
 // UsageAnswer includes the requested fields of the GraphQL type Usage.
 // The GraphQL type's documentation follows.
 //
-// How often a data store was read. A query counts once for each data store that it reads, also through a view.
+// How often a data store was read. A query counts once for each data store that it reads, whether directly or through a
+// view.
 type UsageAnswer struct {
 	// Whether a query log covers the data store on any of the days. If not, nothing is known about its reads.
 	Logged bool `json:"logged"`
 	// The number of queries.
 	Reads int `json:"reads"`
-	// The number of queries of which not all columns are known, so that `columns` may lack them.
+	// The number of queries whose columns are not fully known. These reads may be missing from `columns`.
 	ReadsOfUnknownColumns int `json:"readsOfUnknownColumns"`
-	// The number of different users. From 64 on it is an estimate, with a standard error of 13%.
+	// The number of distinct users. Values of 64 or more are estimates, with a standard error of 13%.
 	Users int `json:"users"`
-	// The time of the last query, if there is any.
+	// The time of the last query, if any.
 	LastRead time.Time `json:"lastRead"`
-	// The days that a query log covers, the oldest first.
+	// The days that a query log covers, oldest first.
 	Days []UsageAnswerDaysDayUsage `json:"days"`
-	// The columns that were read, the most read first.
+	// The columns that were read, most read first.
 	Columns []UsageAnswerColumnsColumnUsage `json:"columns"`
-	// The beginning of the first day that is counted. It is later than asked for if the retention ends before.
+	// The start of the first day counted. This is later than you requested if the range exceeds the retention period.
 	From time.Time `json:"from"`
 	// Whether all regions responded.
 	Complete bool `json:"complete"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []Doubt `json:"doubts"`
 }
 
@@ -7515,11 +7586,11 @@ func (v *UsageAnswer) GetDoubts() []Doubt { return v.Doubts }
 // UsageAnswerColumnsColumnUsage includes the requested fields of the GraphQL type ColumnUsage.
 // The GraphQL type's documentation follows.
 //
-// The reads of one column.
+// The read count for one column.
 type UsageAnswerColumnsColumnUsage struct {
 	// The path of the column.
 	Path string `json:"path"`
-	// The number of queries that have returned it, or used it to filter, join, group or sort.
+	// The number of queries that returned the column or used it to filter, join, group or sort.
 	Reads int `json:"reads"`
 }
 
@@ -7532,7 +7603,7 @@ func (v *UsageAnswerColumnsColumnUsage) GetReads() int { return v.Reads }
 // UsageAnswerDaysDayUsage includes the requested fields of the GraphQL type DayUsage.
 // The GraphQL type's documentation follows.
 //
-// The reads of one day.
+// The read count for one day.
 type UsageAnswerDaysDayUsage struct {
 	// The day in UTC, for example `2026-03-01`.
 	Day string `json:"day"`
@@ -7567,25 +7638,26 @@ func (v *UsageSummaryResponse) GetUsage() UsageSummaryUsage { return v.Usage }
 // UsageSummaryUsage includes the requested fields of the GraphQL type Usage.
 // The GraphQL type's documentation follows.
 //
-// How often a data store was read. A query counts once for each data store that it reads, also through a view.
+// How often a data store was read. A query counts once for each data store that it reads, whether directly or through a
+// view.
 type UsageSummaryUsage struct {
-	// The beginning of the first day that is counted. It is later than asked for if the retention ends before.
+	// The start of the first day counted. This is later than you requested if the range exceeds the retention period.
 	From time.Time `json:"from"`
 	// Whether a query log covers the data store on any of the days. If not, nothing is known about its reads.
 	Logged bool `json:"logged"`
 	// The number of queries.
 	Reads int `json:"reads"`
-	// The number of different users. From 64 on it is an estimate, with a standard error of 13%.
+	// The number of distinct users. Values of 64 or more are estimates, with a standard error of 13%.
 	Users int `json:"users"`
-	// The time of the last query, if there is any.
+	// The time of the last query, if any.
 	LastRead time.Time `json:"lastRead"`
 	// Whether all regions responded.
 	Complete bool `json:"complete"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []Doubt `json:"doubts"`
 }
 
@@ -7621,17 +7693,18 @@ func (v *UsageSummaryUsage) GetDoubts() []Doubt { return v.Doubts }
 //
 // Which materialized views serve queries.
 type ViewUsageAnswer struct {
-	// The views that were chosen, the most chosen first, and the other materialized views of their namespaces.
+	// The materialized views that databases used to answer queries, most used first, and the other materialized views in the
+	// same namespaces.
 	Views []ViewUsageAnswerViewsServingView `json:"views"`
-	// The beginning of the first day that is counted. It is later than asked for if the retention ends before.
+	// The start of the first day counted. This is later than you requested if the range exceeds the retention period.
 	From time.Time `json:"from"`
-	// Whether all regions responded, and `views` was not cut at 10,000.
+	// Whether all regions responded, and `views` was not truncated at 10,000.
 	Complete bool `json:"complete"`
 	// The regions that did not respond.
 	Gaps []Gap `json:"gaps"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []Doubt `json:"doubts"`
 }
 
@@ -7656,13 +7729,13 @@ func (v *ViewUsageAnswer) GetDoubts() []Doubt { return v.Doubts }
 // ViewUsageAnswerViewsServingView includes the requested fields of the GraphQL type ServingView.
 // The GraphQL type's documentation follows.
 //
-// A materialized view, and how often a database has chosen it.
+// A materialized view, and how often a database used it to answer a query.
 type ViewUsageAnswerViewsServingView struct {
 	// The view.
 	View ReportedName `json:"view"`
 	// The number of queries.
 	Queries int `json:"queries"`
-	// The time of the last one, if there is any.
+	// When the view was last used to answer a query, if ever.
 	LastChosen time.Time `json:"lastChosen"`
 }
 
@@ -7677,7 +7750,7 @@ func (v *ViewUsageAnswerViewsServingView) GetLastChosen() time.Time { return v.L
 
 // ViewUsageResponse is returned by ViewUsage on success.
 type ViewUsageResponse struct {
-	// Returns the materialized views that databases have chosen to answer queries with.
+	// Returns the materialized views that databases used to answer queries.
 	Answer ViewUsageAnswer `json:"answer"`
 }
 
@@ -7687,9 +7760,9 @@ func (v *ViewUsageResponse) GetAnswer() ViewUsageAnswer { return v.Answer }
 // VotersCatalog includes the requested fields of the GraphQL type Catalog.
 // The GraphQL type's documentation follows.
 //
-// The catalog: the decisions of people about regions, names and global tables, which all gateways share.
+// The Headwater catalog: the settings that people maintain for regions, names and global tables. All gateways share it.
 type VotersCatalog struct {
-	// The gateways with a vote, sorted by name.
+	// The voting gateways, sorted by name.
 	Gateways []VotersCatalogGatewaysCatalogGateway `json:"gateways"`
 }
 
@@ -7699,7 +7772,7 @@ func (v *VotersCatalog) GetGateways() []VotersCatalogGatewaysCatalogGateway { re
 // VotersCatalogGatewaysCatalogGateway includes the requested fields of the GraphQL type CatalogGateway.
 // The GraphQL type's documentation follows.
 //
-// A gateway in the catalog.
+// A gateway in the Headwater catalog.
 type VotersCatalogGatewaysCatalogGateway struct {
 	// The name of the gateway.
 	Name string `json:"name"`
@@ -7720,8 +7793,9 @@ func (v *VotersCatalogGatewaysCatalogGateway) GetUrl() string { return v.Url }
 
 // VotersResponse is returned by Voters on success.
 type VotersResponse struct {
-	// Returns the catalog as this gateway knows it. That also works without a quorum of gateways; `ageSeconds` tells how old
-	// the data can be. `headwater serve` has a catalog of its own. A region behind gateways returns an UNAVAILABLE error.
+	// Returns this gateway's copy of the Headwater catalog. This works even if the gateways have no quorum; `ageSeconds`
+	// shows how stale the copy may be. `headwater serve` has its own catalog. A region behind gateways returns an
+	// UNAVAILABLE error.
 	Catalog VotersCatalog `json:"catalog"`
 }
 
@@ -9511,8 +9585,8 @@ func (v *__resolveInput) GetAsOf() time.Time { return v.AsOf }
 
 // graphWithEdgesResponse is returned by graphWithEdges on success.
 type graphWithEdgesResponse struct {
-	// Returns the lineage of a node: what flows into it and out of it. Each node is listed once, the nearest first. If the
-	// server's time limit is reached, the answer has the nodes found until then, and `truncated` is set.
+	// Returns a node's upstream and downstream lineage. Each node is listed once, nearest first. If the query reaches the
+	// server's time limit, it returns the nodes found so far and sets `truncated`.
 	Lineage Graph `json:"lineage"`
 }
 
@@ -9521,8 +9595,8 @@ func (v *graphWithEdgesResponse) GetLineage() Graph { return v.Lineage }
 
 // graphWithKindsResponse is returned by graphWithKinds on success.
 type graphWithKindsResponse struct {
-	// Returns the lineage of a node: what flows into it and out of it. Each node is listed once, the nearest first. If the
-	// server's time limit is reached, the answer has the nodes found until then, and `truncated` is set.
+	// Returns a node's upstream and downstream lineage. Each node is listed once, nearest first. If the query reaches the
+	// server's time limit, it returns the nodes found so far and sets `truncated`.
 	Lineage Graph `json:"lineage"`
 }
 
@@ -9531,8 +9605,8 @@ func (v *graphWithKindsResponse) GetLineage() Graph { return v.Lineage }
 
 // graphWithNodesResponse is returned by graphWithNodes on success.
 type graphWithNodesResponse struct {
-	// Returns the lineage of a node: what flows into it and out of it. Each node is listed once, the nearest first. If the
-	// server's time limit is reached, the answer has the nodes found until then, and `truncated` is set.
+	// Returns a node's upstream and downstream lineage. Each node is listed once, nearest first. If the query reaches the
+	// server's time limit, it returns the nodes found so far and sets `truncated`.
 	Lineage Graph `json:"lineage"`
 }
 
@@ -9541,8 +9615,8 @@ func (v *graphWithNodesResponse) GetLineage() Graph { return v.Lineage }
 
 // graphWithRootResponse is returned by graphWithRoot on success.
 type graphWithRootResponse struct {
-	// Returns the lineage of a node: what flows into it and out of it. Each node is listed once, the nearest first. If the
-	// server's time limit is reached, the answer has the nodes found until then, and `truncated` is set.
+	// Returns a node's upstream and downstream lineage. Each node is listed once, nearest first. If the query reaches the
+	// server's time limit, it returns the nodes found so far and sets `truncated`.
 	Lineage Graph `json:"lineage"`
 }
 
@@ -9552,9 +9626,9 @@ func (v *graphWithRootResponse) GetLineage() Graph { return v.Lineage }
 // resolveLineage includes the requested fields of the GraphQL type Lineage.
 // The GraphQL type's documentation follows.
 //
-// The lineage of a node: what flows into it and out of it.
+// A node's upstream and downstream lineage.
 type resolveLineage struct {
-	// The node that was asked for, or the first of several.
+	// The requested node, or the first one if you requested several.
 	Root Node `json:"root"`
 }
 
@@ -9563,8 +9637,8 @@ func (v *resolveLineage) GetRoot() Node { return v.Root }
 
 // resolveResponse is returned by resolve on success.
 type resolveResponse struct {
-	// Returns the lineage of a node: what flows into it and out of it. Each node is listed once, the nearest first. If the
-	// server's time limit is reached, the answer has the nodes found until then, and `truncated` is set.
+	// Returns a node's upstream and downstream lineage. Each node is listed once, nearest first. If the query reaches the
+	// server's time limit, it returns the nodes found so far and sets `truncated`.
 	Lineage resolveLineage `json:"lineage"`
 }
 

@@ -12,17 +12,18 @@ import (
 
 // FindResponse is returned by Find on success.
 type FindResponse struct {
-	// Searches data stores, columns and processes. Deleted nodes are not found.
+	// Searches data stores, columns and jobs. Deleted nodes are excluded.
 	//
-	// Names and paths of columns that contain the text come first: exact matches, then names that begin with it, then names
-	// that end in it as a word, then names with a word that begins with it, then the others.
+	// Names and column paths that contain the search text come first, in this order: exact matches, names that start with
+	// the text, names that end with it as a word, names with a word that starts with it, and all others.
 	//
-	// Within each of these classes the hottest data stores come first (see the report `heat`), up to 32 in all, and the
-	// other nodes follow by name. A search does not wait for heat: the first one after the server's start has it computed.
+	// Within each of these groups, the data stores that rank highest in the `heat` report come first, up to 32 in total. The
+	// other nodes are sorted by name. The first search after a server start triggers the heat calculation, but searches
+	// never wait for it.
 	//
-	// Then come the nodes that have all words of the text, in any order: in their name, in the name of a column's data store,
-	// in their description, or in their namespace, kind, platform and owners. This applies to texts of up to 16 words. A text in
-	// double quotes finds only the names that contain it.
+	// Next come nodes that match every search word, in any order. A word can match the name, the name of a column's data
+	// store, the description, namespace, kind, platform or owners. Word matching applies to searches of up to 16 words. Put
+	// the text in double quotes to find only names that contain it.
 	Search FindSearchNodeConnection `json:"search"`
 }
 
@@ -34,7 +35,7 @@ func (v *FindResponse) GetSearch() FindSearchNodeConnection { return v.Search }
 //
 // A page of nodes.
 type FindSearchNodeConnection struct {
-	// The same, each with a cursor.
+	// The items on this page, each with a cursor.
 	Edges []FindSearchNodeConnectionEdgesNodeEdge `json:"edges"`
 	// Where this page is in the list.
 	PageInfo FindSearchNodeConnectionPageInfo `json:"pageInfo"`
@@ -49,9 +50,9 @@ func (v *FindSearchNodeConnection) GetPageInfo() FindSearchNodeConnectionPageInf
 // FindSearchNodeConnectionEdgesNodeEdge includes the requested fields of the GraphQL type NodeEdge.
 // The GraphQL type's documentation follows.
 //
-// An element of a page.
+// An item and its cursor.
 type FindSearchNodeConnectionEdgesNodeEdge struct {
-	// The element.
+	// The item.
 	Node FindSearchNodeConnectionEdgesNodeEdgeNode `json:"-"`
 }
 
@@ -131,7 +132,7 @@ func (v *FindSearchNodeConnectionEdgesNodeEdge) __premarshalJSON() (*__premarsha
 // FindSearchNodeConnectionEdgesNodeEdgeNodeProcess
 // The GraphQL type's documentation follows.
 //
-// The fields that data stores, columns and processes have in common.
+// The fields that data stores, columns and jobs have in common.
 type FindSearchNodeConnectionEdgesNodeEdgeNode interface {
 	implementsGraphQLInterfaceFindSearchNodeConnectionEdgesNodeEdgeNode()
 	// GetTypename returns the receiver's concrete GraphQL type-name (see interface doc for possible values).
@@ -139,11 +140,11 @@ type FindSearchNodeConnectionEdgesNodeEdgeNode interface {
 	// GetId returns the interface-field "id" from its implementation.
 	// The GraphQL interface field's documentation follows.
 	//
-	// The ID of the node: 22 characters, or 32 for a column. It does not change as long as the name stays the same. IDs of
-	// aliases identify the node, too.
+	// The node's ID: 22 characters, or 32 for a column. It is stable as long as the name stays the same. The ID of an alias
+	// also identifies the node.
 	//
-	// In an answer with `asOf`, `@` and the time follow. So a client that caches nodes by their IDs keeps the node of the past
-	// apart from the present one.
+	// If the query uses `asOf`, the ID is followed by `@` and the time. This keeps historical and current nodes separate in
+	// clients that cache by ID.
 	GetId() string
 	// GetName returns the interface-field "name" from its implementation.
 	// The GraphQL interface field's documentation follows.
@@ -230,14 +231,14 @@ func __marshalFindSearchNodeConnectionEdgesNodeEdgeNode(v *FindSearchNodeConnect
 // FindSearchNodeConnectionEdgesNodeEdgeNodeColumn includes the requested fields of the GraphQL type Column.
 // The GraphQL type's documentation follows.
 //
-// A column of a data store. Its region, namespace, name, owners and times are those of the data store.
+// A column in a data store. It shares the data store's region, namespace, name, owners and timestamps.
 type FindSearchNodeConnectionEdgesNodeEdgeNodeColumn struct {
 	Typename string `json:"__typename"`
-	// The ID of the node: 22 characters, or 32 for a column. It does not change as long as the name stays the same. IDs of
-	// aliases identify the node, too.
+	// The node's ID: 22 characters, or 32 for a column. It is stable as long as the name stays the same. The ID of an alias
+	// also identifies the node.
 	//
-	// In an answer with `asOf`, `@` and the time follow. So a client that caches nodes by their IDs keeps the node of the past
-	// apart from the present one.
+	// If the query uses `asOf`, the ID is followed by `@` and the time. This keeps historical and current nodes separate in
+	// clients that cache by ID.
 	Id string `json:"id"`
 	// The name within the namespace, as it was reported. It is the ID if the node's region does not respond.
 	Name string `json:"name"`
@@ -258,11 +259,11 @@ func (v *FindSearchNodeConnectionEdgesNodeEdgeNodeColumn) GetName() string { ret
 // Anything that holds or shows data, such as a table, a topic, a file or a dashboard.
 type FindSearchNodeConnectionEdgesNodeEdgeNodeDataStore struct {
 	Typename string `json:"__typename"`
-	// The ID of the node: 22 characters, or 32 for a column. It does not change as long as the name stays the same. IDs of
-	// aliases identify the node, too.
+	// The node's ID: 22 characters, or 32 for a column. It is stable as long as the name stays the same. The ID of an alias
+	// also identifies the node.
 	//
-	// In an answer with `asOf`, `@` and the time follow. So a client that caches nodes by their IDs keeps the node of the past
-	// apart from the present one.
+	// If the query uses `asOf`, the ID is followed by `@` and the time. This keeps historical and current nodes separate in
+	// clients that cache by ID.
 	Id string `json:"id"`
 	// The name within the namespace, as it was reported. It is the ID if the node's region does not respond.
 	Name string `json:"name"`
@@ -280,14 +281,14 @@ func (v *FindSearchNodeConnectionEdgesNodeEdgeNodeDataStore) GetName() string { 
 // FindSearchNodeConnectionEdgesNodeEdgeNodeProcess includes the requested fields of the GraphQL type Process.
 // The GraphQL type's documentation follows.
 //
-// Anything that moves data, such as a job, a task or a service.
+// A job: anything that moves data, such as a script, a scheduler's task or a service.
 type FindSearchNodeConnectionEdgesNodeEdgeNodeProcess struct {
 	Typename string `json:"__typename"`
-	// The ID of the node: 22 characters, or 32 for a column. It does not change as long as the name stays the same. IDs of
-	// aliases identify the node, too.
+	// The node's ID: 22 characters, or 32 for a column. It is stable as long as the name stays the same. The ID of an alias
+	// also identifies the node.
 	//
-	// In an answer with `asOf`, `@` and the time follow. So a client that caches nodes by their IDs keeps the node of the past
-	// apart from the present one.
+	// If the query uses `asOf`, the ID is followed by `@` and the time. This keeps historical and current nodes separate in
+	// clients that cache by ID.
 	Id string `json:"id"`
 	// The name within the namespace, as it was reported. It is the ID if the node's region does not respond.
 	Name string `json:"name"`
@@ -307,9 +308,9 @@ func (v *FindSearchNodeConnectionEdgesNodeEdgeNodeProcess) GetName() string { re
 //
 // Where a page is in its list.
 type FindSearchNodeConnectionPageInfo struct {
-	// Whether there are elements after this page.
+	// Whether there are items after this page.
 	HasNextPage bool `json:"hasNextPage"`
-	// The cursor of the last element, which is the value of `after` for the next page. It is null on an empty page.
+	// The cursor of the last item, which is the value of `after` for the next page. It is null on an empty page.
 	EndCursor string `json:"endCursor"`
 }
 
@@ -322,12 +323,12 @@ func (v *FindSearchNodeConnectionPageInfo) GetEndCursor() string { return v.EndC
 // GetLineageLineage includes the requested fields of the GraphQL type Lineage.
 // The GraphQL type's documentation follows.
 //
-// The lineage of a node: what flows into it and out of it.
+// A node's upstream and downstream lineage.
 type GetLineageLineage struct {
-	// The node that was asked for, or the first of several.
+	// The requested node, or the first one if you requested several.
 	Root GetLineageLineageRootNode `json:"-"`
-	// The nodes of this page, the nearest first. The root is on the first page. If it is a process, the data stores that it
-	// writes are 0 hops away.
+	// The nodes on this page, nearest first. The root is on the first page. If it is a job, the data stores that it writes
+	// are 0 hops away.
 	Nodes []GetLineageLineageNodesLineageNode `json:"nodes"`
 	// Whether the answer has all nodes and edges: it was not truncated, and all regions responded.
 	Complete bool `json:"complete"`
@@ -414,7 +415,7 @@ func (v *GetLineageLineage) __premarshalJSON() (*__premarshalGetLineageLineage, 
 // GetLineageLineageNodesLineageNode includes the requested fields of the GraphQL type LineageNode.
 // The GraphQL type's documentation follows.
 //
-// A node in a lineage.
+// A node in a lineage result.
 type GetLineageLineageNodesLineageNode struct {
 	// The node.
 	Node GetLineageLineageNodesLineageNodeNode `json:"-"`
@@ -496,7 +497,7 @@ func (v *GetLineageLineageNodesLineageNode) __premarshalJSON() (*__premarshalGet
 // GetLineageLineageNodesLineageNodeNodeProcess
 // The GraphQL type's documentation follows.
 //
-// The fields that data stores, columns and processes have in common.
+// The fields that data stores, columns and jobs have in common.
 type GetLineageLineageNodesLineageNodeNode interface {
 	implementsGraphQLInterfaceGetLineageLineageNodesLineageNodeNode()
 	// GetTypename returns the receiver's concrete GraphQL type-name (see interface doc for possible values).
@@ -504,11 +505,11 @@ type GetLineageLineageNodesLineageNodeNode interface {
 	// GetId returns the interface-field "id" from its implementation.
 	// The GraphQL interface field's documentation follows.
 	//
-	// The ID of the node: 22 characters, or 32 for a column. It does not change as long as the name stays the same. IDs of
-	// aliases identify the node, too.
+	// The node's ID: 22 characters, or 32 for a column. It is stable as long as the name stays the same. The ID of an alias
+	// also identifies the node.
 	//
-	// In an answer with `asOf`, `@` and the time follow. So a client that caches nodes by their IDs keeps the node of the past
-	// apart from the present one.
+	// If the query uses `asOf`, the ID is followed by `@` and the time. This keeps historical and current nodes separate in
+	// clients that cache by ID.
 	GetId() string
 }
 
@@ -590,14 +591,14 @@ func __marshalGetLineageLineageNodesLineageNodeNode(v *GetLineageLineageNodesLin
 // GetLineageLineageNodesLineageNodeNodeColumn includes the requested fields of the GraphQL type Column.
 // The GraphQL type's documentation follows.
 //
-// A column of a data store. Its region, namespace, name, owners and times are those of the data store.
+// A column in a data store. It shares the data store's region, namespace, name, owners and timestamps.
 type GetLineageLineageNodesLineageNodeNodeColumn struct {
 	Typename string `json:"__typename"`
-	// The ID of the node: 22 characters, or 32 for a column. It does not change as long as the name stays the same. IDs of
-	// aliases identify the node, too.
+	// The node's ID: 22 characters, or 32 for a column. It is stable as long as the name stays the same. The ID of an alias
+	// also identifies the node.
 	//
-	// In an answer with `asOf`, `@` and the time follow. So a client that caches nodes by their IDs keeps the node of the past
-	// apart from the present one.
+	// If the query uses `asOf`, the ID is followed by `@` and the time. This keeps historical and current nodes separate in
+	// clients that cache by ID.
 	Id string `json:"id"`
 }
 
@@ -613,11 +614,11 @@ func (v *GetLineageLineageNodesLineageNodeNodeColumn) GetId() string { return v.
 // Anything that holds or shows data, such as a table, a topic, a file or a dashboard.
 type GetLineageLineageNodesLineageNodeNodeDataStore struct {
 	Typename string `json:"__typename"`
-	// The ID of the node: 22 characters, or 32 for a column. It does not change as long as the name stays the same. IDs of
-	// aliases identify the node, too.
+	// The node's ID: 22 characters, or 32 for a column. It is stable as long as the name stays the same. The ID of an alias
+	// also identifies the node.
 	//
-	// In an answer with `asOf`, `@` and the time follow. So a client that caches nodes by their IDs keeps the node of the past
-	// apart from the present one.
+	// If the query uses `asOf`, the ID is followed by `@` and the time. This keeps historical and current nodes separate in
+	// clients that cache by ID.
 	Id string `json:"id"`
 }
 
@@ -630,14 +631,14 @@ func (v *GetLineageLineageNodesLineageNodeNodeDataStore) GetId() string { return
 // GetLineageLineageNodesLineageNodeNodeProcess includes the requested fields of the GraphQL type Process.
 // The GraphQL type's documentation follows.
 //
-// Anything that moves data, such as a job, a task or a service.
+// A job: anything that moves data, such as a script, a scheduler's task or a service.
 type GetLineageLineageNodesLineageNodeNodeProcess struct {
 	Typename string `json:"__typename"`
-	// The ID of the node: 22 characters, or 32 for a column. It does not change as long as the name stays the same. IDs of
-	// aliases identify the node, too.
+	// The node's ID: 22 characters, or 32 for a column. It is stable as long as the name stays the same. The ID of an alias
+	// also identifies the node.
 	//
-	// In an answer with `asOf`, `@` and the time follow. So a client that caches nodes by their IDs keeps the node of the past
-	// apart from the present one.
+	// If the query uses `asOf`, the ID is followed by `@` and the time. This keeps historical and current nodes separate in
+	// clients that cache by ID.
 	Id string `json:"id"`
 }
 
@@ -650,14 +651,14 @@ func (v *GetLineageLineageNodesLineageNodeNodeProcess) GetId() string { return v
 // GetLineageLineageRootColumn includes the requested fields of the GraphQL type Column.
 // The GraphQL type's documentation follows.
 //
-// A column of a data store. Its region, namespace, name, owners and times are those of the data store.
+// A column in a data store. It shares the data store's region, namespace, name, owners and timestamps.
 type GetLineageLineageRootColumn struct {
 	Typename string `json:"__typename"`
-	// The ID of the node: 22 characters, or 32 for a column. It does not change as long as the name stays the same. IDs of
-	// aliases identify the node, too.
+	// The node's ID: 22 characters, or 32 for a column. It is stable as long as the name stays the same. The ID of an alias
+	// also identifies the node.
 	//
-	// In an answer with `asOf`, `@` and the time follow. So a client that caches nodes by their IDs keeps the node of the past
-	// apart from the present one.
+	// If the query uses `asOf`, the ID is followed by `@` and the time. This keeps historical and current nodes separate in
+	// clients that cache by ID.
 	Id string `json:"id"`
 	// The name within the namespace, as it was reported. It is the ID if the node's region does not respond.
 	Name string `json:"name"`
@@ -678,11 +679,11 @@ func (v *GetLineageLineageRootColumn) GetName() string { return v.Name }
 // Anything that holds or shows data, such as a table, a topic, a file or a dashboard.
 type GetLineageLineageRootDataStore struct {
 	Typename string `json:"__typename"`
-	// The ID of the node: 22 characters, or 32 for a column. It does not change as long as the name stays the same. IDs of
-	// aliases identify the node, too.
+	// The node's ID: 22 characters, or 32 for a column. It is stable as long as the name stays the same. The ID of an alias
+	// also identifies the node.
 	//
-	// In an answer with `asOf`, `@` and the time follow. So a client that caches nodes by their IDs keeps the node of the past
-	// apart from the present one.
+	// If the query uses `asOf`, the ID is followed by `@` and the time. This keeps historical and current nodes separate in
+	// clients that cache by ID.
 	Id string `json:"id"`
 	// The name within the namespace, as it was reported. It is the ID if the node's region does not respond.
 	Name string `json:"name"`
@@ -705,7 +706,7 @@ func (v *GetLineageLineageRootDataStore) GetName() string { return v.Name }
 // GetLineageLineageRootProcess
 // The GraphQL type's documentation follows.
 //
-// The fields that data stores, columns and processes have in common.
+// The fields that data stores, columns and jobs have in common.
 type GetLineageLineageRootNode interface {
 	implementsGraphQLInterfaceGetLineageLineageRootNode()
 	// GetTypename returns the receiver's concrete GraphQL type-name (see interface doc for possible values).
@@ -713,11 +714,11 @@ type GetLineageLineageRootNode interface {
 	// GetId returns the interface-field "id" from its implementation.
 	// The GraphQL interface field's documentation follows.
 	//
-	// The ID of the node: 22 characters, or 32 for a column. It does not change as long as the name stays the same. IDs of
-	// aliases identify the node, too.
+	// The node's ID: 22 characters, or 32 for a column. It is stable as long as the name stays the same. The ID of an alias
+	// also identifies the node.
 	//
-	// In an answer with `asOf`, `@` and the time follow. So a client that caches nodes by their IDs keeps the node of the past
-	// apart from the present one.
+	// If the query uses `asOf`, the ID is followed by `@` and the time. This keeps historical and current nodes separate in
+	// clients that cache by ID.
 	GetId() string
 	// GetName returns the interface-field "name" from its implementation.
 	// The GraphQL interface field's documentation follows.
@@ -801,14 +802,14 @@ func __marshalGetLineageLineageRootNode(v *GetLineageLineageRootNode) ([]byte, e
 // GetLineageLineageRootProcess includes the requested fields of the GraphQL type Process.
 // The GraphQL type's documentation follows.
 //
-// Anything that moves data, such as a job, a task or a service.
+// A job: anything that moves data, such as a script, a scheduler's task or a service.
 type GetLineageLineageRootProcess struct {
 	Typename string `json:"__typename"`
-	// The ID of the node: 22 characters, or 32 for a column. It does not change as long as the name stays the same. IDs of
-	// aliases identify the node, too.
+	// The node's ID: 22 characters, or 32 for a column. It is stable as long as the name stays the same. The ID of an alias
+	// also identifies the node.
 	//
-	// In an answer with `asOf`, `@` and the time follow. So a client that caches nodes by their IDs keeps the node of the past
-	// apart from the present one.
+	// If the query uses `asOf`, the ID is followed by `@` and the time. This keeps historical and current nodes separate in
+	// clients that cache by ID.
 	Id string `json:"id"`
 	// The name within the namespace, as it was reported. It is the ID if the node's region does not respond.
 	Name string `json:"name"`
@@ -825,8 +826,8 @@ func (v *GetLineageLineageRootProcess) GetName() string { return v.Name }
 
 // GetLineageResponse is returned by GetLineage on success.
 type GetLineageResponse struct {
-	// Returns the lineage of a node: what flows into it and out of it. Each node is listed once, the nearest first. If the
-	// server's time limit is reached, the answer has the nodes found until then, and `truncated` is set.
+	// Returns a node's upstream and downstream lineage. Each node is listed once, nearest first. If the query reaches the
+	// server's time limit, it returns the nodes found so far and sets `truncated`.
 	Lineage GetLineageLineage `json:"lineage"`
 }
 
@@ -841,7 +842,7 @@ const (
 	NodeKindDatastore NodeKind = "DATASTORE"
 	// A column of a data store.
 	NodeKindColumn NodeKind = "COLUMN"
-	// A process: anything that moves data.
+	// A job: anything that moves data.
 	NodeKindProcess NodeKind = "PROCESS"
 )
 
@@ -851,17 +852,25 @@ var AllNodeKind = []NodeKind{
 	NodeKindProcess,
 }
 
-// Identifies a node, either by `id` alone, or by `namespace` and `name`. Set `column`, `region` or `kind` if the name
-// would otherwise match several nodes, which is an AMBIGUOUS error. Aliases are resolved. If a data store has no such
-// column, the NOT_FOUND error suggests similar column names.
+// Identifies a node, either by `id` alone or by `namespace` and `name`. A name that matches several nodes causes an
+// AMBIGUOUS error; set `column`, `region` or `kind` to narrow it down. Aliases are resolved. If the column does not exist,
+// the NOT_FOUND error suggests similar column names.
 //
-// In a query, `name` without `namespace` is a short name: the last parts of a name (`users`), with a column
-// (`crm.users.email`, `users#email`), a column alone, or a namespace, a space and a name. Case is ignored. It finds only
-// nodes that exist today. The extension `candidates` of the error lists the choices if there are several, and similar names
-// if there is none. Mutations take no short names.
+// In a query, a `name` without a `namespace` is a short name. A short name can be:
+//
+// - The end of a name (`users`).
+//
+// - The end of a name, followed by a column (`crm.users.email`, `users#email`).
+//
+// - A column name alone.
+//
+// - A namespace and a name, separated by a space.
+//
+// Short names are case-insensitive and only match nodes that currently exist. If several nodes match, the error's
+// `candidates` extension lists them. If no node matches, it lists similar names. Mutations do not accept short names.
 type NodeRef struct {
-	// The ID that another answer returned. No other field may be set with it. The ID of a node of the past means the node as
-	// it was then, unless `asOf` is set.
+	// A node ID from an earlier answer. It cannot be combined with other fields. An ID from a historical answer refers to
+	// the node as it was at that time, unless you set `asOf`.
 	Id string `json:"id"`
 	// The region that reported the name. Default: any region.
 	Region string `json:"region"`

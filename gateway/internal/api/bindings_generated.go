@@ -1859,29 +1859,34 @@ var enumBindings = []executor.Enum{
 // sources has the text of the schema, since go:embed cannot reach a file outside the package.
 var sources = []*ast.Source{
 	{Name: "../../../schema.graphql", Input: `"""
-The public API of headwater: where data comes from, and where it goes.
+Headwater's public API. Use it to find out where data comes from and where it goes.
 
 Every error has a code in ` + "`" + `extensions.code` + "`" + `:
 
-- UNAUTHENTICATED: the request has no valid token or client certificate. Repeating it as it is will not help.
-- FORBIDDEN: the client may not do this; the message names the role that may.
-- BAD_INPUT: an argument is invalid; the message begins with its name. Or a change would break a rule of the catalog;
-  the message says which.
+- UNAUTHENTICATED: the request has no valid token or client certificate. Retrying the same request will not help.
+- FORBIDDEN: you do not have permission. The message names the required role.
+- BAD_INPUT: an argument is invalid, and the message starts with its name. Also returned if a change would violate a
+  rule of the Headwater catalog, in which case the message names the rule.
 - NOT_FOUND: no node has the given name or ID.
 - AMBIGUOUS: a name matches several nodes. ` + "`" + `extensions.candidates` + "`" + ` lists them with id, kind, region, namespace and name.
 - TIMEOUT: the request reached the server's time limit, which is 10 seconds by default.
-- OVERLOADED: the server is busy with other large queries. Ask again after the seconds in the header Retry-After.
-- UNAVAILABLE: a part of the system that the request needs does not respond, or this server does not accept changes. If
-  a change may have been made nevertheless, repeat it with the ` + "`" + `clientMutationId` + "`" + ` in ` + "`" + `extensions` + "`" + `.
-- INTERNAL: a fault of the server. The message contains the ID under which the server has logged it.
-- COMPLEXITY_LIMIT_EXCEEDED: the query exceeds a limit of its size, depth or expected response, which the message names.
-- GRAPHQL_PARSE_FAILED, GRAPHQL_VALIDATION_FAILED and PERSISTED_QUERY_NOT_FOUND are errors of GraphQL itself.
+- OVERLOADED: the server is busy with other large queries. Retry after the number of seconds in the Retry-After header.
+- UNAVAILABLE: a component that the request needs is not responding, or this server does not accept changes. If a change
+  may have been applied anyway, retry it with the ` + "`" + `clientMutationId` + "`" + ` from ` + "`" + `extensions` + "`" + `.
+- INTERNAL: a server error. The message contains an ID that you can look up in the server log.
+- COMPLEXITY_LIMIT_EXCEEDED: the query is too large or too deep, or its expected response is too large. The message
+  names the limit.
+- GRAPHQL_PARSE_FAILED, GRAPHQL_VALIDATION_FAILED and PERSISTED_QUERY_NOT_FOUND are standard GraphQL errors.
 
-In variables, an empty string counts as null where null is allowed.
+In variables, an empty string is treated as null wherever null is allowed.
 
-Answers say what they do not know. ` + "`" + `certain` + "`" + ` is true if there is no known reason why an answer may be short or wrong, and
-` + "`" + `doubts` + "`" + ` lists the reasons. ` + "`" + `complete` + "`" + ` says less: that all which is stored was read. If some regions do not respond, the
-answer lists them in ` + "`" + `gaps` + "`" + `. Fields whose type has no ` + "`" + `gaps` + "`" + ` return the available data together with an UNAVAILABLE error.
+` + "`" + `doubts` + "`" + ` lists the known reasons why an answer may be incomplete or wrong. ` + "`" + `certain` + "`" + ` is true if there are none.
+` + "`" + `complete` + "`" + ` is a weaker guarantee: it only means that Headwater read all the relevant data that it has stored. ` + "`" + `gaps` + "`" + `
+lists the regions that did not respond. If a result type has no ` + "`" + `gaps` + "`" + `, you get the available data together with an
+UNAVAILABLE error.
+
+The API calls a job a ` + "`" + `Process` + "`" + `, and some names use "flow" for an edge in the lineage graph. A restricted reader is a
+client that a tag policy prevents from seeing some nodes.
 """
 schema {
   query: Query
@@ -1889,46 +1894,55 @@ schema {
   subscription: Subscription
 }
 
-"The right that a client needs for a field of Query, Mutation or Subscription. A field without it is refused."
+"""
+The permission required to use a Query, Mutation or Subscription field. Requests for a field without this directive are
+rejected.
+"""
 directive @requires(
-  "It is checked for cached answers too."
+  "The required permission. It is also checked for cached answers."
   right: Right!
 ) on FIELD_DEFINITION
 
-"What a role allows."
+"A permission that a role grants."
 enum Right {
-  "To query the graph and the catalog."
+  "Query the lineage graph and the Headwater catalog."
   READ
-  "To change the catalog, declare facts and delete nodes."
+  "Edit the Headwater catalog, make declarations and delete nodes."
   EDIT
-  "To see who has read tagged tables."
+  "See who has read tagged tables."
   AUDIT
-  "To change policies, and to add and remove gateways."
+  "Change policies, and add or remove gateways."
   ADMINISTER
 }
 
 """
-Readers from whom a policy keeps a tag may use the field: its value names no node that is hidden from them. A mutation with
-this directive can neither lift a restriction nor send names anywhere.
+Readers who are restricted by a tag policy can use this field, because its value never names a node that is hidden from
+them. A mutation with this directive cannot lift a restriction or send names anywhere.
 """
 directive @filtered on FIELD_DEFINITION
 
-"Readers from whom a policy keeps a tag may not use the field. The types that only such fields lead to have neither directive."
+"""
+Readers who are restricted by a tag policy cannot use this field. Types that are reachable only through such fields
+carry neither ` + "`" + `@filtered` + "`" + ` nor ` + "`" + `@unfiltered` + "`" + `.
+"""
 directive @unfiltered on FIELD_DEFINITION
 
 """
-What a field adds to the complexity of a query, which is the estimated number of fields in the response. Without this directive
-it counts 1 and the fields below it.
+How much a field adds to a query's complexity, which is the estimated number of fields in the response. A field without
+this directive costs 1 plus the cost of its subfields.
 
-The formulas have integers, the field's arguments, ` + "`" + `child` + "`" + ` for the complexity of the fields below, ` + "`" + `*` + "`" + `, ` + "`" + `/` + "`" + `, ` + "`" + `min(a, b)` + "`" + `,
-` + "`" + `max(a, b)` + "`" + `, ` + "`" + `len(argument)` + "`" + `, and ` + "`" + `or(argument, b)` + "`" + `, which is b if the argument is null.
+Formulas can use integers, the field's arguments, ` + "`" + `child` + "`" + ` (the complexity of the subfields), ` + "`" + `*` + "`" + `, ` + "`" + `/` + "`" + `, ` + "`" + `min(a, b)` + "`" + `,
+` + "`" + `max(a, b)` + "`" + `, ` + "`" + `len(argument)` + "`" + ` and ` + "`" + `or(argument, b)` + "`" + `, which returns b if the argument is null.
 """
 directive @cost(
-  "A formula for how often the fields below it count, usually the length of its list."
+  "A formula that multiplies the cost of the subfields. It is usually the length of the returned list."
   times: String! = "1"
-  "A formula for what is added."
+  "A formula for an additional cost."
   plus: String! = "0"
-  "Whether the field searches or walks the graph. It may then visit more nodes than it returns, and counts 1,000 more."
+  """
+  Whether the field searches or traverses the graph. Such a field can visit more nodes than it returns, so it costs an
+  extra 1,000.
+  """
   walks: Boolean! = false
 ) on FIELD_DEFINITION
 
@@ -1938,26 +1952,27 @@ and accepts any offset.
 """
 scalar DateTime
 
-"A JSON object with one facet per name, in the form in which the producer sent it."
+"A JSON object that maps facet names to facets, exactly as the producer sent them."
 scalar JSON
 
 """
-A sentence as kinds and values, from which a client can translate it. It is one of:
+A sentence in a structured form that clients can translate. A phrase is one of:
 
-- a string, which is shown as it is;
-- ` + "`" + `{kind, english, values}` + "`" + `: ` + "`" + `english` + "`" + ` is a template in which {0}, {1} … stand for the phrases in ` + "`" + `values` + "`" + `, if any;
-- ` + "`" + `{parts}` + "`" + `: phrases that follow each other.
+- A string, which you display unchanged.
+- ` + "`" + `{kind, english, values}` + "`" + `, where ` + "`" + `english` + "`" + ` is a template. Replace {0}, {1} … with the phrases in ` + "`" + `values` + "`" + `, if any.
+- ` + "`" + `{parts}` + "`" + `, a sequence of phrases.
 
-The kind NAME has the name of a data store, and COLUMN that and a path. The second value of TIME and TIME_OF_DAY is a
-DateTime. Other kinds may come and go with releases: use ` + "`" + `english` + "`" + ` for those that you do not know.
+A NAME phrase contains a data store name. A COLUMN phrase contains a data store name and a column path. In TIME and
+TIME_OF_DAY phrases, the second value is a DateTime. Other kinds can change between releases, so fall back to ` + "`" + `english` + "`" + `
+for any kind that you do not recognize.
 """
 scalar Phrase
 
-"The direction in which to follow the flow of data."
+"The direction in which to follow lineage."
 enum Direction {
-  "Towards the sources of the data."
+  "Toward where the data comes from."
   UPSTREAM
-  "Towards the consumers of the data."
+  "Toward where the data goes."
   DOWNSTREAM
   "Both directions, each starting at the root."
   BOTH
@@ -1967,10 +1982,11 @@ enum Direction {
 enum Granularity {
   "Tables, topics, files, endpoints and other data stores."
   DATASTORE
-  "Columns. A data store appears among them if a flow is known only for the data store as a whole."
+  "Columns. Where only a table-level edge is known, the data store itself appears instead."
   COLUMN
   """
-  Jobs, tasks and services. Each is connected to the processes that read what it writes, and to those that it controls.
+  Jobs, including tasks and services. Each job is connected to the jobs that read its output and to the jobs that it
+  controls.
   """
   PROCESS
 }
@@ -1998,9 +2014,9 @@ enum DependencyKind {
   WINDOW
   "The input decides between several values."
   CONDITIONAL
-  "One process starts another or waits for it. No data is involved."
+  "One job starts another or waits for it. No data is involved."
   CONTROL
-  "A kind that only the producer defines."
+  "A custom kind defined by the producer."
   OTHER
 }
 
@@ -2010,24 +2026,32 @@ enum NodeKind {
   DATASTORE
   "A column of a data store."
   COLUMN
-  "A process: anything that moves data."
+  "A job: anything that moves data."
   PROCESS
 }
 
 """
-Identifies a node, either by ` + "`" + `id` + "`" + ` alone, or by ` + "`" + `namespace` + "`" + ` and ` + "`" + `name` + "`" + `. Set ` + "`" + `column` + "`" + `, ` + "`" + `region` + "`" + ` or ` + "`" + `kind` + "`" + ` if the name
-would otherwise match several nodes, which is an AMBIGUOUS error. Aliases are resolved. If a data store has no such
-column, the NOT_FOUND error suggests similar column names.
+Identifies a node, either by ` + "`" + `id` + "`" + ` alone or by ` + "`" + `namespace` + "`" + ` and ` + "`" + `name` + "`" + `. A name that matches several nodes causes an
+AMBIGUOUS error; set ` + "`" + `column` + "`" + `, ` + "`" + `region` + "`" + ` or ` + "`" + `kind` + "`" + ` to narrow it down. Aliases are resolved. If the column does not exist,
+the NOT_FOUND error suggests similar column names.
 
-In a query, ` + "`" + `name` + "`" + ` without ` + "`" + `namespace` + "`" + ` is a short name: the last parts of a name (` + "`" + `users` + "`" + `), with a column
-(` + "`" + `crm.users.email` + "`" + `, ` + "`" + `users#email` + "`" + `), a column alone, or a namespace, a space and a name. Case is ignored. It finds only
-nodes that exist today. The extension ` + "`" + `candidates` + "`" + ` of the error lists the choices if there are several, and similar names
-if there is none. Mutations take no short names.
+In a query, a ` + "`" + `name` + "`" + ` without a ` + "`" + `namespace` + "`" + ` is a short name. A short name can be:
+
+- The end of a name (` + "`" + `users` + "`" + `).
+
+- The end of a name, followed by a column (` + "`" + `crm.users.email` + "`" + `, ` + "`" + `users#email` + "`" + `).
+
+- A column name alone.
+
+- A namespace and a name, separated by a space.
+
+Short names are case-insensitive and only match nodes that currently exist. If several nodes match, the error's
+` + "`" + `candidates` + "`" + ` extension lists them. If no node matches, it lists similar names. Mutations do not accept short names.
 """
 input NodeRef {
   """
-  The ID that another answer returned. No other field may be set with it. The ID of a node of the past means the node as
-  it was then, unless ` + "`" + `asOf` + "`" + ` is set.
+  A node ID from an earlier answer. It cannot be combined with other fields. An ID from a historical answer refers to
+  the node as it was at that time, unless you set ` + "`" + `asOf` + "`" + `.
   """
   id: ID
   "The region that reported the name. Default: any region."
@@ -2049,52 +2073,53 @@ values. Case is ignored unless stated otherwise. The root is always included.
 input LineageFilter {
   "Include only nodes in these namespaces."
   namespaces: [String!]
-  "Include only nodes of these regions."
+  "Include only nodes in these regions."
   regions: [String!]
-  "Include only data stores of these kinds. This does not affect processes."
+  "Include only data stores of these kinds. This does not affect jobs."
   dataStoreKinds: [String!]
-  "Include only processes of these kinds. This does not affect data stores."
+  "Include only jobs of these kinds. This does not affect data stores."
   processKinds: [String!]
-  "Include only data stores on these platforms. This does not affect processes."
+  "Include only data stores on these platforms. This does not affect jobs."
   platforms: [String!]
   "Include only nodes with one of these owners."
   owners: [String!]
   "Include only nodes with one of these tags, each written as ` + "`" + `name` + "`" + ` or ` + "`" + `name=value` + "`" + `. Propagated tags count."
   tags: [String!]
   """
-  Follow only flows that pass one of these operators: SCAN (all flows), JOIN, FILTER, AGGREGATE, WINDOW, SORT or
-  PROJECT. Flows without known kinds of dependency are always followed, such as those between a process that writes a
-  data store and one that reads it.
+  Follow only edges that pass through one of these operators: SCAN (all edges), JOIN, FILTER, AGGREGATE, WINDOW, SORT or
+  PROJECT. Edges with unknown dependency kinds are always followed. An example is the edge from a job that writes a data
+  store to a job that reads it.
   """
   operators: [String!]
-  "Follow only flows that one of these origins reports, for example ` + "`" + `openlineage` + "`" + ` or ` + "`" + `declared` + "`" + `. Case matters."
+  "Follow only edges that one of these origins reports, for example ` + "`" + `openlineage` + "`" + ` or ` + "`" + `declared` + "`" + `. Case matters."
   origins: [String!]
   """
-  Whether to continue behind nodes that do not match. If false, nodes that are reachable only through them are left out,
-  too.
+  Whether to continue past nodes that do not match. If false, nodes that are reachable only through them are also
+  omitted.
   """
   passThrough: Boolean = true
-  "Whether to include the nodes that filters of the catalog hide; see ` + "`" + `hidden.unimportant` + "`" + `."
+  "Whether to include nodes that are hidden by filters in the Headwater catalog. See ` + "`" + `hidden.unimportant` + "`" + `."
   showUnimportant: Boolean = false
   """
-  If false, lineage ends before deleted data stores. If true, they are nodes that do not match: each takes a hop, and is
-  counted in ` + "`" + `hidden.filtered` + "`" + `. Default: lineage passes through them without a hop; see ` + "`" + `hidden.temporary` + "`" + `.
+  If false, lineage stops before deleted data stores. If true, they are treated as nodes that do not match: each counts
+  as a hop and is counted in ` + "`" + `hidden.filtered` + "`" + `. By default, lineage passes through them without counting a hop. See
+  ` + "`" + `hidden.temporary` + "`" + `.
   """
   throughDeleted: Boolean @deprecated(reason: "Omit it: lineage passes through deleted data stores.")
-  "Leave out dormant and one-off flows, and what only they lead to. Default: false."
+  "Omit dormant and one-off edges, and nodes that are reachable only through them. Default: false."
   activeOnly: Boolean
-  "Only nodes of these environments. ` + "`" + `production` + "`" + ` selects those that have none."
+  "Include only nodes in these environments. ` + "`" + `production` + "`" + ` selects nodes that have no environment."
   environments: [String!]
 }
 
-"The fields that data stores, columns and processes have in common."
+"The fields that data stores, columns and jobs have in common."
 interface Node {
   """
-  The ID of the node: 22 characters, or 32 for a column. It does not change as long as the name stays the same. IDs of
-  aliases identify the node, too.
+  The node's ID: 22 characters, or 32 for a column. It is stable as long as the name stays the same. The ID of an alias
+  also identifies the node.
 
-  In an answer with ` + "`" + `asOf` + "`" + `, ` + "`" + `@` + "`" + ` and the time follow. So a client that caches nodes by their IDs keeps the node of the past
-  apart from the present one.
+  If the query uses ` + "`" + `asOf` + "`" + `, the ID is followed by ` + "`" + `@` + "`" + ` and the time. This keeps historical and current nodes separate in
+  clients that cache by ID.
   """
   id: ID! @filtered
   "The region that reported the name, or null if regions are not used."
@@ -2103,104 +2128,114 @@ interface Node {
   namespace: String! @filtered
   "The name within the namespace, as it was reported. It is the ID if the node's region does not respond."
   name: String! @filtered
-  "The description that a person has declared, or else the one that producers report."
+  "The manually declared description or, if there is none, the description from producers."
   description: String @filtered
-  "The owners that people have declared, or else those that producers report, sorted."
+  "The manually declared owners or, if there are none, the owners from producers. The list is sorted."
   owners: [String!]! @filtered
   """
-  The tags, sorted by name. Tags of columns are listed with the columns. Those that rules set or that have been propagated are
-  today's, regardless of ` + "`" + `asOf` + "`" + `.
+  The tags, sorted by name. Column tags are listed on the columns. Tags that come from rules or propagation always
+  reflect the current state, regardless of ` + "`" + `asOf` + "`" + `.
   """
   tags: [Tag!]! @filtered
-  "When the reported metadata last changed. A run that reports the same again does not count."
+  "When the reported metadata last changed. A run that sends identical metadata does not update this time."
   updatedAt: DateTime @filtered
   "When the node was deleted, or null if it exists."
   deletedAt: DateTime @filtered
   "Facets that change with every run, as they were last sent."
   facets: JSON @filtered
   """
-  The notices of the catalog that match the node and have not expired, sorted by name. A column also has those of its
-  data store. They are today's, regardless of ` + "`" + `asOf` + "`" + `.
+  The unexpired notices in the Headwater catalog that match the node, sorted by name. A column inherits its data store's
+  notices. Notices always reflect the current state, regardless of ` + "`" + `asOf` + "`" + `.
   """
   notices: [CatalogNotice!]! @filtered
-  "The first filter of the catalog that hides the node, or its data store, in the lineage of other nodes, if any."
+  """
+  The first filter in the Headwater catalog that hides this node, or its data store, from the lineage of other nodes.
+  Null if there is none.
+  """
   hiddenBy: CatalogFilter @filtered
   """
-  What people have declared or removed, the newest first: owners, descriptions, tags, and flows that lead to the node. A data store
-  also has those of its columns.
+  Manual additions and removals of owners, descriptions, tags and incoming edges, newest first. For a data store, the
+  list includes the declarations on its columns.
   """
   declarations: [Declaration!]! @filtered
   """
-  Whether this is a placeholder for a node with a restricted tag that the client may not see. It has the flows, the kind, the
-  region and the times of that node, but an ID and a name of its own, and no other facts. Texts of other nodes that may
-  tell of such a node, like SQL, expressions, facets and the errors of runs, are replaced by ` + "`" + `[withheld]` + "`" + `.
+  Whether this is a placeholder for a node that a tag policy hides from you. A placeholder keeps only the hidden node's
+  edges, kind, region and timestamps, and has its own ID and name. On other nodes, text that could reveal the hidden
+  node is replaced by ` + "`" + `[withheld]` + "`" + `. This includes SQL, expressions, facets and run errors.
   """
   restricted: Boolean! @filtered
 }
 
 "What a declaration is about."
 enum DeclarationKind {
-  "A flow between data stores or columns."
+  "An edge between data stores or columns."
   FLOW
-  "One owner of a data store or a process."
+  "One owner of a data store or a job."
   OWNER
   "The description of a node."
   DESCRIPTION
   """
-  One tag of a node. Declaring it defines the tag if that is not defined. Removing it makes an exception: the node and its
-  columns do not get the tag from rules or flows, and do not pass it on.
+  One tag on a node. Declaring an undefined tag also defines it. Removing a tag creates an exception: the node and its
+  columns no longer get the tag from rules or propagation, and do not pass it downstream.
   """
   TAG
   """
-  That two processes are one job: ` + "`" + `of` + "`" + ` becomes another name of ` + "`" + `from` + "`" + `. Removing it keeps the two apart, and without ` + "`" + `from` + "`" + ` it
-  makes ` + "`" + `of` + "`" + ` a job of its own. Names count as they are given, even if they are one node already.
+  Merges two jobs, so that ` + "`" + `of` + "`" + ` becomes another name for ` + "`" + `from` + "`" + `. REMOVE keeps the two jobs separate. REMOVE without
+  ` + "`" + `from` + "`" + ` makes ` + "`" + `of` + "`" + ` a job of its own. The names are used as you give them, even if they already resolve to the same
+  node.
   """
   JOB
 }
 
-"What to do with a flow, an owner, a description or a tag."
+"What to do with an edge, an owner, a description or a tag."
 enum DeclarationAction {
-  "State that it exists. Declared owners and descriptions replace those that producers report."
+  "Add the item. Declared owners and descriptions replace those from producers."
   DECLARE
-  "Hide it, whatever producers report. Removing a flow between data stores includes those between their columns."
+  """
+  Hide the item, even if producers report it. Removing an edge between two data stores also removes the edges between
+  their columns.
+  """
   REMOVE
-  "Take back either, so that what producers report counts again."
+  "Undo an earlier DECLARE or REMOVE, so that the information from producers applies again."
   WITHDRAW
 }
 
 "A change for ` + "`" + `declare` + "`" + `."
 input DeclarationInput {
-  "What it is about."
+  "What the declaration is about."
   kind: DeclarationKind!
   "What to do."
   action: DeclarationAction! = DECLARE
-  "The node that has the owner, the description or the tag, or that the flow leads to."
+  "The node that the owner, description or tag belongs to. For an edge, the downstream node."
   of: NodeRef!
-  "The data store or column where the flow begins, or the other process of a job."
+  "For an edge, the upstream data store or column. For JOB, the other job."
   from: NodeRef
   "The owner, the text of the description, or the tag as ` + "`" + `name` + "`" + ` or ` + "`" + `name=value` + "`" + `."
   value: String
-  "The reason, for people."
+  "The reason, as free text."
   why: String
 }
 
-"A flow, an owner, a description or a tag that a person has declared or removed."
+"An edge, an owner, a description or a tag that a person has declared or removed."
 type Declaration {
-  "What it is about."
+  "What the declaration is about."
   kind: DeclarationKind! @filtered
-  "The name under which the data store or process was given."
+  "The data store or job, under the name used in the declaration."
   of: ReportedName! @filtered
-  "Whether that was removed rather than declared."
+  "True if the item was removed, false if it was declared."
   removed: Boolean! @filtered
-  "The column that has the description or the tag, or that the flow leads to. It is null for the node as a whole."
+  """
+  The column that the description or tag belongs to, or the edge's downstream column. Null if the declaration is about
+  the whole node.
+  """
   column: String @filtered
-  "The data store where the flow begins, or the other process of a job. Otherwise it is null."
+  "For an edge, the upstream data store. For JOB, the other job. Otherwise null."
   from: ReportedName @filtered
-  "The column of ` + "`" + `from` + "`" + ` where the flow begins, if any."
+  "The column of ` + "`" + `from` + "`" + ` where the edge begins, if any."
   fromColumn: String @filtered
   "The owner, the text of the description, or the tag as ` + "`" + `name` + "`" + ` or ` + "`" + `name=value` + "`" + `."
   value: String @filtered
-  "The name under which the server authenticated the person or the program."
+  "The authenticated name of the person or program that made the declaration."
   who: String! @filtered
   "When it was declared or removed."
   time: DateTime! @filtered
@@ -2214,59 +2249,62 @@ type Tag {
   name: String! @filtered
   "The value of the tag, if it has one."
   value: String @filtered
-  "The nearest node upstream that has it as a first tag, if it was propagated. ` + "`" + `Query.tagged` + "`" + ` has the path."
+  "For a propagated tag, the nearest upstream node where the tag originates. ` + "`" + `Query.tagged` + "`" + ` returns the path."
   from: ID @filtered
-  "Whether every path from there has a flow that is not known by column, so that the tagged values may not arrive."
+  """
+  True if every path from the tag's origin includes a table-level edge, so the tagged values may not actually reach this
+  node.
+  """
   possible: Boolean! @filtered
   "The security level of data with the tag, if it has one."
   level: String @filtered
-  "Why the node has the tag, in words. It is null if the tag is not defined."
+  "An explanation of why the node has the tag. Null if the tag is not defined."
   why: String @filtered
 }
 
-"What a reader claims about a flow."
+"What a reader claims about an edge."
 enum FlowFlagKind {
-  "The lineage has it, but it does not exist."
+  "The edge is in the lineage graph, but does not exist in reality."
   WRONG
-  "It exists, but the lineage lacks it."
+  "The edge exists in reality, but is missing from the lineage graph."
   MISSING
 }
 
-"What has become of a flag."
+"The review status of a flag."
 enum FlowFlagState {
-  "No editor has decided yet. It lowers the accuracy of the data store that the flow leads to."
+  "No editor has reviewed the flag yet. An open flag lowers the downstream data store's accuracy score."
   OPEN
-  "An editor has agreed."
+  "An editor accepted the flag."
   ACCEPTED
-  "An editor has disagreed."
+  "An editor rejected the flag."
   REJECTED
 }
 
-"A reader's claim that a flow is wrong or missing."
+"A reader's claim that an edge is wrong or missing."
 type FlowFlag {
   "The number of the flag, for ` + "`" + `resolveFlag` + "`" + `."
   number: Int! @filtered
-  "The claim."
+  "Whether the edge is flagged as wrong or as missing."
   kind: FlowFlagKind! @filtered
-  "The data store where the flow begins, or null if the reader does not know."
+  "The data store where the edge begins, or null if the reader does not know."
   from: ReportedName @filtered
-  "Its column, if any."
+  "The column in that data store, if any."
   fromColumn: String @filtered
-  "The data store that the flow leads to."
+  "The data store that the edge leads to."
   to: ReportedName! @filtered
-  "Its column, if any."
+  "The column in that data store, if any."
   toColumn: String @filtered
   "The reader's reason, if one was given."
   why: String @filtered
-  "Who has flagged it."
+  "Who flagged the edge."
   who: String! @filtered
-  "When that was."
+  "When the edge was flagged."
   at: DateTime! @filtered
-  "What has become of it."
+  "The review status."
   state: FlowFlagState! @filtered
-  "The editor who has resolved it, if any."
+  "The editor who resolved the flag, if any."
   resolvedBy: String @filtered
-  "When that was."
+  "When the flag was resolved."
   resolvedAt: DateTime @filtered
   "The editor's reason, if one was given."
   note: String @filtered
@@ -2274,17 +2312,20 @@ type FlowFlag {
 
 "Nodes with defined tags."
 type Tagged {
-  "A page of them: first those that certainly have their tag, each the nearest to its source first."
+  """
+  A page of tagged nodes. Nodes that definitely have the tag come first. Within each group, the nodes nearest to the
+  tag's origin come first.
+  """
   places: [TaggedNode!]! @filtered
   "The number of places on all pages."
   totalCount: Int! @filtered
-  "The value of ` + "`" + `after` + "`" + ` for the next page, or null on the last."
+  "The value to pass as ` + "`" + `after` + "`" + ` to get the next page. Null on the last page."
   next: String @filtered
-  "Whether all regions responded, and tags have followed all changes."
+  "Whether all regions responded and tag propagation is up to date."
   complete: Boolean! @filtered
-  "Why the answer may be short or wrong. See Doubt."
+  "Warnings that the answer may be incomplete or wrong. See Doubt."
   doubts: [Doubt!]! @filtered @cost(times: "10")
-  "Whether there is no doubt."
+  "True if the answer has no doubts."
   certain: Boolean! @filtered
   "The regions that did not respond."
   gaps: [Gap!]! @filtered
@@ -2292,17 +2333,17 @@ type Tagged {
 
 "One tag on one node."
 type TaggedNode {
-  "A column, or a data store or process as a whole. It may be deleted."
+  "A column, or a data store or job as a whole. It may be deleted."
   node: Node! @filtered
   "The tag."
   tag: Tag! @filtered
-  "The nodes by which the tag has arrived, from its source to ` + "`" + `node` + "`" + `, on a shortest way."
+  "A shortest path along which the tag propagated, from its origin to ` + "`" + `node` + "`" + `."
   path: [Node!]! @filtered @cost(times: "10")
 }
 
-"What the catalog says about tags."
+"The tag settings in the Headwater catalog."
 type TagSettings {
-  "The scale of security levels, the lowest first. A node gets a level by a tag with its name."
+  "The security levels, lowest first. To give a node a level, tag it with the level's name."
   levels: [String!]! @filtered
   "The defined tags, sorted by name."
   definitions: [TagDefinition!]! @filtered
@@ -2311,21 +2352,22 @@ type TagSettings {
   "Rules that find personal data, ready for ` + "`" + `setTagRules` + "`" + `."
   starterRules: [TagRule!]! @filtered
   """
-  Rules that find what may be personal data, such as ` + "`" + `owner_name` + "`" + `, also by descriptions. They are wrong too often to be
-  set: pass them to ` + "`" + `tagRuleDryRun` + "`" + `, and ` + "`" + `declare` + "`" + ` the tag for the columns that a person accepts.
+  Rules that find possible personal data, such as ` + "`" + `owner_name` + "`" + `, including by description. They produce too many false
+  matches to be applied automatically. Pass them to ` + "`" + `tagRuleDryRun` + "`" + `, review the matches, and use ` + "`" + `declare` + "`" + ` to tag the
+  correct ones.
   """
   suggestionRules: [TagRule!]! @filtered
 }
 
-"A tag that headwater follows. Other tags stay where producers have put them."
+"A tag that Headwater tracks. Tags without a definition stay on the nodes where producers set them."
 type TagDefinition {
-  "The name, in lower case."
+  "The name, in lowercase."
   name: String! @filtered
   "The security level of data with the tag, if it has one."
   level: String @filtered
-  "Whether it propagates along flows of values."
+  "Whether the tag propagates downstream with the tagged values."
   propagates: Boolean! @filtered
-  "What it means, if that was given."
+  "What the tag means, if specified."
   why: String @filtered
 }
 
@@ -2350,12 +2392,12 @@ type TagRule {
 }
 
 """
-A rule that tags what matches all of its conditions. With ` + "`" + `column` + "`" + ` or ` + "`" + `type` + "`" + ` it tags columns, with ` + "`" + `description` + "`" + ` alone both
-columns and data stores, and with none of the three data stores. Regular expressions have the syntax of RE2, ignore case, and
-may match any part of a text.
+A rule that tags every node that matches all of its conditions. A rule with ` + "`" + `column` + "`" + ` or ` + "`" + `type` + "`" + ` tags columns. A rule with
+only ` + "`" + `description` + "`" + ` tags both columns and data stores. A rule with none of these three fields tags data stores. Regular
+expressions use RE2 syntax, are case-insensitive, and can match anywhere in the text.
 """
 input TagRuleInput {
-  "The name of the rule. It has the same form as the name of a region."
+  "The name of the rule, in the same format as a region name."
   name: String!
   "The name of the tag."
   tag: String!
@@ -2365,7 +2407,7 @@ input TagRuleInput {
   match: NodePattern
   "A regular expression for the path of a column. ` + "`" + `firstName` + "`" + ` and ` + "`" + `First Name` + "`" + ` are also tried as ` + "`" + `first_name` + "`" + `."
   column: String
-  "A regular expression for the paths of columns that are left out."
+  "A regular expression for column paths to exclude."
   except: String
   "A regular expression for the type of a column."
   type: String
@@ -2373,19 +2415,19 @@ input TagRuleInput {
   description: String
 }
 
-"What some rules would tag first, before propagation and exceptions."
+"The nodes that the rules would tag directly, before propagation and exceptions are applied."
 type TagRuleDryRun {
   "Up to ` + "`" + `first` + "`" + ` of the matches, in no particular order."
   matches: [TagRuleMatch!]!
-  "The number of all matches."
+  "The total number of matches."
   totalCount: Int!
   "The number of data stores that were compared."
   examined: Int!
   "Whether all regions responded, and all data stores were compared within the time limit."
   complete: Boolean!
-  "Why the answer may be short or wrong. See Doubt."
+  "Warnings that the answer may be incomplete or wrong. See Doubt."
   doubts: [Doubt!]! @cost(times: "10")
-  "Whether there is no doubt."
+  "True if the answer has no doubts."
   certain: Boolean!
   "The regions that did not respond."
   gaps: [Gap!]!
@@ -2436,47 +2478,48 @@ type DataStore implements Node {
   kind: String! @filtered
   "The system that holds the data, for example ` + "`" + `hive` + "`" + ` or ` + "`" + `kafka` + "`" + `, if known."
   platform: String @filtered
-  "A page about the data store for people, if known."
+  "The URL of a web page about the data store, if known."
   url: String @filtered
-  "The tests that its definition has, such as those of a dbt project. ` + "`" + `runs` + "`" + ` has their results."
+  "The tests defined for the data store, for example in a dbt project. Query ` + "`" + `runs` + "`" + ` for their results."
   tests: [DefinedTest!]! @filtered
   "Other names of the data store, each written as ` + "`" + `namespace name` + "`" + `, sorted."
   aliases: [String!]! @filtered
-  "The tags that any of its columns has, one for each name, sorted."
+  "The tags on the data store's columns, sorted, with one entry per tag name."
   columnTags: [Tag!]! @filtered
   """
-  The columns of the schema, and columns that only flows mention, unless these flows all come from runs that are older than a
-  catalog without the column. They are sorted by position, then by path.
+  The columns, sorted by position and then by path. The list includes the table schema and any columns that appear only
+  in edges. A column that appears only in edges is omitted if a database catalog does not list it and all of those edges
+  come from older runs.
   """
   columns(
-    "The length of the page, 1 to 10000."
+    "The page size, 1 to 10000."
     first: Int = 100
     "The ` + "`" + `pageInfo.endCursor` + "`" + ` of the previous page."
     after: String
     """
-    Whether to add all fields that a source declares within the columns, such as those in the type ` + "`" + `struct<email:string>` + "`" + `, and
-    those that SQL only constructs or looks up as keys. Each column is then followed by its fields.
+    Whether to include all nested fields, each listed after its column. This covers declared fields, such as those in
+    the type ` + "`" + `struct<email:string>` + "`" + `, and fields that SQL only constructs or looks up as keys.
     """
     nested: Boolean! = false
   ): ColumnConnection! @filtered @cost(times: "or(first, 100)")
   "The partitions of the data store, in descending order of their names."
   partitions(
-    "The length of the page, 1 to 10000."
+    "The page size, 1 to 10000."
     first: Int = 20
     "The ` + "`" + `pageInfo.endCursor` + "`" + ` of the previous page."
     after: String
   ): PartitionConnection! @filtered @cost(times: "or(first, 20)")
-  "The processes that write to the data store."
+  "The jobs that write to the data store."
   producers: [Process!]! @filtered @cost(times: "10")
-  "The processes that read from the data store."
+  "The jobs that read from the data store."
   consumers: [Process!]! @filtered @cost(times: "10")
-  "The sources that describe the data store, and the processes that do so when they write it."
+  "The systems that describe the data store, including jobs that describe it when they write to it."
   reportedBy: [NodeSource!]! @filtered @cost(times: "10")
-  "The build of a pull request or the sandbox that it belongs to, by its name or by a rule. It is null for production."
+  "The pull request build or sandbox that the node belongs to, based on its name or on a rule. Null for production."
   environment: String @filtered
 }
 
-"A column of a data store. Its region, namespace, name, owners and times are those of the data store."
+"A column in a data store. It shares the data store's region, namespace, name, owners and timestamps."
 type Column implements Node {
   "See Node."
   id: ID! @filtered
@@ -2514,13 +2557,13 @@ type Column implements Node {
   ordinal: Int @filtered
   "The data store that the column belongs to."
   dataStore: DataStore! @filtered
-  "The processes that write to the column."
+  "The jobs that write to the column."
   producers: [Process!]! @filtered @cost(times: "10")
-  "The processes that read from the column."
+  "The jobs that read from the column."
   consumers: [Process!]! @filtered @cost(times: "10")
 }
 
-"Anything that moves data, such as a job, a task or a service."
+"A job: anything that moves data, such as a script, a scheduler's task or a service."
 type Process implements Node {
   "See Node."
   id: ID! @filtered
@@ -2551,149 +2594,165 @@ type Process implements Node {
   "See Node."
   restricted: Boolean! @filtered
   """
-  The type of the task: SQL, SPARK, FLINK, HIVE, TRINO, DBT, SYNC, SCRIPT, QUERY, SERVICE, or a type that a task system
-  defines. It is UNKNOWN if no producer reports it.
+  The job type: SQL, SPARK, FLINK, HIVE, TRINO, DBT, SYNC, SCRIPT, QUERY, SERVICE, or a custom type from a task system.
+  UNKNOWN if no producer reports a type.
   """
   kind: String! @filtered
-  "The process that this process is a part of, if any, such as the DAG of a task."
+  "The job that contains this job, if any, such as a task's DAG."
   parent: Process @filtered
-  "The SQL or other code that the process runs, if known: that of its definition, or else as it was last reported."
+  """
+  The SQL or other code that the job runs, if known. The code in the job's definition takes precedence over the most
+  recently reported code.
+  """
   sql: String @filtered
   "The dialect of ` + "`" + `sql` + "`" + `, for example ` + "`" + `spark` + "`" + ` or ` + "`" + `trino` + "`" + `, if known."
   dialect: String @filtered
   "The logical plan of the SQL as a list of operators, each after its inputs. It is empty if no plan is known."
   plan: [PlanNode!]! @filtered
   """
-  Tables in the SQL that are no known data store, as the SQL names them. Lineage from and to them is missing until a data
-  store with such a name is reported.
+  Table names in the SQL that do not match a known data store, as written in the SQL. Their lineage is missing until a
+  data store with a matching name is reported.
   """
   unresolved: [String!]! @filtered
   """
-  Flows that the producer found by parsing the SQL, such as the integrations of Airflow and dbt do. They do not count,
-  because headwater analyzes the SQL itself.
+  Edges that the producer found by parsing the SQL, as the Airflow and dbt integrations do. Headwater ignores these
+  edges because it analyzes the SQL itself.
   """
   overruled: [OverruledFlow!]! @filtered
-  "The data stores that the process reads."
+  "The data stores that the job reads."
   reads: [DataStore!]! @filtered @cost(times: "10")
-  "The data stores that the process writes."
+  "The data stores that the job writes."
   writes: [DataStore!]! @filtered @cost(times: "10")
   "The most recent run over all origins, regardless of ` + "`" + `asOf` + "`" + `. It is null if no run was reported."
   lastRun: Run @filtered
   """
-  Whether no run has completed yet. In that case ` + "`" + `reads` + "`" + ` and ` + "`" + `writes` + "`" + ` show what the newest unfinished run has reported
+  True if no run has completed yet. In that case, ` + "`" + `reads` + "`" + ` and ` + "`" + `writes` + "`" + ` show what the newest unfinished run has reported
   so far.
   """
   provisional: Boolean! @filtered
-  "The sources that report the job, each under its own name. All these names and their IDs resolve to this process."
+  """
+  The systems that report the job, each with its own name for it. All of these names and their IDs resolve to this job.
+  """
   reportedBy: [NodeSource!]! @filtered @cost(times: "10")
   "Whether the job still runs."
   activity: Activity! @filtered
   """
-  The job that now writes all that this one wrote just before it ended, and did not then. It is null unless this one has ended
-  and exactly one job fits.
+  The job that took over from this one. A successor now writes everything that this job wrote just before it ended, and
+  did not do so at that time. Null unless this job has ended and exactly one job qualifies.
   """
   successor: Process @filtered
   """
-  The different things that its runs do, the oldest first. The job's lineage is that of all of them. The list is empty if its
-  runs are alike, and with ` + "`" + `asOf` + "`" + `.
+  The distinct patterns in the job's runs, oldest first. The job's lineage combines all variants. Empty if all runs are
+  alike or if you use ` + "`" + `asOf` + "`" + `.
   """
   variants: [Variant!]! @filtered @cost(times: "3")
-  "The build of a pull request or the sandbox that it belongs to, by its name or by a rule. It is null for production."
+  "The pull request build or sandbox that the node belongs to, based on its name or on a rule. Null for production."
   environment: String @filtered
   """
-  The code of a model as it is written: its template, or its Python. It is null if it is unknown or the same as ` + "`" + `sql` + "`" + `, and
-  with ` + "`" + `asOf` + "`" + `.
+  A model's original source code: its template or Python code. Null if the code is unknown or identical to ` + "`" + `sql` + "`" + `, or if
+  you use ` + "`" + `asOf` + "`" + `.
   """
   source: SourceCode @filtered
 }
 
-"Code as its authors have written it."
+"Source code in its original form."
 type SourceCode {
-  "The code, without secrets. A policy withholds it like ` + "`" + `Process.sql` + "`" + `."
+  "The code, with secrets removed. Tag policies withhold it in the same way as ` + "`" + `Process.sql` + "`" + `."
   text: String! @filtered
   "Its language, such as ` + "`" + `jinja` + "`" + ` or ` + "`" + `python` + "`" + `."
   language: String! @filtered
 }
 
 """
-Whether a job or a flow still runs. It is judged by the times of events, and only by the days on which its reporter has sent any.
+Whether a job or edge is still in use. Activity is based on event times, and counts only the days on which the producer
+sent events.
 """
 enum Activity {
-  "It has a definition, or recurs at its own rhythm."
+  "The job has a definition, or keeps running at its usual interval."
   ACTIVE
-  "It has missed several of its turns while other jobs of its reporter ran."
+  "The job has missed several expected runs, while other jobs from the same producer kept running."
   DORMANT
-  "It ran on one occasion, some time ago, and has no definition."
+  "The job ran on a single occasion some time ago, and has no definition."
   ONE_OFF
-  "The job was deleted, retired or replaced by another. Its flows are only shown with ` + "`" + `asOf` + "`" + `."
+  "The job was deleted, retired or replaced by another. Its edges are only shown with ` + "`" + `asOf` + "`" + `."
   ENDED
 }
 
-"What some runs of a job do, such as those on Sundays, or those with one value of a parameter."
+"A pattern shared by some of a job's runs, such as its Sunday runs or the runs with a particular parameter value."
 type Variant {
   "The data stores that these runs read."
   reads: [DataStore!]! @filtered @cost(times: "3")
-  "The data stores that they write."
+  "The data stores that these runs write."
   writes: [DataStore!]! @filtered @cost(times: "3")
-  "The start of the first one."
+  "When the variant's first run started."
   firstSeen: DateTime @filtered
-  "The start of the last one."
+  "When the variant's latest run started."
   lastSeen: DateTime @filtered
-  "The usual time between two of them, or null if only one is known."
+  "The typical time between runs, or null if only one run is known."
   intervalSeconds: Float @filtered
-  "Whether they still occur."
+  "Whether the variant still runs."
   activity: Activity! @filtered
 }
 
 """
-A flow that a producer reported, but that does not count. Its ends are named as it was reported: the namespace, the name
-and, after #, the column. They may not exist.
+An edge that a producer reported but Headwater ignores. Each end is named as reported: the namespace, the name, and then
+# and the column. These nodes may not exist.
 """
 type OverruledFlow {
   "The input."
   from: String! @filtered
   "The output."
   to: String! @filtered
-  "The kinds of dependency."
+  "The dependency kinds."
   kinds: [DependencyKind!]! @filtered
 }
 
-"Why an answer may be short or wrong."
+"Why an answer may be incomplete or wrong."
 enum DoubtKind {
-  "A region did not respond. ` + "`" + `gaps` + "`" + ` has it, too."
+  "A region did not respond. It is also listed in ` + "`" + `gaps` + "`" + `."
   GAP
-  "The answer was cut at a limit of its size or its time."
+  "The answer was truncated by a size or time limit."
   CUT
-  "A job on the way was only partly understood, what was not understood of a job mentions a node of the answer, or a job that has only failed has tried to write one."
+  """
+  A job on the path was only partly analyzed, or the unanalyzed part of a job mentions a node in the answer. Also used
+  if a job whose runs have all failed tried to write a node in the answer.
+  """
   PARTLY_UNDERSTOOD
-  "A file or an object that was not understood mentions a table or a column of the answer."
+  "A file or object that could not be analyzed mentions a table or column in the answer."
   UNREAD
-  "A data store of the answer is probably there under a second name, which has further flows."
+  "A data store in the answer probably has a duplicate under another name, with additional edges."
   TWIN
-  "A scan has guessed the schema of a table, or the value of a variable in its name."
+  "A scan guessed a table's database schema, or the value of a variable in the table name."
   GUESSED_NAME
-  "A source that may have more fails, or has not been read for long."
+  "A connected source that may contain more lineage is failing, or has not been read for a long time."
   SOURCE
-  "The question needs the runs of jobs that report none, or facts about a run that were not reported or have expired."
+  "The query needs run data, but some jobs report no runs, or the details of a run were never reported or have expired."
   NO_RUNS
-  "The question needs a query log, and none covers the data store."
+  "The answer requires a query log, but no log covers the data store."
   NO_LOG
-  "The question needs a tag that no node has."
+  "The answer requires a tag that no node has."
   NO_TAGS
-  "The server has not finished working out what follows from recent reports about nodes of the answer, or looking for what it needs."
+  """
+  The server is still processing recent events about nodes in the answer, or is still looking for information that the
+  answer needs.
+  """
   PENDING
-  "The lineage goes on beyond the depth that was asked for."
+  "The lineage continues beyond the requested depth."
   DEPTH
-  "A job read the data store until lately. Whether it was changed or reads it only in some runs is not known yet."
+  """
+  A job read the data store until recently. It is not yet known whether the job has changed or reads the data store only
+  in some runs.
+  """
   LAPSED
 }
 
 """
-One reason why an answer may be short or wrong. A file or a job only counts for the answers whose nodes it mentions, and only in
-the direction in which it may add a flow. Doubts are today's, regardless of ` + "`" + `asOf` + "`" + `. They are sorted by kind. Beyond 100 of one
-kind, a last one counts the others.
+A warning that an answer may be incomplete or wrong. A file or job raises a doubt only if it mentions a node in the
+answer, and only in the direction in which it could add an edge. Doubts always reflect the current state, regardless of
+` + "`" + `asOf` + "`" + `. They are sorted by kind. If there are more than 100 of one kind, a final doubt gives the number of remaining
+ones.
 
-Readers from whom a policy keeps a tag get the same kinds, without the names of files and jobs.
+Readers who are restricted by a tag policy get the same kinds of doubts, but without file and job names.
 """
 type Doubt {
   """
@@ -2707,19 +2766,22 @@ type Doubt {
   rank: Int! @filtered
   "Set if your team has accepted the doubt. An accepted doubt still makes ` + "`" + `certain` + "`" + ` false."
   acceptance: DoubtAcceptance @filtered
-  "Its kind."
+  "The kind of doubt."
   kind: DoubtKind! @filtered
-  "What may be missing, as a sentence without a full stop."
+  "What may be missing, as a sentence without a final period."
   message: String! @filtered
-  "` + "`" + `message` + "`" + ` for translation."
+  "` + "`" + `message` + "`" + ` in a translatable form."
   messagePhrase: Phrase! @filtered
-  "What to do about it."
+  "How to resolve the doubt."
   remedy: String! @filtered
-  "` + "`" + `remedy` + "`" + ` for translation."
+  "` + "`" + `remedy` + "`" + ` in a translatable form."
   remedyPhrase: Phrase! @filtered
   "The files to look at."
   files: [DoubtFile!]! @filtered
-  "Up to 10 nodes: the job and the data stores that it concerns, a data store and its twin, or what lies beyond the depth."
+  """
+  Up to 10 related nodes: the affected job and data stores, a data store and its duplicate, or the nodes beyond the
+  requested depth.
+  """
   nodes: [DoubtNode!]! @filtered
 }
 
@@ -2729,13 +2791,13 @@ type DoubtCause {
   id: String! @filtered
   "The kind of problem."
   kind: DoubtCauseKind! @filtered
-  "The problem, as a sentence without a full stop."
+  "The problem, as a sentence without a final period."
   summary: String! @filtered
-  "` + "`" + `summary` + "`" + ` for translation."
+  "` + "`" + `summary` + "`" + ` in a translatable form."
   summaryPhrase: Phrase! @filtered
   "How to fix the problem."
   remedy: String! @filtered
-  "` + "`" + `remedy` + "`" + ` for translation."
+  "` + "`" + `remedy` + "`" + ` in a translatable form."
   remedyPhrase: Phrase! @filtered
 }
 
@@ -2855,7 +2917,7 @@ input DoubtInput {
 type DoubtNode {
   "See Node."
   id: ID! @filtered
-  "Its type."
+  "The node type."
   kind: NodeKind! @filtered
   "See Node."
   namespace: String! @filtered
@@ -2865,84 +2927,87 @@ type DoubtNode {
   column: String @filtered
 }
 
-"A place in a source."
+"A location in a connected source."
 type DoubtFile {
-  "The name of the source, if it is known."
+  "The name of the connected source, if known."
   source: String @filtered
   "The path of the file, or the name of the object."
   path: String! @filtered
-  "The line that mentions the table, or that was not understood, if it is known."
+  "The line that mentions the table or could not be parsed, if known."
   line: Int @filtered
 }
 
-"What changed last."
+"The most recent changes to the lineage graph."
 type RecentChanges {
-  "The changes, the latest first."
+  "The changes, latest first."
   changes: [RecentChange!]! @filtered
   "Whether all regions responded."
   complete: Boolean! @filtered
-  "Why the answer may be short or wrong. See Doubt."
+  "Warnings that the answer may be incomplete or wrong. See Doubt."
   doubts: [Doubt!]! @filtered @cost(times: "10")
-  "Whether there is no doubt."
+  "True if the answer has no doubts."
   certain: Boolean! @filtered
   "The regions that did not respond."
   gaps: [Gap!]! @filtered
 }
 
-"The latest change of a node."
+"The latest change to a node."
 type RecentChange {
   "The job, or the table that someone described or deleted."
   node: Node! @filtered
   """
-  When it happened: when the run began that brought the change. The lineage right before that time is the one before the
-  change.
+  When the change happened, which is the start of the run that introduced it. Query the lineage just before this time to
+  see the previous state.
   """
   time: DateTime! @filtered
   "What happened."
   kind: ChangeKind! @filtered
-  "With ` + "`" + `meaningful` + "`" + `, how many more of the examined nodes were added together with this one."
+  "If ` + "`" + `meaningful` + "`" + ` is set, the number of other examined nodes that were added together with this node."
   others: Int! @filtered
 }
 
 "What happened to a node."
 enum ChangeKind {
-  "Nothing was known about it before."
+  "The node is new."
   ADDED
-  "Something else is reported by it or about it."
+  "The information reported by or about the node has changed."
   MODIFIED
-  "It was deleted."
+  "The node was deleted."
   DELETED
 }
 
-"How often a data store was read. A query counts once for each data store that it reads, also through a view."
+"""
+How often a data store was read. A query counts once for each data store that it reads, whether directly or through a
+view.
+"""
 type Usage {
-  "The beginning of the first day that is counted. It is later than asked for if the retention ends before."
+  "The start of the first day counted. This is later than you requested if the range exceeds the retention period."
   from: DateTime! @filtered
   "Whether a query log covers the data store on any of the days. If not, nothing is known about its reads."
   logged: Boolean! @filtered
   "The number of queries."
   reads: Int! @filtered
-  "The number of queries of which not all columns are known, so that ` + "`" + `columns` + "`" + ` may lack them."
+  "The number of queries whose columns are not fully known. These reads may be missing from ` + "`" + `columns` + "`" + `."
   readsOfUnknownColumns: Int! @filtered
-  "The number of different users. From 64 on it is an estimate, with a standard error of 13%."
+  "The number of distinct users. Values of 64 or more are estimates, with a standard error of 13%."
   users: Int! @filtered
-  "The time of the last query, if there is any."
+  "The time of the last query, if any."
   lastRead: DateTime @filtered
-  "The days that a query log covers, the oldest first."
+  "The days that a query log covers, oldest first."
   days: [DayUsage!]! @filtered
-  "The columns that were read, the most read first."
+  "The columns that were read, most read first."
   columns: [ColumnUsage!]! @filtered
   "Whether all regions responded."
   complete: Boolean! @filtered
-  "Why the answer may be short or wrong. See Doubt."
+  "Warnings that the answer may be incomplete or wrong. See Doubt."
   doubts: [Doubt!]! @filtered @cost(times: "10")
-  "Whether there is no doubt."
+  "True if the answer has no doubts."
   certain: Boolean! @filtered
   "The regions that did not respond."
   gaps: [Gap!]! @filtered
 }
 
-"The reads of one day."
+"The read count for one day."
 type DayUsage {
   "The day in UTC, for example ` + "`" + `2026-03-01` + "`" + `."
   day: String! @filtered
@@ -2950,139 +3015,148 @@ type DayUsage {
   reads: Int! @filtered
 }
 
-"The reads of one column."
+"The read count for one column."
 type ColumnUsage {
   "The path of the column."
   path: String! @filtered
-  "The number of queries that have returned it, or used it to filter, join, group or sort."
+  "The number of queries that returned the column or used it to filter, join, group or sort."
   reads: Int! @filtered
 }
 
 "Who has read tagged data stores."
 type Reads {
-  "The beginning of the time range. It is later than asked for if the retention ends before."
+  "The start of the time range. This is later than you requested if the range exceeds the retention period."
   from: DateTime!
-  "Whether the data store in ` + "`" + `of` + "`" + ` has an audited tag now. If not, its reads are not being kept. It is null without ` + "`" + `of` + "`" + `."
+  """
+  Whether the data store in ` + "`" + `of` + "`" + ` currently has an audited tag. If not, its reads are not being recorded. Null if you
+  omit ` + "`" + `of` + "`" + `.
+  """
   audited: Boolean
-  "The sums by user and data store for the whole time range, the most reads first."
+  "Totals per user and data store for the whole time range, highest read count first."
   readers: [Reader!]!
-  "A page of the single reads, the newest first."
+  "A page of individual reads, newest first."
   reads: [Read!]!
-  "The value of ` + "`" + `after` + "`" + ` for the next page, or null on the last."
+  "The value to pass as ` + "`" + `after` + "`" + ` to get the next page. Null on the last page."
   next: String
-  "Whether all regions responded, and ` + "`" + `readers` + "`" + ` was not cut at 10,000."
+  "Whether all regions responded, and ` + "`" + `readers` + "`" + ` was not truncated at 10,000."
   complete: Boolean!
-  "Why the answer may be short or wrong. See Doubt."
+  "Warnings that the answer may be incomplete or wrong. See Doubt."
   doubts: [Doubt!]! @cost(times: "10")
-  "Whether there is no doubt."
+  "True if the answer has no doubts."
   certain: Boolean!
   "The regions that did not respond."
   gaps: [Gap!]!
 }
 
-"The reads of one user of one data store."
+"A summary of one user's reads from one data store."
 type Reader {
-  "The user of the database. It is empty if the log has none."
+  "The database user. Empty if the log does not name a user."
   user: String!
   "The data store."
   dataStore: ReportedName!
-  "The tags for which the last read was kept."
+  "The tags that caused the last read to be recorded."
   tags: [String!]!
   "The number of queries."
   reads: Int!
-  "The time of the last one."
+  "The time of the last read."
   lastRead: DateTime!
 }
 
-"What one query has read of one data store."
+"What one query read from one data store."
 type Read {
   "When the query ran."
   time: DateTime!
-  "The user of the database. It is empty if the log has none."
+  "The database user. Empty if the log does not name a user."
   user: String!
   "The data store."
   dataStore: ReportedName!
-  "The view that the query names instead of the data store, if any, or ` + "`" + `a guessed schema` + "`" + ` if it names no schema that has it."
+  """
+  The view through which the query read the data store, if any. The value is ` + "`" + `a guessed schema` + "`" + ` if the query does not
+  name a database schema that contains the data store.
+  """
   through: String
-  "The tags for which the read was kept, each written as ` + "`" + `name` + "`" + ` or ` + "`" + `name=value` + "`" + `."
+  "The tags that caused the read to be recorded, each as ` + "`" + `name` + "`" + ` or ` + "`" + `name=value` + "`" + `."
   tags: [String!]!
-  "The columns that it is known to have read, in lower case."
+  "The columns that the query is known to have read, in lowercase."
   columns: [String!]!
-  "Whether it has read no others."
+  "Whether ` + "`" + `columns` + "`" + ` lists every column that the query read."
   allColumnsKnown: Boolean!
-  "The first 2,000 bytes of its SQL, with '?' for strings and 0 for numbers."
+  "The first 2,000 bytes of the SQL, with strings replaced by '?' and numbers by 0."
   statement: String!
 }
 
 "Which materialized views serve queries."
 type MaterializedViewUsage {
-  "The beginning of the first day that is counted. It is later than asked for if the retention ends before."
+  "The start of the first day counted. This is later than you requested if the range exceeds the retention period."
   from: DateTime!
-  "The views that were chosen, the most chosen first, and the other materialized views of their namespaces."
+  """
+  The materialized views that databases used to answer queries, most used first, and the other materialized views in the
+  same namespaces.
+  """
   views: [ServingView!]!
-  "Whether all regions responded, and ` + "`" + `views` + "`" + ` was not cut at 10,000."
+  "Whether all regions responded, and ` + "`" + `views` + "`" + ` was not truncated at 10,000."
   complete: Boolean!
-  "Why the answer may be short or wrong. See Doubt."
+  "Warnings that the answer may be incomplete or wrong. See Doubt."
   doubts: [Doubt!]! @cost(times: "10")
-  "Whether there is no doubt."
+  "True if the answer has no doubts."
   certain: Boolean!
   "The regions that did not respond."
   gaps: [Gap!]!
 }
 
-"A materialized view, and how often a database has chosen it."
+"A materialized view, and how often a database used it to answer a query."
 type ServingView {
   "The view."
   view: ReportedName!
   "The number of queries."
   queries: Int!
-  "The time of the last one, if there is any."
+  "When the view was last used to answer a query, if ever."
   lastChosen: DateTime
 }
 
-"How the lineage of tables compares with the files that queries have read and written."
+"A comparison of table-level lineage with the files that queries read and wrote."
 type LineageCheck {
-  "The beginning of the first day that is compared. It is later than asked for if the retention ends before."
+  "The start of the first day compared. This is later than you requested if the range exceeds the retention period."
   from: DateTime!
   "The number of jobs that have read and written files of known tables. If it is 0, nothing was compared."
   jobs: Int!
-  "The number of folders that belong to no known table."
+  "The number of directories that do not belong to a known table."
   unknownFolders: Int!
-  "The flows that only one side has, those with the most jobs first."
+  "The edges found only in the lineage graph or only in the audit log, highest job count first."
   disagreements: [Disagreement!]!
-  "Whether all regions responded, and ` + "`" + `disagreements` + "`" + ` was not cut at 10,000."
+  "Whether all regions responded, and ` + "`" + `disagreements` + "`" + ` was not truncated at 10,000."
   complete: Boolean!
-  "Why the answer may be short or wrong. See Doubt."
+  "Warnings that the answer may be incomplete or wrong. See Doubt."
   doubts: [Doubt!]! @cost(times: "10")
-  "Whether there is no doubt."
+  "True if the answer has no doubts."
   certain: Boolean!
   "The regions that did not respond."
   gaps: [Gap!]!
 }
 
-"Which side lacks a flow."
+"Whether an edge is missing from the lineage graph or from the audit log."
 enum DisagreementKind {
-  "Jobs have read one table and written the other, but the lineage has no such flow."
+  "Jobs have read one table and written the other, but the lineage has no such edge."
   NOT_IN_LINEAGE
-  "The lineage has the flow, but none of the jobs that wrote the table has read its source."
+  "The edge is in the lineage graph, but none of the jobs that wrote the downstream table read the upstream table."
   NOT_IN_AUDIT_LOG
 }
 
-"A flow between tables that either the lineage or the audit log lacks."
+"An edge between two tables that is missing from either the lineage graph or the audit log."
 type Disagreement {
-  "Which of them."
+  "Where the edge is missing."
   kind: DisagreementKind!
-  "The source."
+  "The upstream table."
   from: ReportedName!
   "The table that was written."
   to: ReportedName!
-  "The number of jobs that show it."
+  "The number of jobs that show the disagreement."
   jobs: Int!
-  "One of them: the ID of a query of Hive, of a DAG of Tez, or of a job of MapReduce."
+  "An example job: the ID of a Hive query, Tez DAG or MapReduce job."
   job: String!
 }
 
-"What services do, as their traces show it."
+"Services and their dependencies, based on traces."
 type ServiceMap {
   "The services, sorted by name."
   services: [ServiceTraffic!]!
@@ -3092,9 +3166,9 @@ type ServiceMap {
   edges: [ServiceMapEdge!]!
   "Whether all regions responded."
   complete: Boolean!
-  "Why the answer may be short or wrong. See Doubt."
+  "Warnings that the answer may be incomplete or wrong. See Doubt."
   doubts: [Doubt!]! @cost(times: "10")
-  "Whether there is no doubt."
+  "True if the answer has no doubts."
   certain: Boolean!
   "The regions that did not respond."
   gaps: [Gap!]!
@@ -3104,33 +3178,33 @@ type ServiceMap {
 type ServiceTraffic {
   "The service. Its ` + "`" + `parent` + "`" + ` is the application."
   service: Process!
-  "What it has handled."
+  "The traffic that the service handled."
   handled: Traffic!
 }
 
 "How a service uses another service or a data store."
 enum ServiceUse {
-  "It calls an endpoint."
+  "The service calls an endpoint."
   CALLS
-  "It reads from a data store."
+  "The service reads from a data store."
   READS
-  "It writes to a data store."
+  "The service writes to a data store."
   WRITES
 }
 
-"The use of another service, or of a data store, by a service."
+"A service's dependency on another service or on a data store."
 type ServiceMapEdge {
-  "The ID of the service that uses the other."
+  "The ID of the calling service."
   from: ID!
-  "The ID of what it uses."
+  "The ID of the service or data store being used."
   to: ID!
-  "How it uses that."
+  "The type of use."
   use: ServiceUse!
-  "How often, and with which result."
+  "Call statistics for this dependency."
   traffic: Traffic!
 }
 
-"Numbers about calls. They are estimates if the traces were sampled."
+"Call statistics. They are estimates if the traces were sampled."
 type Traffic {
   "When the first call was seen, regardless of the time range."
   firstSeen: DateTime!
@@ -3140,165 +3214,183 @@ type Traffic {
   calls: Float!
   "The number of calls per day, since the first one in the time range."
   callsPerDay: Float!
-  "The part of the calls that failed, from 0 to 1."
+  "The fraction of calls that failed, from 0 to 1."
   errorRate: Float!
   "The median latency in milliseconds."
   p50: Float!
-  "The latency in milliseconds that 99% of the calls do not exceed."
+  "The 99th percentile latency in milliseconds."
   p99: Float!
 }
 
-"What is done to a node."
+"The type of change to analyze."
 enum ImpactChange {
-  "The values of a column or the rows of a data store change. For a process: all that it writes."
+  "A column's values or a data store's rows change. For a job, everything that it writes changes."
   DATA
-  "A column is dropped, or a data store or a process is retired."
+  "A column is dropped, or a data store or a job is retired."
   DROP
   "A column or a data store is renamed."
   RENAME
-  "A column gets another type."
+  "A column's data type changes."
   RETYPE
 }
 
 "What a change does to a node."
 enum ImpactEffect {
-  "Its task still runs, but its data or its columns differ."
+  "The node's job still runs, but the node's data or columns change."
   CHANGES
-  "Its task fails, or it cannot be read."
+  "The node's job fails, or the node can no longer be read."
   BREAKS
 }
 
 "Why a node is affected."
 enum ImpactCause {
-  "Its task names a column that is gone, if only in a filter."
+  "The node's job refers to a column that no longer exists, even if only in a filter."
   NAMES_COLUMN
-  "A star gives its task other columns than an INSERT or a set operation needs."
+  "A ` + "`" + `SELECT *` + "`" + ` in the node's job no longer returns the columns that an INSERT or set operation expects."
   COLUMN_COUNT
-  "Its task does with a column what the new type does not allow."
+  "The node's job uses a column in a way that the new type does not allow."
   WRONG_TYPE
-  "It reads a data store that is retired or renamed."
+  "The node reads a data store that is retired or renamed."
   INPUT_GONE
-  "It reads something that breaks and has no rows of its own, such as a view or a model that is rebuilt."
+  "The node reads an input that breaks and keeps no rows of its own, such as a view or a model that is rebuilt."
   INPUT_BREAKS
-  "It takes over the change of a column: the column disappears, or has the new name or type."
+  "The node inherits the column change: its own column disappears or gets the new name or type."
   SCHEMA
-  "It, or something upstream, is no longer written."
+  "The node, or a node upstream of it, is no longer written."
   STALE
-  "Some of its columns are computed from changed data."
+  "Some of the node's columns are computed from changed data."
   VALUES
-  "Changed data decide which rows it has."
+  "The changed data determines which rows the node contains."
   ROWS
 }
 
-"A condition that all changed rows satisfy, before and after the change. It has either values, or one or both ends of a range."
+"""
+A condition that all changed rows satisfy, both before and after the change. Specify either a list of values, or one or
+both ends of a range.
+"""
 input RowCondition {
   "A column of the data store that changes."
   column: String!
   "The values that the column can have."
   values: [String!]
-  "Its lowest value: a number, or a day such as 2026-03-01."
+  "The column's lowest value: a number, or a date such as 2026-03-01."
   from: String
-  "Its highest value."
+  "The column's highest value."
   to: String
 }
 
-"What a change breaks, and what it merely changes."
+"The nodes that a change would break or otherwise affect."
 type Impact {
   "The node that changes."
   root: Node! @filtered
   """
-  What is affected: first what breaks, then what changes, each the nearest first, and last what is not active. It includes what
-  filters of the catalog hide.
+  The affected nodes. Nodes that break come first, then nodes that change, each group sorted nearest first. Inactive
+  nodes come last. Nodes hidden by filters in the Headwater catalog are included.
   """
   affected: [Affected!]! @filtered
-  "The same by owner: those for whom the most breaks first, and what has no owner last."
+  """
+  The affected nodes, grouped by owner. Owners with the most broken nodes come first, and nodes without an owner come
+  last.
+  """
   owners: [AffectedOwner!]! @filtered
   """
-  The tests of data, such as those of dbt, that need the dropped or renamed node, or a column that stars have copied from it. They
-  are the present ones, also with ` + "`" + `asOf` + "`" + `. Readers whom a policy restricts get only those that belong to these data stores.
+  The data tests, such as dbt tests, that depend on the dropped or renamed node, or on a column copied from it by
+  ` + "`" + `SELECT *` + "`" + `. Current tests are used, even with ` + "`" + `asOf` + "`" + `. Restricted readers get only the tests that belong to these data
+  stores.
   """
   tests: [BrokenTest!]! @filtered
-  "The flows that the scope leaves out."
+  "The edges that ` + "`" + `scope` + "`" + ` excludes."
   excluded: [ExcludedFlow!]! @filtered
   "Whether no limit was reached and all regions responded."
   complete: Boolean! @filtered
-  "Why the answer may be short or wrong. See Doubt."
+  "Warnings that the answer may be incomplete or wrong. See Doubt."
   doubts: [Doubt!]! @filtered @cost(times: "10")
-  "Whether there is no doubt."
+  "True if the answer has no doubts."
   certain: Boolean! @filtered
-  "Why the answer was cut, or null. It cannot be continued."
+  "Why the answer was truncated, or null if it was not. You cannot fetch the remainder with a cursor."
   truncated: Truncation @filtered
   "The regions that did not respond."
   gaps: [Gap!]! @filtered
 }
 
-"A test of data that can no longer run after a change."
+"A data test that can no longer run after a change."
 type BrokenTest {
   "The name of the test."
   name: String! @filtered
   "The data store that is gone, or that loses a column which the test needs."
   dataStore: ID! @filtered
-  "What it reads, in words."
+  "A description of what the test reads."
   reason: String! @filtered
-  "` + "`" + `reason` + "`" + ` for translation."
+  "` + "`" + `reason` + "`" + ` in a translatable form."
   reasonPhrase: Phrase! @filtered
-  "Why it may still run, or null if it certainly breaks."
+  "Why the test might still run, or null if it definitely breaks."
   doubt: String @filtered
-  "` + "`" + `doubt` + "`" + ` for translation."
+  "` + "`" + `doubt` + "`" + ` in a translatable form."
   doubtPhrase: Phrase @filtered
 }
 
 "A node that a change affects."
 type Affected {
-  "A data store. It is a process if that breaks and writes nothing, or if it fills the column that changes."
+  """
+  The affected node, usually a data store. It is a job if that job breaks and has no outputs, or if the job populates
+  the changed column.
+  """
   node: Node! @filtered
-  "Whether it breaks."
+  "Whether the node breaks or only changes."
   effect: ImpactEffect! @filtered
-  "Why it is affected."
+  "Why the node is affected."
   cause: ImpactCause! @filtered
-  "The cause in words, with the line of the SQL if one is to blame."
+  "An explanation of the cause, including the responsible SQL line if there is one."
   reason: String! @filtered
-  "` + "`" + `reason` + "`" + ` for translation."
+  "` + "`" + `reason` + "`" + ` in a translatable form."
   reasonPhrase: Phrase! @filtered
-  "Why the effect is not certain, or null if it is."
+  "Why the effect is uncertain, or null if it is certain."
   doubt: String @filtered
-  "` + "`" + `doubt` + "`" + ` for translation."
+  "` + "`" + `doubt` + "`" + ` in a translatable form."
   doubtPhrase: Phrase @filtered
-  "The task through which the change arrives, if one is known."
+  "The job through which the change reaches the node, if known."
   process: Process @filtered
   "The columns that change or disappear. It is empty if the node breaks, or if any of its rows may change."
   columns: [Column!]! @filtered
-  "The data stores by which the change arrives, from that of the root, or from the root if it is a process, to this node."
+  """
+  The data stores through which the change reaches this node. The path starts at the root's data store, or at the root
+  itself if it is a job.
+  """
   path: [ID!]! @filtered
-  "The number of hops of the path."
+  "The number of hops in the path."
   distance: Int! @filtered
-  "All nodes from which the change flows directly into this one."
+  "All nodes that pass the change directly to this node."
   inputs: [ID!]! @filtered
-  "The owners of the node, or else those of its task."
+  "The node's owners or, if it has none, the owners of its job."
   owners: [String!]! @filtered
-  "The highest priority of the core nodes that it is or feeds within the answer: P0, P1 … It is null if there is none."
+  """
+  The highest priority (P0, P1 …) among this node and the nodes downstream of it in the answer. Null if none of them has
+  a priority.
+  """
   priority: String @filtered
-  "Its reads in the last 30 days. It is null if no query log covers it, and for all but the first 200 nodes."
+  """
+  The node's reads in the last 30 days. Null if no query log covers the node, or if it is not among the first 200 nodes.
+  """
   usage: AffectedUsage @filtered
   """
-  DORMANT or ONE_OFF if the change only arrives through a flow that no longer runs. The effect would then need another run of
-  it, so the node also has a ` + "`" + `doubt` + "`" + `.
+  DORMANT or ONE_OFF if the change reaches the node only through an inactive edge. The node is then affected only if
+  that edge's job runs again, so ` + "`" + `doubt` + "`" + ` is also set.
   """
   activity: Activity! @filtered
-  "The start of the last run with that flow, or null if the node is ACTIVE."
+  "When the last run that used the inactive edge started, or null if the node is ACTIVE."
   lastRunAt: DateTime @filtered
   """
-  All lines of ` + "`" + `process.sql` + "`" + ` that use the dropped, renamed or retyped column or data store, in order. It is empty if they are not
-  known, or if another text than ` + "`" + `process.sql` + "`" + ` was analyzed.
+  All lines in ` + "`" + `process.sql` + "`" + ` that use the dropped, renamed or retyped column or data store, in order. Empty if the lines
+  are unknown, or if the analyzed text differs from ` + "`" + `process.sql` + "`" + `.
   """
   lines: [SqlLine!]! @filtered
 }
 
 "A line of ` + "`" + `Process.sql` + "`" + `."
 type SqlLine {
-  "Its number, from 1."
+  "The line number, starting at 1."
   number: Int! @filtered
-  "Its text, without the space around it. A very long one is cut around the use."
+  "The line, without surrounding whitespace. A very long line is truncated to the part around the reference."
   text: String! @filtered
 }
 
@@ -3306,153 +3398,162 @@ type SqlLine {
 type AffectedUsage {
   "The number of queries."
   reads: Int! @filtered
-  "The number of different users."
+  "The number of distinct users."
   users: Int! @filtered
 }
 
-"The affected nodes of one owner. A node with several owners counts for each."
+"The affected nodes that belong to one owner. A node with several owners is counted for each of them."
 type AffectedOwner {
   "The owner, or null for the nodes that have none."
   owner: String @filtered
   "The number of active nodes that break."
   breaks: Int! @filtered
-  "The number of active nodes that merely change."
+  "The number of active nodes that change but do not break."
   changes: Int! @filtered
   "The nodes, in the order of ` + "`" + `affected` + "`" + `."
   nodes: [ID!]! @filtered
 }
 
-"A flow that no changed row passes."
+"An edge that carries none of the changed rows."
 type ExcludedFlow {
   "The data store whose rows change."
   from: Node! @filtered
-  "The data store that reads none of them. It can be affected by another flow."
+  "The data store that reads none of the changed rows. It may still be affected through another edge."
   to: Node! @filtered
-  "The argument: the predicate, and the condition that contradicts it."
+  "Why the edge is excluded: its predicate, and the condition that contradicts the predicate."
   reason: String! @filtered
 }
 
-"Selects the tasks of a backfill. A task must match each list that is given."
+"Selects the jobs in a backfill. A job must match every list that you set."
 input BackfillFilter {
-  "The task has one of these owners."
+  "Include only jobs with one of these owners."
   owners: [String!]
-  "It is in one of these namespaces."
+  "Include only jobs in these namespaces."
   namespaces: [String!]
-  "It is of one of these kinds."
+  "Include only jobs of these kinds."
   kinds: [String!]
-  "It has none of these tags, each a name or name=value."
+  "Exclude jobs with any of these tags, each written as ` + "`" + `name` + "`" + ` or ` + "`" + `name=value` + "`" + `."
   withoutTags: [String!]
 }
 
-"The tasks that must run again after data have been corrected."
+"The jobs to rerun after data has been corrected."
 type Backfill {
-  "The tasks, by wave."
+  "The jobs to rerun, sorted by wave."
   steps: [BackfillStep!]! @filtered
-  "The tasks that ` + "`" + `first` + "`" + `, ` + "`" + `last` + "`" + ` and ` + "`" + `filter` + "`" + ` leave out, dormant and one-off jobs, and the tasks that only these lead to."
+  """
+  The jobs left out of the plan: jobs excluded by ` + "`" + `first` + "`" + `, ` + "`" + `last` + "`" + ` or ` + "`" + `filter` + "`" + `, dormant and one-off jobs, and jobs that
+  are reachable only through skipped jobs.
+  """
   skipped: [BackfillStep!]! @filtered
   "Whether no limit was reached and all regions responded."
   complete: Boolean! @filtered
-  "Why the answer may be short or wrong. See Doubt."
+  "Warnings that the answer may be incomplete or wrong. See Doubt."
   doubts: [Doubt!]! @filtered @cost(times: "10")
-  "Whether there is no doubt."
+  "True if the answer has no doubts."
   certain: Boolean! @filtered
-  "Why the plan was cut, or null. It cannot be continued."
+  "Why the plan was truncated, or null if it was not. You cannot fetch the remainder with a cursor."
   truncated: Truncation @filtered
   "The regions that did not respond."
   gaps: [Gap!]! @filtered
 }
 
-"A task that must run again."
+"A job that must run again."
 type BackfillStep {
-  "A process, or a data store of which no process is known to write it."
+  "The job, or a data store if no known job writes it."
   task: Node! @filtered
-  "From 1. The tasks of a wave can run at the same time, after all earlier waves. It is 0 if the task is skipped."
+  """
+  The wave number, starting at 1, or 0 for a skipped job. Jobs in the same wave can run in parallel once all earlier
+  waves have finished.
+  """
   wave: Int! @filtered
-  "The dates to run the task for. It is null if the task has no date, and one run does it all."
+  "The dates to run the job for. Null if the job takes no date, so that a single run is enough."
   runs: DayRange @filtered
-  "Whether a run reads what an earlier one wrote, so that they must follow each other."
+  "Whether the runs must execute in order, because a run reads the output of an earlier run."
   sequential: Boolean! @filtered
-  "The data stores of the task that change."
+  "The job's output data stores that change."
   outputs: [Node!]! @filtered
-  "Their days that change."
+  "The dates that change in the outputs."
   partitions: DayRange! @filtered
-  "The data stores from a changed one to an output."
+  "The path of data stores from a changed data store to one of the outputs."
   path: [ID!]! @filtered
-  "Why it must run for these dates, or why it is skipped."
+  "Why the job must run for these dates, or why it is skipped."
   reason: String! @filtered
-  "Whether the dates are a precaution, because the window of this task or of one upstream is not known."
+  "True if the dates are a conservative guess, because the date window of this job or an upstream job is unknown."
   unknownWindow: Boolean! @filtered
-  "Why the step is not certain, or null if it is."
+  "Why the step is uncertain, or null if it is certain."
   doubt: String @filtered
 }
 
 "A range of days. Both ends are included."
 type DayRange {
-  "The first day, such as 2026-03-01, or null for the earliest there is."
+  "The first day, such as 2026-03-01, or null for the earliest available day."
   from: String @filtered
-  "The last day, or null for the latest there is."
+  "The last day, or null for the latest available day."
   to: String @filtered
 }
 
-"The SQL that produces a column, from its sources on: one step per task, reduced to what the column needs."
+"""
+The SQL that produces a column, starting from its upstream tables. There is one step per job, reduced to the SQL that
+the column needs.
+"""
 type SqlChain {
-  "The steps in the order of the data flow. The last one writes the root."
+  "The steps, from upstream to downstream. The last step writes the root."
   steps: [SqlChainStep!]! @filtered
-  """
-  Whether no limit was reached and all regions responded. Tasks without known SQL are missing in ` + "`" + `steps` + "`" + ` even if this is
-  true.
-  """
+  "Whether no limit was reached and all regions responded. Even if true, ` + "`" + `steps` + "`" + ` omits jobs whose SQL is unknown."
   complete: Boolean! @filtered
-  "Why the answer may be short or wrong. See Doubt."
+  "Warnings that the answer may be incomplete or wrong. See Doubt."
   doubts: [Doubt!]! @filtered @cost(times: "10")
-  "Whether there is no doubt."
+  "True if the answer has no doubts."
   certain: Boolean! @filtered
   "The regions that did not respond."
   gaps: [Gap!]! @filtered
 }
 
-"The SQL with which one task computes one column."
+"The SQL that one job uses to compute one column."
 type SqlChainStep {
-  "The task."
+  "The job."
   process: Process! @filtered
-  "The data store that the task writes."
+  "The data store that the job writes."
   dataStore: DataStore! @filtered
   "The column of the data store."
   column: String! @filtered
   "The number of hops between the column and the root."
   distance: Int! @filtered
-  "The shortest SQL found that computes the column, in the dialect of the task."
+  "The shortest SQL found that computes the column, in the dialect of the job."
   sql: String! @filtered
   """
-  The expressions that compute the column, the outermost first, with those of subqueries, CTEs and all branches of a UNION.
-  It is empty if the column is only copied.
+  The expressions that compute the column, outermost first, including those in subqueries, CTEs and all UNION branches.
+  Empty if the column is only copied.
   """
   formulas: [SqlFormula!]! @filtered
   "The conditions under which joins could be removed from the SQL without changing the result."
   assumes: [String!]! @filtered
   "The dialect of the SQL."
   dialect: String! @filtered
-  "The line of ` + "`" + `process.sql` + "`" + ` at which the expression of the column begins, from 1, or null if it is not known."
+  "The line in ` + "`" + `process.sql` + "`" + ` where the column's expression begins, starting at 1. Null if unknown."
   line: Int @filtered
-  "The filters and groupings of the statement that writes the column, in the order of its text."
+  "The filters and groupings in the statement that writes the column, in order of appearance."
   conditions: [SqlCondition!]! @filtered
 }
 
 "A clause that selects or groups rows."
 type SqlCondition {
-  "What it does."
+  "Whether the clause filters or groups rows."
   kind: SqlConditionKind! @filtered
   "The whole clause in one line, without its keyword and comments. Positions in a GROUP BY are replaced by names."
   text: String! @filtered
-  "The name of the CTE or the alias of the subquery that it is in. It is empty for the outermost query, and ` + "`" + `(subquery)` + "`" + ` without any name."
+  """
+  The name of the CTE or the alias of the subquery that contains the clause. Empty for the outermost query, and
+  ` + "`" + `(subquery)` + "`" + ` for an unnamed subquery.
+  """
   query: String! @filtered
-  "A number that the conditions of one SELECT share, and no others of the same SQL."
+  "Identifies the SELECT that contains the condition. Each SELECT in the SQL has a different number."
   block: Int! @filtered
-  "The line of ` + "`" + `process.sql` + "`" + ` at which it begins, or null if that is not known."
+  "The line in ` + "`" + `process.sql` + "`" + ` where the clause begins, or null if unknown."
   line: Int @filtered
   """
-  False if it can neither change the values of the column nor remove its rows, as in a left-joined subquery that the column does
-  not come from.
+  False if the clause cannot change the column's values or remove its rows. An example is a filter in a left-joined
+  subquery that the column does not come from.
   """
   onPath: Boolean! @filtered
 }
@@ -3465,11 +3566,11 @@ enum SqlConditionKind {
   GROUP_BY
 }
 
-"An expression of a select list."
+"An expression in a select list."
 type SqlFormula {
-  "Its alias, or an empty string."
+  "The expression's alias, or an empty string."
   name: String! @filtered
-  "Its text."
+  "The expression's SQL text."
   expression: String! @filtered
 }
 
@@ -3483,13 +3584,13 @@ type SqlAnalysis {
   "Why that dialect was used."
   why: String! @filtered
   """
-  How much of the script was understood and resolved, from 0 (nothing) to 1 (everything). It is the lowest value of all
-  statements.
+  How much of the script was parsed and resolved, from 0 (nothing) to 1 (everything). This is the lowest confidence of
+  any statement.
   """
   confidence: Float! @filtered
   """
-  Whether the analysis ran out of time: all scripts of a request have one second together. Statements, tables and sources
-  are then missing, ` + "`" + `confidence` + "`" + ` is 0, and ` + "`" + `unresolved` + "`" + ` tells where it stopped.
+  Whether the analysis timed out. All scripts in a request share a one-second limit. After a timeout, statements, tables
+  and upstream columns are missing, ` + "`" + `confidence` + "`" + ` is 0, and ` + "`" + `unresolved` + "`" + ` shows where the analysis stopped.
   """
   timedOut: Boolean! @filtered
   "The statements in their order in the script. The statements in a block follow the block."
@@ -3501,11 +3602,11 @@ type SqlAnalysis {
   targets: [SqlTarget!]! @filtered
   "The tables that the script creates, drops, renames or otherwise changes, in their order in the script."
   changes: [SqlChange!]! @filtered
-  "Names that could not be resolved, and parts that were not understood."
+  "Names that could not be resolved, and parts that could not be parsed."
   unresolved: [SqlProblem!]! @filtered
 }
 
-"A change of a table itself, rather than of its rows."
+"A change to a table itself, rather than to its rows."
 type SqlChange {
   "CREATE, DROP, RENAME, SWAP, TRUNCATE, CLONE, LIKE, LOCATION, ADD COLUMN and so on."
   verb: String! @filtered
@@ -3523,11 +3624,11 @@ type SqlStatement {
   start: Int! @filtered
   "The position after its last byte."
   end: Int! @filtered
-  "The tables that it reads, including those in EXISTS and IN."
+  "The tables that the statement reads, including those in EXISTS and IN."
   reads: [SqlTable!]! @filtered
-  "The tables that it writes."
+  "The tables that the statement writes."
   writes: [SqlTable!]! @filtered
-  "The parts that were not understood and therefore skipped."
+  "The parts that were skipped because they could not be parsed."
   warnings: [SqlProblem!]! @filtered
   "See SqlAnalysis."
   confidence: Float! @filtered
@@ -3539,16 +3640,16 @@ type SqlTable {
   name: String! @filtered
   "TABLE, VIEW, MATERIALIZED_VIEW, PATH, STAGE, FUNCTION or QUERY."
   kind: String! @filtered
-  "Whether it is a temporary table or view of the script."
+  "Whether this is a temporary table or view in the script."
   temporary: Boolean! @filtered
   """
-  The ID of the data store with this name, which need not exist. It is null if the table is not a data store. Over several
-  regions, it is also null unless exactly one data store has the name.
+  The ID for a data store with this name, even if no such data store exists. Null if the table is not a data store. In a
+  query across several regions, the ID is also null unless exactly one data store has the name.
   """
   node: ID @filtered
 }
 
-"A part of a SQL script that was not understood, or a name that could not be resolved."
+"A part of a SQL script that could not be parsed, or a name that could not be resolved."
 type SqlProblem {
   "The position of the first byte."
   start: Int! @filtered
@@ -3558,7 +3659,7 @@ type SqlProblem {
   text: String! @filtered
   "A description of the problem."
   reason: String! @filtered
-  "The table whose schema would solve the problem, if any."
+  "The table whose column list is needed to resolve the problem, if any."
   table: String @filtered
 }
 
@@ -3570,13 +3671,13 @@ type SqlTarget {
   mode: String! @filtered
   "The columns that are written, in order."
   columns: [SqlColumn!]! @filtered
-  "The columns that determine which rows are written: keys of joins, groups and sorts, and filters."
+  "The columns that determine which rows are written: join, grouping and sort keys, and columns used in filters."
   dependencies: [SqlSource!]! @filtered
-  "The scans of source tables."
+  "The scans of upstream tables."
   reads: [SqlRead!]! @filtered
   "The partitions that are written, if the statement names them."
   partitions: [SqlBound!]! @filtered
-  "The temporary tables between the sources and this table."
+  "The temporary tables between the upstream tables and this table."
   via: [String!]! @filtered
   "The logical plan as a list of operators, each after its inputs."
   plan: [PlanNode!]! @filtered
@@ -3584,11 +3685,11 @@ type SqlTarget {
 
 "A column that a SQL script writes."
 type SqlColumn {
-  "The name of the column. It is ` + "`" + `*` + "`" + ` if a star could not be expanded, and empty if the column has no name."
+  "The column name. It is ` + "`" + `*` + "`" + ` if a ` + "`" + `SELECT *` + "`" + ` could not be expanded, and empty if the column has no name."
   name: String! @filtered
-  "The expression that computes the column, or null if a star copies it."
+  "The expression that computes the column, or null if ` + "`" + `SELECT *` + "`" + ` copies it."
   expression: String @filtered
-  "The columns that its values are made from, or that otherwise affect only this column."
+  "The upstream columns that this column is computed from, or that otherwise affect only this column."
   sources: [SqlSource!]! @filtered
   "The function that masks the values, for example ` + "`" + `sha2` + "`" + `, if any."
   masked: String @filtered
@@ -3598,7 +3699,10 @@ type SqlColumn {
 type SqlSource {
   "The table of the column, or null if it could not be determined."
   table: String @filtered
-  "The name of the column, or a dotted path into it. It is ` + "`" + `*` + "`" + ` if the schema that would tell is unknown."
+  """
+  The column name, or a dotted path to a nested field. It is ` + "`" + `*` + "`" + ` if the column cannot be determined because the table
+  schema is unknown.
+  """
   column: String! @filtered
   "How the output depends on the column."
   kinds: [DependencyKind!]! @filtered
@@ -3614,7 +3718,7 @@ type SqlRead {
   bounds: [SqlBound!]! @filtered
 }
 
-"A restriction of the values of a column."
+"A constraint on a column's values."
 type SqlBound {
   "The column."
   column: String! @filtered
@@ -3644,9 +3748,9 @@ type PlanNode {
   snippet: String @filtered
 }
 
-"A run of a process."
+"A run of a job."
 type Run {
-  "The ID that the producer gave the run. Runs of other processes can have the same."
+  "The ID that the producer gave the run. Runs of different jobs can have the same ID."
   runId: String! @filtered
   "The same as ` + "`" + `runId` + "`" + `."
   id: ID! @filtered @deprecated(reason: "Use ` + "`" + `runId` + "`" + `. Clients that cache objects by ` + "`" + `id` + "`" + ` mix up runs of different processes.")
@@ -3664,49 +3768,52 @@ type Partition {
   name: String! @filtered
   "When a run first wrote the partition."
   createdAt: DateTime @filtered
-  "When it was last written, or first listed by a catalog. It is null if that was before the retention of runs."
+  """
+  When the partition was last written, or first listed by a database catalog. Null if that time is outside the run
+  retention period.
+  """
   writtenAt: DateTime @filtered
-  "The ID of the process behind that write, if known."
+  "The ID of the job that last wrote the partition, if known."
   writtenBy: ID @filtered
-  "The ID of its run."
+  "The ID of the run that last wrote the partition."
   runId: String @filtered
-  "When its first write was due, if known."
+  "When the partition's first write was due, if known."
   expectedBy: DateTime @filtered
-  "How ` + "`" + `expectedBy` + "`" + ` is known."
+  "What ` + "`" + `expectedBy` + "`" + ` is based on."
   expectedBasis: DueBasis @filtered
 }
 
-"How it is known when something is due."
+"What a due time is based on."
 enum DueBasis {
-  "A deadline in the catalog, or in the definition of a task."
+  "A deadline in the Headwater catalog or in a task definition."
   DECLARED
-  "The schedule of the task, and how long its runs usually take."
+  "The task's schedule and typical run duration."
   SCHEDULE
-  "The times at which it has arrived before."
+  "Past arrival times."
   LEARNT
 }
 
-"What has happened to a data store or a process, within the retention of runs."
+"The history of a data store or job within the run retention period."
 type RunHistory {
   "The node."
   node: Node! @filtered
-  "When it is due next, or null if that is not known."
+  "When the next run or write is due, or null if unknown."
   due: Due @filtered
-  "The runs of a process, the newest first."
+  "The runs of a job, newest first."
   runs: [RunRecord!]! @filtered
-  "The writes of a data store, the newest first."
+  "The writes to a data store, newest first."
   writes: [WriteRecord!]! @filtered
-  "The last result of each test of the node, the failed ones first."
+  "The latest result of each test on the node, with failed tests first."
   tests: [TestResult!]! @filtered
-  "Its problems, the newest first, including those that are over."
+  "The node's problems, including resolved ones, newest first."
   problems: [Finding!]! @filtered
-  "The value of ` + "`" + `at` + "`" + ` for the next page of runs or writes, or null on the last."
+  "The value to pass as ` + "`" + `at` + "`" + ` to get the next page of runs or writes. Null on the last page."
   next: DateTime @filtered
   "Whether all regions responded."
   complete: Boolean! @filtered
-  "Why the answer may be short or wrong. See Doubt."
+  "Warnings that the answer may be incomplete or wrong. See Doubt."
   doubts: [Doubt!]! @filtered @cost(times: "10")
-  "Whether there is no doubt."
+  "True if the answer has no doubts."
   certain: Boolean! @filtered
   "The regions that did not respond."
   gaps: [Gap!]! @filtered
@@ -3716,211 +3823,220 @@ type RunHistory {
 type Due {
   "The time. It is in the past if the node is late."
   time: DateTime! @filtered
-  "How it is known."
+  "What the due time is based on."
   basis: DueBasis! @filtered
-  "The same in words."
+  "An explanation of the due time."
   why: String! @filtered
-  "` + "`" + `why` + "`" + ` for translation."
+  "` + "`" + `why` + "`" + ` in a translatable form."
   whyPhrase: Phrase! @filtered
 }
 
-"A run in the history of a process."
+"A run in the history of a job."
 type RunRecord {
   "The ID that the producer gave the run."
   runId: String! @filtered
   "START, COMPLETE, FAIL or ABORT."
   state: String! @filtered
-  "The time of its first event."
+  "The time of the run's first event."
   startedAt: DateTime! @filtered
-  "When it ended, or null if it has not."
+  "When the run ended, or null if it has not ended."
   endedAt: DateTime @filtered
-  "The time that it ran for, if reported."
+  "The run's logical (scheduled) time, if reported."
   nominalTime: DateTime @filtered
-  "The first 1,000 bytes of its error, if reported."
+  "The first 1,000 bytes of the error message, if reported."
   error: String @filtered
-  "The number of rows that it wrote, if reported."
+  "The number of rows written, if reported."
   rows: Float @filtered
-  "Its cost, or else that in the definition of its task, if any."
+  "The run's cost, falling back to the cost in the task definition, if any."
   cost: Float @filtered
-  "The results of the tests that it reported."
+  "The test results that the run reported."
   tests: [TestResult!]! @filtered
 }
 
-"What one run has written to a data store, or a list of its partitions from a catalog."
+"One run's write to a data store, or a partition list from a database catalog."
 type WriteRecord {
-  "When the run completed, or the list arrived."
+  "When the run completed or the partition list arrived."
   time: DateTime! @filtered
-  "The process, or null for a list."
+  "The job, or null for a partition list."
   process: Process @filtered
   "The ID of the run."
   runId: String @filtered
-  "The partitions, as far as they were reported."
+  "The partitions, if reported."
   partitions: [String!]! @filtered
   "The number of rows, if reported."
   rows: Float @filtered
 }
 
-"A test of quality as it is defined, whether or not it has run."
+"The definition of a data quality test, whether or not the test has run."
 type DefinedTest {
-  "The name of the test, which its results have too."
+  "The name of the test. Its results use the same name."
   name: String! @filtered
-  "What it asserts, such as ` + "`" + `not_null` + "`" + `, if that is known."
+  "What the test asserts, such as ` + "`" + `not_null` + "`" + `, if known."
   kind: String @filtered
-  "The column that it tests, if any."
+  "The tested column, if any."
   column: String @filtered
-  "The columns of this data store that it tests, as far as they are known."
+  "The columns in this data store that the test is known to check."
   columns: [String!]! @filtered
-  "Its arguments, such as ` + "`" + `values` + "`" + `, ` + "`" + `to` + "`" + ` and ` + "`" + `expression` + "`" + `, and settings such as ` + "`" + `where` + "`" + ` and ` + "`" + `severity` + "`" + `, by name."
+  """
+  The test's arguments, such as ` + "`" + `values` + "`" + `, ` + "`" + `to` + "`" + ` and ` + "`" + `expression` + "`" + `, and settings, such as ` + "`" + `where` + "`" + ` and ` + "`" + `severity` + "`" + `, sorted by
+  name.
+  """
   arguments: [TestArgument!]! @filtered
-  "The query of a singular test, which is listed at each data store that it reads. It is null for other tests."
+  "The query of a singular test, or null for other tests. A singular test is listed on every data store that it reads."
   sql: String @filtered
 }
 
 "An argument or a setting of a test."
 type TestArgument {
-  "Its name."
+  "The name."
   name: String! @filtered
-  "Its value. A text is given as it is, and anything else as JSON."
+  "The value. Strings are returned unchanged, and other values as JSON."
   value: String! @filtered
 }
 
-"The result of a test of quality."
+"The result of a data quality test."
 type TestResult {
   "The name of the test."
   name: String! @filtered
-  "The column that it tests, if any."
+  "The tested column, if any."
   column: String @filtered
-  "Whether it passed."
+  "Whether the test passed."
   passed: Boolean! @filtered
   "Whether a failure is only a warning."
   warning: Boolean! @filtered
-  "When it was reported."
+  "When the result was reported."
   time: DateTime! @filtered
 }
 
-"What is wrong with a node, or has changed."
+"The type of problem or change found on a node."
 enum FindingKind {
   "A run failed or was aborted, and none has completed since."
   FAILED_RUN
   "No run had completed when one was due."
   MISSING_RUN
-  "A data store had not been written, or had no new partition, when that was due."
+  "A data store was not written, or did not get a new partition, by its due time."
   LATE_PARTITION
-  "A test of quality failed."
+  "A data quality test failed."
   FAILED_TEST
-  "A run wrote less than half of the usual rows."
+  "A run wrote fewer than half the usual number of rows."
   ROW_DROP
-  "The SQL of a process computes something else."
+  "A job's SQL changed in a way that affects what it computes."
   CHANGED_SQL
-  "A data store has lost a column, or one has another type."
+  "A column was removed from a data store, or its type changed."
   CHANGED_SCHEMA
 }
 
-"A problem of a node, or a change."
+"A problem or change found on a node."
 type Finding {
-  "The data store or the process."
+  "The data store or the job."
   node: Node! @filtered
-  "What it is."
+  "The type of finding."
   kind: FindingKind! @filtered
-  "When it began."
+  "When the problem began or the change happened."
   since: DateTime! @filtered
-  "When it was over, or null if it is not."
+  "When the problem ended, or null if it is ongoing."
   until: DateTime @filtered
-  "What shows it, as a sentence that continues the name of the node."
+  "The evidence, worded to form a sentence when placed after the node's name."
   evidence: String! @filtered
-  "` + "`" + `evidence` + "`" + ` for translation."
+  "` + "`" + `evidence` + "`" + ` in a translatable form."
   evidencePhrase: Phrase! @filtered
-  "The ID of the run that shows it, if any."
+  "The ID of the run that provides the evidence, if any."
   runId: String @filtered
 }
 
-"The problems of some nodes."
+"The problems found on the requested nodes."
 type Health {
-  "The nodes that have any, in the order in which they were asked for."
+  "The nodes that have problems, in the order requested."
   unhealthy: [NodeHealth!]! @filtered
   "Whether all regions responded."
   complete: Boolean! @filtered
-  "Why the answer may be short or wrong. See Doubt."
+  "Warnings that the answer may be incomplete or wrong. See Doubt."
   doubts: [Doubt!]! @filtered @cost(times: "10")
-  "Whether there is no doubt."
+  "True if the answer has no doubts."
   certain: Boolean! @filtered
   "The regions that did not respond."
   gaps: [Gap!]! @filtered
 }
 
-"The problems of one node."
+"The problems found on one node."
 type NodeHealth {
-  "The ID as it was asked for."
+  "The node ID, as given in the request."
   id: ID! @filtered
-  "The problems, the oldest first. A data store also has those of the processes that write it, and a column those of its data store."
+  """
+  The problems, oldest first. A data store inherits the problems of the jobs that write it, and a column inherits the
+  problems of its data store.
+  """
   problems: [Finding!]! @filtered
 }
 
 "What is wrong with a node."
 enum Symptom {
-  "Its data has not arrived."
+  "The data has not arrived."
   LATE
-  "Its data is not right."
+  "The data is incorrect."
   WRONG
 }
 
-"A page of the incidents."
+"A page of incidents."
 type IncidentConnection {
   "The incidents on this page."
   nodes: [Incident!]! @filtered
-  "The same, each with a cursor."
+  "The items on this page, each with a cursor."
   edges: [IncidentEdge!]! @filtered
   "Where this page is in the list."
   pageInfo: PageInfo! @filtered
   "The number of incidents on all pages."
   totalCount: Int! @filtered
-  "Whether all nodes were examined. It is false while a server reads the names of a large graph for the first time."
+  "Whether all nodes were examined. False while the server is loading the names in a large graph for the first time."
   complete: Boolean! @filtered
-  "Why the answer may be short or wrong. See Doubt."
+  "Warnings that the answer may be incomplete or wrong. See Doubt."
   doubts: [Doubt!]! @filtered @cost(times: "10")
-  "Whether there is no doubt."
+  "True if the answer has no doubts."
   certain: Boolean! @filtered
   "The regions that did not respond."
   gaps: [Gap!]! @filtered
 }
 
-"An element of the incidents, with its cursor."
+"An incident and its cursor."
 type IncidentEdge {
-  "The value of ` + "`" + `after` + "`" + ` for the page that begins after this element."
+  "The value to pass as ` + "`" + `after` + "`" + ` to get the items that follow this one."
   cursor: String! @filtered
-  "The element."
+  "The item."
   node: Incident! @filtered
 }
 
-"A problem that no other explains."
+"A problem that is not explained by any other problem."
 type Incident {
-  "The problem. Its node has the owners to tell."
+  "The underlying problem. Its node lists the owners to notify."
   cause: Finding! @filtered
-  "The first 100 of the problems that follow from it."
+  "The first 100 problems that result from the cause."
   consequences: [Finding!]! @filtered
-  "The number of all of these."
+  "The total number of consequences."
   consequenceCount: Int! @filtered
-  "The deadlines that need its node, and are missed or at risk. A failed test and a drop in rows delay none."
+  """
+  The missed or at-risk deadlines that depend on the incident's node. Failed tests and drops in row count never delay a
+  deadline.
+  """
   deadlines: [Deadline!]! @filtered
 }
 
 "Why a node is late or wrong."
 type RootCause {
-  "The node that was asked about."
+  "The requested node."
   root: Node! @filtered
-  "The findings upstream that no other finding explains, the most likely first."
+  "The findings upstream that no other finding explains, most likely first."
   suspects: [RootCauseSuspect!]! @filtered
   "The number of suspects, including those beyond ` + "`" + `first` + "`" + `."
   suspectCount: Int! @filtered
-  "The number of data stores and processes that were examined."
+  "The number of data stores and jobs that were examined."
   examined: Int! @filtered
   "Whether the limit was not reached, and all regions responded."
   complete: Boolean! @filtered
-  "Why the answer may be short or wrong. See Doubt."
+  "Warnings that the answer may be incomplete or wrong. See Doubt."
   doubts: [Doubt!]! @filtered @cost(times: "10")
-  "Whether there is no doubt."
+  "True if the answer has no doubts."
   certain: Boolean! @filtered
-  "Why not everything upstream was examined, or null if it was."
+  "Why some upstream nodes were not examined, or null if all were."
   truncated: Truncation @filtered
   "The regions that did not respond."
   gaps: [Gap!]! @filtered
@@ -3930,143 +4046,149 @@ type RootCause {
 type RootCauseSuspect {
   "What is wrong."
   cause: Finding! @filtered
-  "A number from 0 to 1 that orders the suspects. It is no probability."
+  "A score from 0 to 1 that ranks the suspects. It is not a probability."
   score: Float! @filtered
-  "What has raised or lowered the score, in words."
+  "The factors that raised or lowered the score."
   why: [String!]! @filtered
-  "` + "`" + `why` + "`" + ` for translation."
+  "` + "`" + `why` + "`" + ` in a translatable form."
   whyPhrases: [Phrase!]! @filtered
-  "The data stores and processes from the suspect to the root, on a shortest way."
+  "The data stores and jobs on a shortest path from the suspect to the root."
   path: [Node!]! @filtered
-  "The number of steps on the path. A process and what it writes are one."
+  "The number of steps in the path. A job and its output count as one step."
   hops: Int! @filtered
-  "The first 100 of the findings between it and the root that it explains, the oldest first."
+  "The first 100 findings that this suspect explains between itself and the root, oldest first."
   consequences: [Finding!]! @filtered
-  "The number of all of these."
+  "The total number of consequences."
   consequenceCount: Int! @filtered
 }
 
-"Whether a deadline is kept."
+"Whether a deadline is met."
 enum DeadlineState {
   "The node was ready in time, or is expected to be."
   SAFE
-  "It is expected to be late, or a task has to be run again."
+  "The node is expected to be late, or a job must be rerun."
   AT_RISK
-  "It was not ready in time."
+  "The node was not ready in time."
   MISSED
   "Nothing can be predicted; ` + "`" + `reason` + "`" + ` says why."
   UNKNOWN
 }
 
-"How far a task is for one deadline."
+"A job's progress toward one deadline."
 enum ChainTaskState {
-  "It has not started."
+  "The job has not started."
   WAITING
-  "It runs."
+  "The job is running."
   RUNNING
-  "It has completed."
+  "The job has completed."
   DONE
-  "Its last run failed."
+  "The job's last run failed."
   FAILED
-  "It completed before something that it needs, and has to run again."
+  "The job completed before one of its dependencies did, and must be rerun."
   STALE
 }
 
-"The core tasks and tables."
+"The jobs and tables that have a deadline or priority."
 type Deadlines {
-  "The deadlines: the worst state first, then by priority and time."
+  "The deadlines: worst state first, then by priority and time."
   deadlines: [Deadline!]! @filtered
   "The number of deadlines, including those beyond ` + "`" + `first` + "`" + `."
   totalCount: Int! @filtered
   "Whether no limit was reached, and all regions responded."
   complete: Boolean! @filtered
-  "Why the answer may be short or wrong. See Doubt."
+  "Warnings that the answer may be incomplete or wrong. See Doubt."
   doubts: [Doubt!]! @filtered @cost(times: "10")
-  "Whether there is no doubt."
+  "True if the answer has no doubts."
   certain: Boolean! @filtered
-  "Why chains or deadlines are missing, or null if none is."
+  "Why some dependency chains or deadlines are missing, or null if none are."
   truncated: Truncation @filtered
   "The regions that did not respond."
   gaps: [Gap!]! @filtered
 }
 
-"A core task or table, with the prediction for the deadline whose runs have begun last."
+"""
+A job or table with a deadline or priority. The prediction applies to the latest occurrence of the deadline for which
+runs have started.
+"""
 type Deadline {
-  "Its name in the catalog, or that of the task whose definition has the deadline."
+  "The deadline's name in the Headwater catalog, or the name of the task that defines the deadline."
   name: String! @filtered
-  "The data store or process. Only its ID is known if it does not exist, or its region does not respond."
+  "The data store or job. If the node does not exist or its region does not respond, only its ID is available."
   node: Node! @filtered
   "The time of day or the cron expression. It is null if the node has only a priority."
   at: String @filtered
   "The time zone of ` + "`" + `at` + "`" + `."
   timeZone: String! @filtered
-  "P0, the highest, to P9."
+  "The priority, from P0 (highest) to P9."
   priority: String! @filtered
-  "Why the node matters, if that was given."
+  "Why the node matters, if specified."
   why: String @filtered
-  "Whether ` + "`" + `at` + "`" + ` was set in the catalog, rather than in the definition of the task."
+  "True if ` + "`" + `at` + "`" + ` was set in the Headwater catalog rather than in the task definition."
   declared: Boolean! @filtered
-  "Whether the deadline is kept."
+  "Whether the deadline is met."
   state: DeadlineState! @filtered
-  "The same as a sentence that continues the name, with the cause."
+  "The state and its cause, worded to form a sentence when placed after the name."
   reason: String! @filtered
-  "` + "`" + `reason` + "`" + ` for translation."
+  "` + "`" + `reason` + "`" + ` in a translatable form."
   reasonPhrase: Phrase! @filtered
   "The time of the deadline."
   due: DateTime @filtered
   "When the node was ready, or is expected to be."
   finish: DateTime @filtered
-  "Whether it is ready."
+  "Whether the node is ready."
   done: Boolean! @filtered
-  "The task that holds it up, if any."
+  "The job that is delaying the node, if any."
   blame: ChainTask @filtered
-  "The tasks that have to run, each after those that it waits for."
+  "The jobs that must run, each listed after its dependencies."
   tasks: [ChainTask!]! @filtered
-  "The tasks that decide ` + "`" + `finish` + "`" + `, in order."
+  "The jobs that determine ` + "`" + `finish` + "`" + `, in order."
   criticalPath: [ChainTask!]! @filtered
-  "The processes upstream that report no runs. They are assumed to take no time."
+  "The upstream jobs that do not report runs. They are assumed to take no time."
   silent: [Process!]! @filtered
-  "The tests that fail on the chain."
+  "The failing tests in the dependency chain."
   failedTests: [Finding!]! @filtered
-  "The owners of the tasks, those that have to finish first at the top."
+  "The job owners, starting with those whose jobs must finish first."
   owners: [ChainOwner!]! @filtered
 }
 
-"A task that has to run for a deadline."
+"A job that must run for a deadline to be met."
 type ChainTask {
-  "The task."
+  "The job."
   process: Process! @filtered
-  "How far it is."
+  "The job's progress."
   state: ChainTaskState! @filtered
   "The ID of the run that ` + "`" + `state` + "`" + ` is about, if any."
   runId: String @filtered
   "The error of that run, if reported."
   error: String @filtered
-  "The IDs of the tasks that it waits for."
+  "The IDs of the jobs that this job waits for."
   after: [ID!]! @filtered
-  "The median duration of its last 30 runs, in seconds."
+  "The median duration of the job's last 30 runs, in seconds."
   usualSeconds: Float! @filtered
-  "When it started, or is expected to."
+  "The actual or expected start time."
   start: DateTime! @filtered
-  "When it finished, or is expected to at the earliest."
+  "The actual finish time, or the earliest expected finish time."
   finish: DateTime! @filtered
-  "By when it must finish for this deadline to be kept."
+  "The latest time at which the job can finish without missing this deadline."
   latestFinish: DateTime! @filtered
-  "The highest priority of all core nodes that need it."
+  "The highest priority of any node that depends on this job."
   priority: String! @filtered
 }
 
-"An owner of tasks on a chain."
+"An owner of jobs in a deadline's dependency chain."
 type ChainOwner {
-  "The owner, or null for the tasks that have none."
+  "The owner, or null for the jobs that have none."
   name: String @filtered
-  "Their tasks. What is asked of them is the ` + "`" + `latestFinish` + "`" + ` of each, the earliest first."
+  "The owner's jobs, earliest ` + "`" + `latestFinish` + "`" + ` first. The owner is asked to finish each job by that time."
   tasks: [ChainTask!]! @filtered
-  "Whether they have signed for all these tasks, and none is now needed more than 10 minutes earlier."
+  """
+  Whether the owner has signed off on all of these jobs, and no job is now needed more than 10 minutes earlier than
+  agreed.
+  """
   signed: Boolean! @filtered
-  "Who last signed for them, if anybody."
+  "Who last signed off on the owner's behalf, if anyone."
   signedBy: String @filtered
-  "When that was."
+  "When the last sign-off was recorded."
   signedAt: DateTime @filtered
 }
 
@@ -4074,7 +4196,7 @@ type ChainOwner {
 type ColumnConnection {
   "The columns on this page."
   nodes: [Column!]! @filtered
-  "The same, each with a cursor."
+  "The items on this page, each with a cursor."
   edges: [ColumnEdge!]! @filtered
   "Where this page is in the list."
   pageInfo: PageInfo! @filtered
@@ -4082,11 +4204,11 @@ type ColumnConnection {
   totalCount: Int! @filtered
 }
 
-"An element of a page."
+"An item and its cursor."
 type ColumnEdge {
-  "The value of ` + "`" + `after` + "`" + ` for the page that begins after this element."
+  "The value to pass as ` + "`" + `after` + "`" + ` to get the items that follow this one."
   cursor: String! @filtered
-  "The element."
+  "The item."
   node: Column! @filtered
 }
 
@@ -4094,17 +4216,17 @@ type ColumnEdge {
 type PartitionConnection {
   "The partitions on this page."
   nodes: [Partition!]! @filtered
-  "The same, each with a cursor."
+  "The items on this page, each with a cursor."
   edges: [PartitionEdge!]! @filtered
   "Where this page is in the list."
   pageInfo: PageInfo! @filtered
 }
 
-"An element of a page."
+"An item and its cursor."
 type PartitionEdge {
-  "The value of ` + "`" + `after` + "`" + ` for the page that begins after this element."
+  "The value to pass as ` + "`" + `after` + "`" + ` to get the items that follow this one."
   cursor: String! @filtered
-  "The element."
+  "The item."
   node: Partition! @filtered
 }
 
@@ -4112,7 +4234,7 @@ type PartitionEdge {
 type NodeConnection {
   "The nodes on this page."
   nodes: [Node!]! @filtered
-  "The same, each with a cursor."
+  "The items on this page, each with a cursor."
   edges: [NodeEdge!]! @filtered
   "Where this page is in the list."
   pageInfo: PageInfo! @filtered
@@ -4122,61 +4244,72 @@ type NodeConnection {
   """
   totalCount: Int @filtered
   """
-  If the search found nothing: up to five nodes that it would find but for a typing error, or for a third of its words.
-  Otherwise the list is empty.
+  If the search found nothing, up to five near matches. A near match differs by a typo, or lacks up to a third of the
+  search words. Otherwise the list is empty.
   """
   similar: [Node!]! @filtered
   """
-  True if matches by words may be missing, because their index is being built or is behind. Names that contain the text
-  as it is are always found.
+  True if word matches may be missing because the word index is being built or is out of date. Names that contain the
+  exact search text are always found.
   """
   indexing: Boolean! @filtered
 }
 
-"An element of a page."
+"An item and its cursor."
 type NodeEdge {
-  "The value of ` + "`" + `after` + "`" + ` for the page that begins after this element."
+  "The value to pass as ` + "`" + `after` + "`" + ` to get the items that follow this one."
   cursor: String! @filtered
-  "The element."
+  "The item."
   node: Node! @filtered
-  "In a search by RELEVANCE, how many more data stores have a matching column of this name. Otherwise it is 0."
+  "In a RELEVANCE search, the number of other data stores that have a matching column with this name. Otherwise 0."
   namesakes: Int! @filtered
 }
 
-"The order of the results of a search."
+"The order of search results."
 enum SearchOrder {
-  "By how the full name matches, whatever the kind of the node. See ` + "`" + `search` + "`" + `."
+  "By how well the full name matches, regardless of node kind. See ` + "`" + `search` + "`" + `."
   NAME
   """
-  What people most likely mean comes first: data stores whose own name, without database and schema, is the text; other data
-  stores with a word that begins with it; columns and processes of that name; other data stores that match a single word, also
-  by description; other names that contain it; matches by words.
-  Columns of one name are one result, unless ` + "`" + `kinds` + "`" + ` is just COLUMN. The job of a model is left out if its table is found.
-  At most 10,000 matches of each kind are ranked and counted as namesakes; if there are more, ` + "`" + `totalCount` + "`" + ` is null. An empty
-  text is searched by NAME.
+  Most relevant first, in this order:
+
+  - Data stores whose name, without database and schema, equals the search text.
+
+  - Other data stores with a word that starts with the text.
+
+  - Columns and jobs whose name equals the text.
+
+  - Other data stores that match a single word, including in their description.
+
+  - Other names that contain the text.
+
+  - Word matches.
+
+  Columns with the same name are combined into one result, unless ` + "`" + `kinds` + "`" + ` contains only COLUMN. A model's job is omitted
+  if its table is found. At most 10,000 matches of each kind are ranked and counted in ` + "`" + `namesakes` + "`" + `. If there are more,
+  ` + "`" + `totalCount` + "`" + ` is null. An empty search text uses NAME order.
   """
   RELEVANCE
 }
 
-"Pairs of data stores that are probably one."
+"Pairs of data stores that are probably duplicates."
 type ProbableDuplicates {
   "The pairs, sorted by ` + "`" + `from` + "`" + `."
   pairs: [ProbableDuplicate!]!
   "False if there are more pairs than ` + "`" + `first` + "`" + `, more than 50,000 data stores to compare, or a region did not respond."
   complete: Boolean!
-  "Why the answer may be short or wrong. See Doubt."
+  "Warnings that the answer may be incomplete or wrong. See Doubt."
   doubts: [Doubt!]! @cost(times: "10")
-  "Whether there is no doubt."
+  "True if the answer has no doubts."
   certain: Boolean!
 }
 
-"Two data stores of a region that are probably one. ` + "`" + `setAlias` + "`" + ` with ` + "`" + `from` + "`" + ` and ` + "`" + `to` + "`" + ` confirms it."
+"Two data stores in the same region that are probably duplicates. To merge them, call ` + "`" + `setAlias` + "`" + ` with ` + "`" + `from` + "`" + ` and ` + "`" + `to` + "`" + `."
 type ProbableDuplicate {
   "The name that would become an alias."
   from: ReportedName!
   "The name that would remain."
   to: ReportedName!
-  "What they have in common, for people."
+  "An explanation of what the two data stores have in common."
   reason: String!
 }
 
@@ -4184,17 +4317,17 @@ type ProbableDuplicate {
 type AliasConflictConnection {
   "The conflicts on this page, sorted by the ID of the name."
   nodes: [AliasConflict!]!
-  "The same, each with a cursor."
+  "The items on this page, each with a cursor."
   edges: [AliasConflictEdge!]!
   "Where this page is in the list."
   pageInfo: PageInfo!
 }
 
-"An element of a page."
+"An item and its cursor."
 type AliasConflictEdge {
-  "The value of ` + "`" + `after` + "`" + ` for the page that begins after this element."
+  "The value to pass as ` + "`" + `after` + "`" + ` to get the items that follow this one."
   cursor: String!
-  "The element."
+  "The item."
   node: AliasConflict!
 }
 
@@ -4209,7 +4342,7 @@ type AliasConflict {
   targets: [ReportedName!]!
 }
 
-"A name of a node in the form in which a producer reported it."
+"A node name, exactly as a producer reported it."
 type ReportedName {
   "The ID of the name."
   id: ID! @filtered
@@ -4223,41 +4356,41 @@ type ReportedName {
 
 "Where a page is in its list."
 type PageInfo {
-  "Whether there are elements after this page."
+  "Whether there are items after this page."
   hasNextPage: Boolean! @filtered
-  "Whether there are elements before this page."
+  "Whether there are items before this page."
   hasPreviousPage: Boolean! @filtered
-  "The cursor of the first element, or null on an empty page."
+  "The cursor of the first item, or null on an empty page."
   startCursor: String @filtered
-  "The cursor of the last element, which is the value of ` + "`" + `after` + "`" + ` for the next page. It is null on an empty page."
+  "The cursor of the last item, which is the value of ` + "`" + `after` + "`" + ` for the next page. It is null on an empty page."
   endCursor: String @filtered
 }
 
-"A report that can be asked for."
+"An available report."
 type ReportInfo {
   "The name for ` + "`" + `Query.report` + "`" + `."
   name: String! @filtered
-  "The title, for people."
+  "The display title."
   title: String! @filtered
-  "What it shows."
+  "What the report shows."
   description: String! @filtered
-  "Its options."
+  "The report's options."
   options: [ReportOption!]! @filtered
 }
 
-"A setting of a report."
+"A report option."
 type ReportOption {
   "The name of the option."
   name: String! @filtered
-  "What it does."
+  "What the option does."
   description: String! @filtered
-  "The value that it has unless it is set."
+  "The default value."
   default: String! @filtered
-  "The values that it can have. If the list is empty, it is a whole number."
+  "The allowed values. If the list is empty, the option takes a whole number."
   choices: [String!]! @filtered
 }
 
-"A value for an option of a report."
+"A value for a report option."
 input ReportOptionInput {
   "The name of the option."
   name: String!
@@ -4265,16 +4398,16 @@ input ReportOptionInput {
   value: String!
 }
 
-"A table about the whole graph."
+"An analysis of the whole graph, in table form."
 type Report {
   """
-  Whether there is a result. If not, the first one is being computed: all lists are empty, ` + "`" + `complete` + "`" + ` is false, and the
-  client should ask again.
+  Whether a result is available. If false, the first result is still being computed: all lists are empty, ` + "`" + `complete` + "`" + ` is
+  false, and you should retry later.
   """
   ready: Boolean! @filtered
   "Whether a newer result is being computed."
   computing: Boolean! @filtered
-  "The time of the state of the graph that the result describes. It is null unless ` + "`" + `ready` + "`" + `."
+  "The point in time that the result describes. Null unless ` + "`" + `ready` + "`" + ` is true."
   time: DateTime @filtered
   "The seconds since ` + "`" + `time` + "`" + `."
   ageSeconds: Float @filtered
@@ -4282,7 +4415,7 @@ type Report {
   summary: [ReportFigure!]! @filtered
   "The label of the one figure of ` + "`" + `summary` + "`" + ` that answers the report's question, if there is one."
   headline: String @filtered
-  "What could not be known, in sentences."
+  "Notes on anything that the report could not determine."
   notes: [String!]! @filtered
   "The kinds of rows that the report can have."
   kinds: [ReportKind!]! @filtered
@@ -4290,19 +4423,19 @@ type Report {
   columns: [ReportColumn!]! @filtered
   "A page of the rows that the filters select."
   rows: [ReportRow!]! @filtered
-  "The value of ` + "`" + `after` + "`" + ` for the next page, or null on the last."
+  "The value to pass as ` + "`" + `after` + "`" + ` to get the next page. Null on the last page."
   next: String @filtered
   "The number of rows on all pages."
   totalCount: Int! @filtered
-  "The number of further rows of the selected kinds that were found, but are too many to be listed."
+  "The number of additional rows of the selected kinds that were omitted because there are too many to list."
   omittedCount: Int! @filtered
-  "The number of selected rows that are findings. Omitted ones count unless a namespace or an owner is selected."
+  "The number of selected rows that are findings. This includes omitted rows, unless you filter by namespace or owner."
   findingCount: Int! @filtered
   "Whether everything was examined, no row is omitted, and all regions responded."
   complete: Boolean! @filtered
-  "Why the answer may be short or wrong. See Doubt."
+  "Warnings that the answer may be incomplete or wrong. See Doubt."
   doubts: [Doubt!]! @filtered @cost(times: "10")
-  "Whether there is no doubt."
+  "True if the answer has no doubts."
   certain: Boolean! @filtered
   "The regions that did not respond."
   gaps: [Gap!]! @filtered
@@ -4310,7 +4443,7 @@ type Report {
 
 "A kind of row, such as the rule that found it."
 type ReportKind {
-  "The name, in lower case."
+  "The name, in lowercase."
   name: String! @filtered
   "What such a row means."
   description: String! @filtered
@@ -4320,7 +4453,7 @@ type ReportKind {
 
 "The type of a value in a report."
 enum ReportValueType {
-  "A text."
+  "Text."
   TEXT
   "A number."
   NUMBER
@@ -4336,25 +4469,25 @@ enum ReportValueType {
 type ReportColumn {
   "The value for ` + "`" + `sort` + "`" + `."
   key: String! @filtered
-  "The title, for people."
+  "The display title."
   title: String! @filtered
   "The type of its values."
   type: ReportValueType! @filtered
 }
 
-"A value in a report. If it is not known, it has neither a text nor a number."
+"A value in a report. If the value is unknown, both ` + "`" + `text` + "`" + ` and ` + "`" + `number` + "`" + ` are null."
 type ReportValue {
   "The value, if its type is TEXT."
   text: String @filtered
-  "The value, if it has another type."
+  "The value, if its type is not TEXT."
   number: Float @filtered
   "Whether the value is an estimate."
   estimated: Boolean! @filtered
 }
 
-"A figure about a whole report."
+"A summary figure for a whole report."
 type ReportFigure {
-  "What it measures."
+  "What the figure measures."
   label: String! @filtered
   "The type of the value."
   type: ReportValueType! @filtered
@@ -4368,23 +4501,23 @@ type ReportRow {
   kind: String! @filtered
   "The node that the row is about, or null if it is about a group, such as the nodes of one owner."
   node: Node @filtered
-  "The name of the node, followed by # and the path for a column, or the name of the group."
+  "The name of the node or group. For a column, the name is followed by # and the column path."
   name: String! @filtered
   "The namespace of the node or the group, if it has one."
   namespace: String @filtered
   "Why the row is in the report, as a sentence."
   reason: String! @filtered
-  "The nodes that lead to the finding, in the direction of the data. It may be empty."
+  "The nodes that lead to the finding, from upstream to downstream. The list may be empty."
   path: [Node!]! @filtered
   "A value for each of ` + "`" + `Report.columns` + "`" + `."
   cells: [ReportValue!]! @filtered
 }
 
-"The layers of the warehouse, for the report ` + "`" + `layers` + "`" + `. It has either a preset or layers."
+"The warehouse layers used by the ` + "`" + `layers` + "`" + ` report: either a preset or a list of layers."
 type Layering {
   "The name of the preset, or null."
   preset: String
-  "The layers, in the direction of the data."
+  "The layers, from upstream to downstream."
   layers: [Layer!]!
 }
 
@@ -4392,7 +4525,7 @@ type Layering {
 type Layer {
   "The name of the layer."
   name: String!
-  "The patterns for the names of its data stores."
+  "Name patterns for the layer's data stores."
   patterns: [String!]!
   "Whether data may skip the layer."
   optional: Boolean!
@@ -4403,8 +4536,8 @@ input LayerInput {
   "The name of the layer."
   name: String!
   """
-  Patterns for the names of its data stores, in which * matches any text and case is ignored. A pattern matches the whole
-  name, or the rest after any dot or slash: ` + "`" + `stg_*` + "`" + ` and ` + "`" + `staging.*` + "`" + ` both match ` + "`" + `shop.staging.stg_orders` + "`" + `.
+  Case-insensitive name patterns for the layer's data stores, where * matches any text. A pattern can match the whole
+  name, or the part after any dot or slash. For example, ` + "`" + `stg_*` + "`" + ` and ` + "`" + `staging.*` + "`" + ` both match ` + "`" + `shop.staging.stg_orders` + "`" + `.
   """
   patterns: [String!]!
   "Whether data may skip the layer."
@@ -4416,13 +4549,13 @@ type NodeResults {
   "One result for each requested node, in the same order."
   results: [NodeResult!]! @filtered
   """
-  The regions that did not respond, or have not reached ` + "`" + `atLeast` + "`" + `. If there are any, the nodes that were found may lack
-  facts, and the others have the error UNAVAILABLE.
+  The regions that did not respond or have not reached ` + "`" + `atLeast` + "`" + `. If there are any, the nodes that were found may be
+  incomplete, and the other lookups fail with UNAVAILABLE.
   """
   gaps: [Gap!]! @filtered
 }
 
-"The result of one look-up. Exactly one of its fields is set."
+"The result of one lookup. Exactly one of its fields is set."
 type NodeResult {
   "The node. It may be deleted; see ` + "`" + `deletedAt` + "`" + `."
   node: Node @filtered
@@ -4430,24 +4563,24 @@ type NodeResult {
   error: LookupFailure @filtered
 }
 
-"Why one of many look-ups has failed."
+"Why one lookup in a batch failed."
 type LookupFailure {
   "BAD_INPUT, NOT_FOUND, AMBIGUOUS or UNAVAILABLE, with the same meanings as in the errors of a request."
   code: String! @filtered
-  "The reason, in words."
+  "A human-readable explanation."
   message: String! @filtered
-  "The IDs of the nodes that an ambiguous name matches, or of those that are similar to an unknown short name."
+  "The IDs of the nodes that match an ambiguous name, or that resemble an unknown short name."
   candidates: [ID!]! @filtered
 }
 
 """
-Two nodes for ` + "`" + `reaches` + "`" + `. If one is a column, flows are followed by column, and a flow that is only known between data
-stores connects all their columns. A process can only be paired with another process.
+A pair of nodes for ` + "`" + `reaches` + "`" + `. If either node is a column, the search follows column-level lineage, and treats a
+table-level edge as connecting all columns of its two data stores. A job can only be paired with another job.
 """
 input NodePair {
-  "Where the data would come from."
+  "The candidate upstream node."
   from: NodeRef!
-  "Where it would arrive."
+  "The candidate downstream node."
   to: NodeRef!
 }
 
@@ -4467,13 +4600,16 @@ type Reachability {
   answer: Reach! @filtered
   "The number of hops on the shortest path that was found, or null unless the answer is YES."
   distance: Int @filtered
-  "Up to 10 reasons why a path may be missing downstream of ` + "`" + `from` + "`" + ` or upstream of ` + "`" + `to` + "`" + `. Only UNKNOWN has any."
+  """
+  Up to 10 reasons why a path may be missing downstream of ` + "`" + `from` + "`" + ` or upstream of ` + "`" + `to` + "`" + `. Empty unless the answer is
+  UNKNOWN.
+  """
   doubts: [Doubt!]! @filtered @cost(times: "10")
   "Why the pair could not be examined, for example because one of its nodes was not found."
   error: LookupFailure @filtered
 }
 
-"Reads the graph and the catalog."
+"Reads the graph and the Headwater catalog."
 type Query {
   "Returns one node, or null if there is no node with that name or ID."
   node(
@@ -4482,7 +4618,7 @@ type Query {
   ): Node @requires(right: READ) @filtered
   "Looks up many nodes at once. Each has its own result or error."
   nodes(
-    "Up to 5000 nodes. At most 100 different ones may have short names, since each of these takes a search."
+    "Up to 5000 nodes. At most 100 distinct nodes can use short names, because each short name requires a search."
     of: [NodeRef!]!
     "See ` + "`" + `lineage` + "`" + `."
     asOf: DateTime
@@ -4490,36 +4626,38 @@ type Query {
     atLeast: String
   ): NodeResults! @requires(right: READ) @filtered @cost(times: "len(of)", walks: true)
   """
-  Returns for each of many pairs, in their order, whether data flows from one node to the other over any number of hops.
-  Pairs that begin at the same node share one search.
+  Checks, for each pair of nodes, whether data flows from the first to the second over any number of hops. Results are
+  in request order. Pairs that start at the same node share one search.
   """
   reaches(
-    "Up to 1000 pairs. At most 100 different nodes may have short names."
+    "Up to 1000 pairs. At most 100 distinct nodes can use short names."
     pairs: [NodePair!]!
-    "The kinds of dependency to follow. Default: all but CONTROL."
+    "The dependency kinds to follow. Default: all except CONTROL."
     dependencies: [DependencyKind!]
     "See ` + "`" + `lineage` + "`" + `."
     asOf: DateTime
     "See ` + "`" + `lineage` + "`" + `."
     atLeast: String
     """
-    A search takes no further hop once it has visited more nodes than this, or once the searches in one direction and at one
-    granularity have visited two million together. It has the same range as the limit of ` + "`" + `lineage` + "`" + `.
+    A search stops before the next hop once it has visited more than this number of nodes. It also stops once all
+    searches with the same direction and granularity have visited two million nodes in total. Accepts the same range as
+    ` + "`" + `limit` + "`" + ` in ` + "`" + `lineage` + "`" + `.
     """
     limit: Int! = 20000
   ): [Reachability!]! @requires(right: READ) @filtered @cost(times: "len(pairs)", plus: "min(len(pairs) * limit, 2000000) / 10", walks: true)
   """
-  Searches data stores, columns and processes. Deleted nodes are not found.
+  Searches data stores, columns and jobs. Deleted nodes are excluded.
 
-  Names and paths of columns that contain the text come first: exact matches, then names that begin with it, then names
-  that end in it as a word, then names with a word that begins with it, then the others.
+  Names and column paths that contain the search text come first, in this order: exact matches, names that start with
+  the text, names that end with it as a word, names with a word that starts with it, and all others.
 
-  Within each of these classes the hottest data stores come first (see the report ` + "`" + `heat` + "`" + `), up to 32 in all, and the
-  other nodes follow by name. A search does not wait for heat: the first one after the server's start has it computed.
+  Within each of these groups, the data stores that rank highest in the ` + "`" + `heat` + "`" + ` report come first, up to 32 in total. The
+  other nodes are sorted by name. The first search after a server start triggers the heat calculation, but searches
+  never wait for it.
 
-  Then come the nodes that have all words of the text, in any order: in their name, in the name of a column's data store,
-  in their description, or in their namespace, kind, platform and owners. This applies to texts of up to 16 words. A text in
-  double quotes finds only the names that contain it.
+  Next come nodes that match every search word, in any order. A word can match the name, the name of a column's data
+  store, the description, namespace, kind, platform or owners. Word matching applies to searches of up to 16 words. Put
+  the text in double quotes to find only names that contain it.
   """
   search(
     "The text to search for. Case is ignored. An empty text matches all nodes."
@@ -4528,15 +4666,18 @@ type Query {
     kinds: [NodeKind!]
     "Search only in this namespace, which must match exactly."
     namespace: String
-    "Search only nodes with a tag of this name, propagated ones included. A data store has the tags of its columns."
+    """
+    Search only nodes with this tag name, including propagated tags. A data store also matches if one of its columns has
+    the tag.
+    """
     tag: String
     "Search only nodes with this owner. Case is ignored."
     owner: String
     "Search only nodes of this type, which is ` + "`" + `DataStore.kind` + "`" + ` or ` + "`" + `Process.kind` + "`" + `, such as DASHBOARD. Case is ignored."
     type: String
-    "Search only nodes of this region."
+    "Search only nodes in this region."
     region: String
-    "The length of the page, 1 to 10000."
+    "The page size, 1 to 10000."
     first: Int = 20
     "The ` + "`" + `pageInfo.endCursor` + "`" + ` of the previous page."
     after: String
@@ -4544,17 +4685,20 @@ type Query {
     order: SearchOrder! = NAME
   ): NodeConnection! @requires(right: READ) @filtered @cost(times: "or(first, 20)", walks: true)
   """
-  Lists a folder of the tree of all data stores or of all processes: its folders, and then its nodes, each by name. The first level
-  has the namespaces. Below these, data stores are in their databases and schemas, or in two levels of directories. A process is in
-  the directory of its file; without one, or in a namespace with more than 20,000, it is placed by the parts of its name. A folder
-  has the nodes of all regions. Deleted nodes and those that the reader may not see are left out.
+  Lists one folder in the tree of data stores or jobs. Subfolders come first, then nodes, each sorted by name.
+
+  The top level contains the namespaces. Below that, data stores are grouped by database and schema, or by two levels of
+  directories. A job appears in the directory of its file. If the job has no file, or its namespace has more than 20,000
+  jobs, it is placed according to the parts of its name.
+
+  A folder contains nodes from all regions. Deleted nodes and nodes that you are not allowed to see are omitted.
   """
   browse(
     "DATASTORE or PROCESS."
     kind: NodeKind! = DATASTORE
-    "The names of the folders that lead to the one to list. If there is none such, the list is empty."
+    "The path of the folder to list, as a list of folder names. If the folder does not exist, the result is empty."
     path: [String!]! = []
-    "The length of the page, 1 to 10000."
+    "The page size, 1 to 10000."
     first: Int = 100
     "The ` + "`" + `pageInfo.endCursor` + "`" + ` of the previous page."
     after: String
@@ -4562,8 +4706,8 @@ type Query {
   "Lists the reports on the whole graph."
   reports: [ReportInfo!]! @requires(right: READ) @filtered
   """
-  Returns a report on the whole graph. For a small graph it is computed for the request. For a large one the answer has
-  the last result with its age, and the next one is computed in the background.
+  Returns a report on the whole graph. For a small graph, the report is computed on request. For a large graph, you get
+  the most recent result and its age, while a new result is computed in the background.
   """
   report(
     "The name of one of ` + "`" + `reports` + "`" + `."
@@ -4576,18 +4720,21 @@ type Query {
     namespace: String
     "Only rows with this owner. Case is ignored."
     owner: String
-    "Only rows about this tag, which must be defined or a level, in a report with the column ` + "`" + `tag` + "`" + `."
+    "Only rows about this tag, for reports that have a ` + "`" + `tag` + "`" + ` column. The tag must be a defined tag or a security level."
     tag: String
     """
-    The key of a column, ` + "`" + `name` + "`" + `, ` + "`" + `kind` + "`" + `, or ` + "`" + `finding` + "`" + ` for findings before other rows. Unknown values come last.
-    Default: the most important row first.
+    What to sort by: a column key, ` + "`" + `name` + "`" + `, ` + "`" + `kind` + "`" + ` or ` + "`" + `finding` + "`" + `, which puts findings before other rows. Unknown values
+    come last. Default: most important row first.
     """
     sort: String
     "Whether to reverse the order."
     descending: Boolean! = false
-    "The length of the page, 1 to 10000."
+    "The page size, 1 to 10000."
     first: Int! = 100
-    "The ` + "`" + `next` + "`" + ` of the previous page. It is BAD_INPUT if that result is gone and the rows have changed since."
+    """
+    The ` + "`" + `next` + "`" + ` value from the previous page. Fails with BAD_INPUT if that result is no longer available and the rows
+    have changed.
+    """
     after: String
   ): Report! @requires(right: READ) @filtered @cost(times: "first", walks: true)
   "Lists the causes of doubts in the whole graph, so that you can fix those with the largest effect first."
@@ -4596,8 +4743,8 @@ type Query {
     first: Int! = 100
   ): DoubtCauses! @requires(right: READ) @unfiltered @cost(walks: true)
   """
-  Returns the lineage of a node: what flows into it and out of it. Each node is listed once, the nearest first. If the
-  server's time limit is reached, the answer has the nodes found until then, and ` + "`" + `truncated` + "`" + ` is set.
+  Returns a node's upstream and downstream lineage. Each node is listed once, nearest first. If the query reaches the
+  server's time limit, it returns the nodes found so far and sets ` + "`" + `truncated` + "`" + `.
   """
   lineage(
     "The root. If the granularity is DATASTORE, a column is replaced by its data store."
@@ -4607,41 +4754,44 @@ type Query {
     "The type of the nodes in the answer."
     granularity: Granularity! = DATASTORE
     """
-    The maximum number of hops from the root. A hop is one flow between nodes of the chosen granularity. 0 returns the
+    The maximum number of hops from the root. A hop is one edge between nodes of the chosen granularity. 0 returns the
     root alone. There is no upper limit.
     """
     depth: Int! = 3
     """
-    The kinds of dependency to follow. Default: all but CONTROL. Use IDENTITY, TRANSFORMATION and AGGREGATION to see
-    only where values come from. At PROCESS granularity, a process that reads what another writes matches every kind
-    but CONTROL.
+    The dependency kinds to follow. Default: all except CONTROL. Use IDENTITY, TRANSFORMATION and AGGREGATION to see
+    only where values come from. At PROCESS granularity, a job that reads what another writes matches every kind but
+    CONTROL.
     """
     dependencies: [DependencyKind!]
     "Which nodes to include. Default: all."
     filter: LineageFilter
     """
-    Return the graph as it was at this time, with today's aliases. Default: the time in the ID of ` + "`" + `of` + "`" + `, or now if it has
-    none.
+    Return the graph as it was at this time, using the current aliases. Default: the time in the ID passed as ` + "`" + `of` + "`" + `, or
+    now if the ID has no time.
     """
     asOf: DateTime
     """
-    Wait until the graph includes these receipts or log positions, for example ` + "`" + `eu@1042.5f3a9c01,us@77` + "`" + `. Regions that do not reach them in
-    half of the time limit are listed as gaps, and so are unknown regions.
+    Wait until the graph includes these receipts or log positions, for example ` + "`" + `eu@1042.5f3a9c01,us@77` + "`" + `. Unknown
+    regions, and regions that do not catch up within half the time limit, are listed as gaps.
     """
     atLeast: String
     """
-    Wait until the graph includes all events that have been acknowledged, and all that follows from them, such as joined jobs.
-    Regions that do not get there in half of the time limit are listed as gaps.
+    Wait until all acknowledged events are applied and their background work, such as merging jobs, has finished.
+    Regions that do not settle within half the time limit are listed as gaps.
     """
     settled: Boolean! = false
-    "The maximum number of nodes, 1 to 100000 (the server can be configured to another maximum)."
+    "The maximum number of nodes, 1 to 100000. The server can be configured with a different upper bound."
     limit: Int! = 1000
-    "The ` + "`" + `truncated.after` + "`" + ` of the previous answer, to continue it. All other arguments but ` + "`" + `limit` + "`" + ` must be the same."
+    """
+    To get the next page, pass ` + "`" + `truncated.after` + "`" + ` from the previous answer. All other arguments except ` + "`" + `limit` + "`" + ` must stay
+    the same.
+    """
     after: String
   ): Lineage! @requires(right: READ) @filtered @cost(times: "limit", walks: true)
   """
-  Returns the lineage of several nodes as one graph. Each node is listed once, with its distance from the nearest root. A
-  root that is not found is an error of the whole field; ` + "`" + `nodes` + "`" + ` checks many names at once.
+  Returns the lineage of several nodes as one graph. Each node is listed once, with its distance from the nearest root.
+  If any root is not found, the whole field fails. Use ` + "`" + `nodes` + "`" + ` to check many names at once.
   """
   combinedLineage(
     "The roots, 1 to 100. They may be of different kinds."
@@ -4662,111 +4812,124 @@ type Query {
     atLeast: String
     "See ` + "`" + `lineage` + "`" + `."
     settled: Boolean! = false
-    "The maximum number of nodes for all roots together. It has the same range as the limit of ` + "`" + `lineage` + "`" + `."
+    "The maximum number of nodes for all roots together. Accepts the same range as ` + "`" + `limit` + "`" + ` in ` + "`" + `lineage` + "`" + `."
     limit: Int! = 1000
     "See ` + "`" + `lineage` + "`" + `."
     after: String
   ): Lineage! @requires(right: READ) @filtered @cost(times: "max(limit, len(of))", plus: "1000 * len(of)", walks: true)
   """
-  Returns the whole graph in groups, such as databases, with the flows between them. Groups can be opened one by one, down to
-  single data stores. Data stores without flows are left out. Names that the catalog maps one by one are shown as reported.
-  The overview of a large graph can be up to 30 seconds old.
+  Returns the whole graph as groups, such as databases, and the edges between them. You can open groups one at a time,
+  down to individual data stores. Data stores without edges are omitted. Names that the Headwater catalog maps
+  individually are shown as they were reported. For a large graph, the overview can be up to 30 seconds old.
   """
   overview(
     "What data stores are grouped by."
     by: GroupBy! = DATABASE
     """
-    The IDs of groups to open. An open group is replaced by the groups in it, or by its data stores. If there is only one group
-    in it, that is open, too.
+    The IDs of the groups to open. An open group is replaced by its subgroups or data stores. If it has only one
+    subgroup, that subgroup is opened too.
     """
     open: [ID!]! = []
-    "The maximum number of data stores to show of all open groups together, 1 to 10000."
+    "The maximum number of data stores to show across all open groups, 1 to 10000."
     limit: Int! = 200
   ): Overview! @requires(right: READ) @filtered @cost(times: "max(limit, 1000)", walks: true)
   """
-  Returns what changed last: jobs that now read or write something else, and tables with other columns, owners or tags. Runs
-  that change nothing do not count. A node is listed once, with its latest change. What a job reports about a
-  table, such as its schema, counts as a change of the job.
+  Returns the most recent changes: jobs whose inputs or outputs changed, and tables whose columns, owners or tags
+  changed. Runs that change nothing are ignored. Each node is listed once, with its latest change. A change in what a
+  job reports about a table, such as the table schema, counts as a change to the job.
   """
   recentChanges(
-    "The maximum number of changes, 1 to 10000. They are those that were received last, whenever they happened."
+    """
+    The maximum number of changes, 1 to 10000. The most recently received changes are selected, regardless of when they
+    happened.
+    """
     first: Int! = 20
     """
-    Whether only changes of meaning count. A second source that reports a job, reformatted SQL or another spelling of a
-    type is then none, and nodes that were added together, as by a first scan, are one change. Up to five times ` + "`" + `first` + "`" + `
-    nodes are examined, and at most 500. A restricted reader gets all changes of existing nodes.
+    Whether to return only meaningful changes. This ignores a second system reporting the same job, reformatted SQL, and
+    different spellings of a type. Nodes that were added together, for example by a first scan, count as one change.
+    Headwater examines up to five times ` + "`" + `first` + "`" + ` nodes, and at most 500. Restricted readers get all changes to existing
+    nodes.
     """
     meaningful: Boolean! = false
   ): RecentChanges! @requires(right: READ) @filtered @cost(times: "first", walks: true)
-  "Returns the runs of a process or the writes of a data store, with its tests, its problems and when it is due."
+  "Returns a job's runs or the writes to a data store, along with the node's tests, problems and due time."
   runs(
     "The node. A column is replaced by its data store."
     of: NodeRef!
     "The maximum number of runs or writes, and of problems, 1 to 10000."
     first: Int! = 20
-    "Only what had happened by this time. Default: now."
+    "Include only history up to this time. Default: now."
     at: DateTime
   ): RunHistory! @requires(right: READ) @filtered @cost(times: "first", walks: true)
   """
-  Returns what one run has read and written, which runs had written its inputs, and which have consumed its outputs since.
-  The error is NOT_FOUND if the run was not reported or has expired.
+  Returns what one run read and wrote, which runs wrote its inputs, and which runs have since read its outputs. Fails
+  with NOT_FOUND if the run was never reported or has expired.
   """
   runLineage(
-    "The process."
+    "The job."
     of: NodeRef!
     "The ID that a producer gave the run. Default: the latest run."
     runId: String
-    "The maximum number of producers, and of consumers. It has the same range as the limit of ` + "`" + `lineage` + "`" + `."
+    """
+    The maximum number of producers and the maximum number of consumers. Accepts the same range as ` + "`" + `limit` + "`" + ` in ` + "`" + `lineage` + "`" + `.
+    """
     limit: Int! = 1000
   ): RunLineage! @requires(right: READ) @unfiltered @cost(times: "limit", walks: true)
-  "Returns which of some nodes have a problem, such as those of a lineage."
+  "Checks a list of nodes for problems, for example the nodes from a lineage query."
   health(
     "The IDs of the nodes, up to 10000."
     of: [ID!]!
-    "The time for which to answer, with today's lineage. Default: now."
+    "The point in time to evaluate. The current lineage is always used. Default: now."
     at: DateTime
   ): Health! @requires(right: READ) @filtered @cost(times: "len(of)", walks: true)
   """
-  Returns why a node is late or wrong: the problems and changes upstream of it, with those that follow from others set apart. For
-  a column, only the data stores that it depends on count.
+  Explains why a node is late or wrong. Returns the problems and changes upstream of the node, and separates causes from
+  their consequences. For a column, only the data stores that the column depends on are considered.
   """
   rootCause(
-    "The data store, column or process."
+    "The data store, column or job."
     of: NodeRef!
-    "What is wrong with it. Default: either."
+    "Whether the node is late or wrong. Default: either."
     symptom: Symptom
-    "The time for which to answer, with today's lineage. Default: now."
+    "The point in time to evaluate. The current lineage is always used. Default: now."
     at: DateTime
-    "Changes count from this time on, and so do problems that are over. Default: 48 hours before ` + "`" + `at` + "`" + `."
+    "Ignore changes and resolved problems from before this time. Default: 48 hours before ` + "`" + `at` + "`" + `."
     since: DateTime
     "The maximum number of suspects, 1 to 10000."
     first: Int! = 10
-    "The maximum number of data stores and processes upstream, the nearest first. It has the same range as the limit of ` + "`" + `lineage` + "`" + `."
+    """
+    The maximum number of upstream data stores and jobs to examine, nearest first. Accepts the same range as ` + "`" + `limit` + "`" + ` in
+    ` + "`" + `lineage` + "`" + `.
+    """
     limit: Int! = 20000
   ): RootCause! @requires(right: READ) @filtered @cost(times: "max(first, limit / 10)", walks: true)
   """
-  Returns what is wrong anywhere: each problem that no other explains, with those that follow from it. Incidents that endanger a
-  deadline come first, by its priority, and then the newest. A test that only warns is none. Up to 250,000 nodes are examined.
+  Returns the incidents in the whole graph. An incident is a problem that no other problem explains, together with its
+  consequences. Incidents that put a deadline at risk come first, by deadline priority, and then the newest. A test that
+  only warns is not an incident. Up to 250,000 nodes are examined.
   """
   incidents(
-    "The time for which to answer, with today's lineage. Default: now."
+    "The point in time to evaluate. The current lineage is always used. Default: now."
     at: DateTime
-    "The length of the page, 1 to 10000."
+    "The page size, 1 to 10000."
     first: Int = 50
     "The ` + "`" + `pageInfo.endCursor` + "`" + ` of the previous page."
     after: String
   ): IncidentConnection! @requires(right: READ) @filtered @cost(times: "or(first, 50)", walks: true)
-  "Returns the core tasks and tables, and predicts whether they will be ready in time."
+  "Returns the jobs and tables that have a deadline or priority, and predicts whether they will be ready in time."
   deadlines(
-    "Only the one with this name."
+    "Only the deadline with this name."
     name: String
-    "Only those that need this node, or are about it."
+    "Only deadlines that are set on this node or depend on it."
     through: NodeRef
-    "The time for which to answer, with today's lineage. Default: now."
+    "The point in time to evaluate. The current lineage is always used. Default: now."
     at: DateTime
     "The maximum number of deadlines, 1 to 10000."
     first: Int! = 100
-    "The maximum number of data stores and processes upstream, the nearest first. It has the same range as the limit of ` + "`" + `lineage` + "`" + `."
+    """
+    The maximum number of upstream data stores and jobs to examine, nearest first. Accepts the same range as ` + "`" + `limit` + "`" + ` in
+    ` + "`" + `lineage` + "`" + `.
+    """
     limit: Int! = 20000
   ): Deadlines! @requires(right: READ) @filtered @cost(times: "max(10 * first, limit / 10)", walks: true)
   "Returns how often a data store was read, according to the query logs that the server has received."
@@ -4777,122 +4940,136 @@ type Query {
     days: Int! = 30
   ): Usage! @requires(right: READ) @filtered @cost(times: "min(days, 1000)", walks: true)
   """
-  Returns who has read tagged data stores. It needs the role ` + "`" + `auditor` + "`" + `, and ` + "`" + `user` + "`" + `, ` + "`" + `of` + "`" + ` or both. A read is kept if its data
-  store, or a column of that, had an audited tag when the log arrived.
+  Returns who has read tagged data stores. Requires the ` + "`" + `auditor` + "`" + ` role. Set ` + "`" + `user` + "`" + `, ` + "`" + `of` + "`" + ` or both. A read is recorded if
+  the data store, or one of its columns, had an audited tag when the query log arrived.
   """
   reads(
-    "Only the reads of this user of the database. Case is ignored."
+    "Only reads by this database user. Case is ignored."
     user: String
     "Only the reads of this data store."
     of: NodeRef
-    "Only the reads that were kept for this tag, written as ` + "`" + `name` + "`" + ` or ` + "`" + `name=value` + "`" + `."
+    "Only reads that were recorded because of this tag, written as ` + "`" + `name` + "`" + ` or ` + "`" + `name=value` + "`" + `."
     tag: String
-    "The beginning of the time range. Default: seven days before ` + "`" + `to` + "`" + `, or without that, before today began in UTC."
+    """
+    The start of the time range. Default: seven days before ` + "`" + `to` + "`" + ` or, if ` + "`" + `to` + "`" + ` is omitted, seven days before the start of
+    today in UTC.
+    """
     from: DateTime
-    "Its end. Default: now."
+    "The end of the time range. Default: now."
     to: DateTime
-    "The length of the page of ` + "`" + `reads` + "`" + `, 1 to 10000."
+    "The page size for ` + "`" + `reads` + "`" + `, 1 to 10000."
     first: Int! = 100
-    "The ` + "`" + `next` + "`" + ` of the previous page."
+    "The ` + "`" + `next` + "`" + ` value from the previous page."
     after: String
   ): Reads! @requires(right: AUDIT) @unfiltered @cost(times: "10000", walks: true)
-  "Returns the materialized views that databases have chosen to answer queries with."
+  "Returns the materialized views that databases used to answer queries."
   materializedViewUsage(
     "The number of days in UTC, today included, 1 to 36500."
     days: Int! = 30
   ): MaterializedViewUsage! @requires(right: READ) @unfiltered @cost(times: "10000", walks: true)
-  "Compares the lineage of tables with the files that queries have read and written, according to the audit log of HDFS."
+  "Compares table-level lineage with the files that queries read and wrote, according to the HDFS audit log."
   lineageCheck(
     "The number of days in UTC, today included, 1 to 36500."
     days: Int! = 7
   ): LineageCheck! @requires(right: READ) @unfiltered @cost(times: "10000", walks: true)
   """
-  Returns the SQL that produces a column or a metric, task by task from its sources on. The SQL of each task is reduced
-  to what the column needs.
+  Returns the SQL that produces a column or metric, job by job, starting from its upstream tables. Each job's SQL is
+  reduced to what the column needs.
   """
   sqlChain(
-    "The column. A data store means all its columns. A process is not allowed."
+    "The column. Pass a data store to select all of its columns. Jobs are not allowed."
     of: NodeRef!
     "The maximum number of hops upstream."
     depth: Int! = 10
-    "The kinds of dependency to follow."
+    "The dependency kinds to follow."
     dependencies: [DependencyKind!] = [IDENTITY, TRANSFORMATION, AGGREGATION, CONDITIONAL]
-    "The maximum number of columns to follow, the nearest first. It has the same range as the limit of ` + "`" + `lineage` + "`" + `."
+    "The maximum number of columns to follow, nearest first. Accepts the same range as ` + "`" + `limit` + "`" + ` in ` + "`" + `lineage` + "`" + `."
     limit: Int! = 200
   ): SqlChain! @requires(right: READ) @filtered @cost(times: "limit", walks: true)
-  "Returns the flows that readers have flagged, the newest first."
+  "Returns the edges that readers have flagged, newest first."
   flowFlags(
-    "Only those that lead to this data store or its columns. Default: all."
+    "Only flags on edges into this data store or its columns. Default: all."
     of: NodeRef
     "Whether to include the last 1000 flags that have been resolved."
     resolved: Boolean! = false
   ): [FlowFlag!]! @requires(right: READ) @filtered @cost(times: "1000")
-  "Returns where defined tags are, and by which paths they have got there."
+  "Returns the nodes that have defined tags, and the paths along which the tags propagated."
   tagged(
-    "Only this tag, which must be defined or a level. Default: all."
+    "Only this tag, which must be a defined tag or a security level. Default: all."
     tag: String
     "Only this node and its columns. Default: all."
     of: NodeRef
-    "The length of the page, 1 to 10000."
+    "The page size, 1 to 10000."
     first: Int! = 100
-    "The ` + "`" + `next` + "`" + ` of the previous page."
+    "The ` + "`" + `next` + "`" + ` value from the previous page."
     after: String
   ): Tagged! @requires(right: READ) @filtered @cost(times: "first", walks: true)
   "Returns the security levels, the defined tags and the rules that set them."
   tagSettings: TagSettings! @requires(right: READ) @filtered
-  "Returns what some rules would tag, and changes nothing. It reads all data stores."
+  "Previews what the given rules would tag, without changing anything. This query examines all data stores."
   tagRuleDryRun(
     "The rules, 1 to 200."
     rules: [TagRuleInput!]!
     "The maximum number of matches, 1 to 10000."
     first: Int! = 100
   ): TagRuleDryRun! @requires(right: READ) @unfiltered @cost(times: "max(first, 10000)", walks: true)
-  "Returns what a change of a column, a data store or a task breaks, and what it merely changes."
+  "Returns the nodes that would break or change if you changed a column, data store or job."
   impact(
     "The node that changes."
     of: NodeRef!
-    "What is done to it."
+    "The type of change."
     change: ImpactChange! = DATA
-    "The new name or type of a column. Without a type, nothing is found to break by RETYPE."
+    "The column's new name or type. Without a type, RETYPE does not find any nodes that break."
     to: String
-    "The kinds of dependency along which changed data are followed. Default: all. What breaks does so whatever they are."
+    """
+    The dependency kinds along which to follow changed data. Default: all. This argument does not affect which nodes
+    break.
+    """
     dependencies: [DependencyKind!]
-    "For DATA: which rows change. Flows whose predicates contradict one of the conditions are left out. At most 20."
+    """
+    For DATA changes, up to 20 conditions that describe the changed rows. Edges whose predicates contradict any
+    condition are excluded.
+    """
     scope: [RowCondition!]
     "See ` + "`" + `lineage` + "`" + `."
     asOf: DateTime
-    "The maximum number of affected nodes, the nearest first. It has the same range as the limit of ` + "`" + `lineage` + "`" + `."
+    "The maximum number of affected nodes, nearest first. Accepts the same range as ` + "`" + `limit` + "`" + ` in ` + "`" + `lineage` + "`" + `."
     limit: Int! = 1000
   ): Impact! @requires(right: READ) @filtered @cost(times: "limit", walks: true)
-  "Returns the fewest tasks that must run again after data have been corrected, with their dates, in waves."
+  """
+  Returns the smallest set of jobs to rerun after data has been corrected. The jobs are grouped into waves, and each
+  comes with the dates to run it for.
+  """
   backfill(
-    "The columns and data stores that were corrected, and the tasks that have changed. At most 100."
+    "The columns and data stores that were corrected, and the jobs that have changed. At most 100."
     of: [NodeRef!]!
     "The first day that has changed, such as 2026-03-01. Default: the earliest."
     from: String
     "The last day that has changed. Default: the latest."
     to: String
-    "The column that has the day in the changed data stores. Default: dt, ds, pt, p_date, partition_date, event_date, date or day."
+    "The date column in the changed data stores. Default: dt, ds, pt, p_date, partition_date, event_date, date or day."
     partitionColumn: String
-    "Only the tasks from these tasks and data stores on. A data store includes the task that writes it. At most 100."
+    "Start the plan at these jobs and data stores. A data store includes the job that writes it. At most 100."
     first: [NodeRef!]
-    "Only the tasks up to these. At most 100."
+    "End the plan at these jobs and data stores. At most 100."
     last: [NodeRef!]
-    "Only the tasks that match."
+    "Include only jobs that match this filter."
     filter: BackfillFilter
-    "The kinds of dependency to follow. Default: all."
+    "The dependency kinds to follow. Default: all."
     dependencies: [DependencyKind!]
-    "The maximum number of data stores to follow, the nearest first. It has the same range as the limit of ` + "`" + `lineage` + "`" + `."
+    "The maximum number of data stores to follow, nearest first. Accepts the same range as ` + "`" + `limit` + "`" + ` in ` + "`" + `lineage` + "`" + `."
     limit: Int! = 1000
     """
-    A run of the one process in ` + "`" + `of` + "`" + `. The plan then starts at what this run has written, and ` + "`" + `from` + "`" + `, ` + "`" + `to` + "`" + ` and ` + "`" + `partitionColumn` + "`" + `
-    default to its partitions. Restricted readers cannot use it.
+    The ID of a run of the job in ` + "`" + `of` + "`" + `, which must contain exactly one job. The plan then starts from that run's
+    outputs, and ` + "`" + `from` + "`" + `, ` + "`" + `to` + "`" + ` and ` + "`" + `partitionColumn` + "`" + ` default to its partitions. Restricted readers cannot use this
+    argument.
     """
     runId: String
   ): Backfill! @requires(right: READ) @filtered @cost(times: "limit", walks: true)
   """
-  Analyses a SQL script: which tables and columns each statement reads and writes, how every output column is computed,
-  and which operators the data passes. The schemas of tables are taken from the graph. The script is not stored.
+  Analyzes a SQL script. Returns the tables and columns that each statement reads and writes, how each output column is
+  computed, and which operators the data passes through. Table schemas come from the lineage graph. The script is not
+  stored.
   """
   analyzeSql(
     "The script, up to 1 MiB."
@@ -4900,8 +5077,8 @@ type Query {
     "The dialect, for example ` + "`" + `spark` + "`" + ` or ` + "`" + `trino` + "`" + `. ` + "`" + `auto` + "`" + ` detects it."
     dialect: String! = "auto"
     """
-    The namespace of the process that runs the script. It selects the rule that maps names of tables to data stores.
-    Default: the first rule applies. Without rules, as at gateways, it is the namespace of the tables.
+    The namespace of the job that runs the script. It selects the rule that maps table names to data stores. By default,
+    the first rule applies. If there are no rules, as on a gateway, this argument is used as the tables' namespace.
     """
     namespace: String
     "The current catalog at the start of the script. Default: the one in the rule."
@@ -4910,29 +5087,29 @@ type Query {
     database: String
   ): SqlAnalysis! @requires(right: READ) @filtered @cost(plus: "8 * len(sql)", walks: true)
   """
-  Returns the shortest paths between two nodes along the flow of data. They all have the same length. The list is empty
-  if there is no path. Between processes there are paths only at PROCESS granularity, between data stores and columns
-  only at the others.
+  Returns the shortest downstream paths from one node to another, or an empty list if there is no path. All paths have
+  the same length. Use PROCESS granularity for paths between jobs, and the other granularities for paths between data
+  stores or columns.
   """
   paths(
     "The node where the paths begin."
     from: NodeRef!
-    "The node where they end."
+    "The node where the paths end."
     to: NodeRef!
     "The type of the nodes on the paths. If it is DATASTORE, a column is replaced by its data store."
     granularity: Granularity! = DATASTORE
-    "The kinds of dependency to follow. Default: all but CONTROL."
+    "The dependency kinds to follow. Default: all except CONTROL."
     dependencies: [DependencyKind!]
     "Return the graph as it was at this time. Default: the time in the IDs of ` + "`" + `from` + "`" + ` and ` + "`" + `to` + "`" + `, or now if they have none."
     asOf: DateTime
-    "The maximum number of hops on a path, from 0."
+    "The maximum number of hops in a path, 0 or more."
     maxDepth: Int! = 20
     "The maximum number of paths, 1 to 10000. If there are more, ` + "`" + `complete` + "`" + ` is false."
     first: Int! = 10
   ): Paths! @requires(right: READ) @filtered @cost(times: "min(maxDepth, 20) * first", walks: true)
   """
-  Returns the services with what they use: other services, tables, topics, caches. Numbers are kept by day, for 30 days, so
-  the time range includes whole days in UTC.
+  Returns services and their dependencies: other services, tables, topics and caches. Statistics are stored per day for
+  30 days, so the time range covers whole days in UTC.
   """
   serviceMap(
     "Only services of this application. Default: all."
@@ -4946,24 +5123,25 @@ type Query {
   regions: [Region!]! @requires(right: READ) @filtered @cost(times: "10")
   "Returns the names that are reported as aliases of several nodes, so that someone can resolve the conflicts."
   aliasConflicts(
-    "The length of the page, 1 to 10000."
+    "The page size, 1 to 10000."
     first: Int = 100
     "The ` + "`" + `pageInfo.endCursor` + "`" + ` of the previous page."
     after: String
   ): AliasConflictConnection! @requires(right: READ) @unfiltered @cost(times: "or(first, 100)")
   """
-  Returns the catalog as this gateway knows it. That also works without a quorum of gateways; ` + "`" + `ageSeconds` + "`" + ` tells how old
-  the data can be. ` + "`" + `headwater serve` + "`" + ` has a catalog of its own. A region behind gateways returns an UNAVAILABLE error.
+  Returns this gateway's copy of the Headwater catalog. This works even if the gateways have no quorum; ` + "`" + `ageSeconds` + "`" + `
+  shows how stale the copy may be. ` + "`" + `headwater serve` + "`" + ` has its own catalog. A region behind gateways returns an
+  UNAVAILABLE error.
   """
   catalog: Catalog! @requires(right: READ) @unfiltered
-  "Returns the rules for notifications, sorted by name. A region behind gateways returns an UNAVAILABLE error."
+  "Returns the notification rules, sorted by name. A region behind gateways returns an UNAVAILABLE error."
   notificationRules(
     "Only the rules that were made for exactly this node, under any of its names. Default: all rules."
     of: NodeRef
   ): [NotificationRule!]! @requires(right: READ) @filtered @cost(times: "1000", walks: true)
   "Returns the receivers in the server's configuration, sorted by name. Their URLs and secrets are never shown."
   notificationReceivers: [NotificationReceiver!]! @requires(right: READ) @filtered
-  "Returns the messages that wait, and the last 200 that were sent or given up, the newest first."
+  "Returns the pending messages and the last 200 sent or abandoned messages, newest first."
   notifications(
     "Only the messages for this receiver. Default: all."
     receiver: String
@@ -4971,8 +5149,8 @@ type Query {
     first: Int! = 50
   ): [NotificationDelivery!]! @requires(right: READ) @unfiltered @cost(times: "first", walks: true)
   """
-  Returns what a rule would have sent if it had been made some days ago. It uses today's lineage, and sends nothing. Set
-  either ` + "`" + `name` + "`" + ` or ` + "`" + `rule` + "`" + `.
+  Previews the messages that a rule would have sent over the past few days. The preview uses the current lineage and
+  sends nothing. Set either ` + "`" + `name` + "`" + ` or ` + "`" + `rule` + "`" + `.
   """
   notificationDryRun(
     "The name of a saved rule."
@@ -4984,104 +5162,111 @@ type Query {
     "The maximum number of messages, from 1 to 1000."
     first: Int! = 100
   ): NotificationDryRun! @requires(right: READ) @unfiltered @cost(times: "max(first, 100000 / child)", walks: true)
-  "Returns the last 1000 planned changes that were announced, the newest first."
+  "Returns the last 1000 planned changes that were announced, newest first."
   announcements(
-    "Only those about this node. Default: all."
+    "Only announcements about this node. Default: all."
     of: NodeRef
   ): [Announcement!]! @requires(right: READ) @filtered @cost(times: "1000", walks: true)
 }
 
 """
-Changes the graph and the catalog. A server that does not accept changes returns UNAVAILABLE errors.
+Changes the lineage graph and the Headwater catalog. A server that does not accept changes returns UNAVAILABLE errors.
 
-All fields but ` + "`" + `declare` + "`" + `, ` + "`" + `deleteNode` + "`" + `, ` + "`" + `signDeadline` + "`" + ` and those about gateways take a ` + "`" + `clientMutationId` + "`" + `, which makes it
-safe to repeat them: if the same person sends a change again with the same ID, it is made only once, and the answer is the same.
-Gateways remember an ID for the next 4096 changes.
+A ` + "`" + `clientMutationId` + "`" + ` makes a mutation safe to retry. If the same person resends a change with the same ID, the change is
+applied only once and returns the same result. Gateways remember an ID for the next 4096 changes. All mutations take
+this argument except ` + "`" + `declare` + "`" + `, ` + "`" + `deleteNode` + "`" + `, ` + "`" + `signDeadline` + "`" + `, ` + "`" + `retract` + "`" + `, ` + "`" + `retireJobs` + "`" + ` and those that manage gateways.
 
-` + "`" + `headwater serve` + "`" + ` accepts filters, notices and aliases, and refuses other changes of the catalog with BAD_INPUT.
+` + "`" + `headwater serve` + "`" + ` rejects changes to regions, gateways, namespace rules and global tables with BAD_INPUT.
 
-A change of the catalog returns an UNAVAILABLE error if there is no leader that most gateways follow. The change has not
-been made, unless ` + "`" + `extensions` + "`" + ` has a ` + "`" + `clientMutationId` + "`" + `: then the outcome is unknown, and the change should be repeated
-with that ID.
+A catalog change returns an UNAVAILABLE error if no leader has the support of a majority of gateways. If ` + "`" + `extensions` + "`" + `
+contains a ` + "`" + `clientMutationId` + "`" + `, the outcome is unknown, and you should retry with that ID. Otherwise the change was not
+applied.
 """
 type Mutation {
   "Adds a region or updates it. No two regions can have the same address."
   setRegion(
-    "The name of the region: up to 64 letters a to z, digits and, after the first character, ` + "`" + `-` + "`" + `, ` + "`" + `_` + "`" + ` and ` + "`" + `.` + "`" + `."
+    """
+    The region name, up to 64 characters. It can contain the letters a to z, digits and, after the first character, ` + "`" + `-` + "`" + `,
+    ` + "`" + `_` + "`" + ` and ` + "`" + `.` + "`" + `.
+    """
     name: String!
     "The addresses where gateways reach the region, each as host:port. They are tried in order. 1 to 16 are required."
     addresses: [String!]!
-    "A note for people."
+    "A free-text note."
     note: String! = ""
-    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    "Makes the change safe to retry; see Mutation. Default: a new ID."
     clientMutationId: ID
   ): CatalogChange! @requires(right: EDIT) @unfiltered
   """
-  Accepts that a region has other data than before. A region that starts on other data, such as an empty folder because a
-  volume was not mounted, is a gap until then.
+  Confirms that a region's data has been replaced. A region that starts with different data is treated as a gap until
+  you confirm it. This can happen, for example, if its directory is empty because a volume was not mounted.
   """
   acceptRegion(
     "The name of the region, which must be running."
     name: String!
-    "The reason, for people."
+    "The reason, as free text."
     why: String! = ""
-    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    "Makes the change safe to retry; see Mutation. Default: a new ID."
     clientMutationId: ID
   ): CatalogChange! @requires(right: EDIT) @unfiltered
   """
-  Removes the reports that arrived in a span of time, and restores what they had replaced. All selectors that are set must
-  match, and ` + "`" + `apply` + "`" + ` needs at least one. A retraction can't be undone. It is safe to repeat.
+  Removes the lineage that arrived during a time range, and restores what it replaced. All selectors that you set must
+  match, and ` + "`" + `apply` + "`" + ` requires at least one selector. A retraction cannot be undone. It is safe to retry.
   """
   retract(
-    "The name of a scanned or pulled source, ` + "`" + `kafka:TOPIC` + "`" + `, or for other reports their source system, such as ` + "`" + `openlineage` + "`" + `."
+    """
+    The name of a connected source, or ` + "`" + `kafka:TOPIC` + "`" + `. For other messages, the originating system, such as ` + "`" + `openlineage` + "`" + `.
+    """
     source: String
-    "The name of the token that sent the reports, or that of another identity as the audit trail has it."
+    "The name of the token that sent the messages, or another identity as it appears in the audit trail."
     token: String
-    "The namespace of the jobs that the reports are about."
+    "The namespace of the jobs that the messages are about."
     namespace: String
-    "The earliest time of arrival. The event times do not matter."
+    "The earliest arrival time to select. Event times are ignored."
     since: DateTime!
-    "The time before which the reports arrived. Default: now."
+    "Select only messages that arrived before this time. Default: now."
     until: DateTime
-    "The only region to change. Default: all."
+    "Change only this region. Default: all."
     region: String
-    "Makes the change, and adds it to the audit trail. Otherwise the result is a preview."
+    "If true, applies the change and records it in the audit trail. If false, returns a preview."
     apply: Boolean! = false
     "The reason, for the audit trail."
     why: String! = ""
-    "How many changes are listed, up to 10,000. It does not limit the change."
+    "The maximum number of changes to list, up to 10,000. This does not limit what is retracted."
     first: Int! = 100
   ): Retraction! @requires(right: EDIT) @unfiltered
   """
-  Ends dormant and one-off jobs, except those that have created a view which still exists. A job that runs again comes back.
-  All selectors that are set must match.
+  Retires dormant and one-off jobs, except jobs that created a view that still exists. A retired job returns if it runs
+  again. All selectors that you set must match.
   """
   retireJobs(
     "The namespace of the jobs."
     namespace: String
-    "Their environment, in which ` + "`" + `*` + "`" + ` matches any text, or ` + "`" + `production` + "`" + `."
+    "The jobs' environment, where ` + "`" + `*` + "`" + ` matches any text, or ` + "`" + `production` + "`" + `."
     environment: String
     "DORMANT or ONE_OFF. Default: both."
     activity: Activity
-    "A time before which their last run began."
+    "Select only jobs whose last run started before this time."
     lastRunBefore: DateTime
-    "The only region to change. Default: all."
+    "Change only this region. Default: all."
     region: String
-    "Makes the change, and adds it to the audit trail. Otherwise the result is a preview."
+    "If true, applies the change and records it in the audit trail. If false, returns a preview."
     apply: Boolean! = false
     "The reason, for the audit trail."
     why: String! = ""
-    "How many jobs are listed, up to 10,000. It does not limit the change."
+    "The maximum number of jobs to list, up to 10,000. This does not limit how many are retired."
     first: Int! = 100
   ): Retirement! @requires(right: EDIT) @unfiltered
-  "Removes a region. That is refused while rules, aliases or global tables use it; the error lists them."
+  "Removes a region. Fails if any rules, aliases or global tables still use the region. The error lists them."
   removeRegion(
     "The name of the region."
     name: String!
-    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    "Makes the change safe to retry; see Mutation. Default: a new ID."
     clientMutationId: ID
   ): CatalogChange! @requires(right: EDIT) @unfiltered
-  "Sets whether the tables of a namespace belong to one region, or each region that reports them has its own."
+  """
+  Sets whether the tables in a namespace belong to one region, or are separate tables in each region that reports them.
+  """
   setNamespaceRule(
     "The namespace, for example ` + "`" + `hive://meta:9083` + "`" + `."
     namespace: String!
@@ -5090,60 +5275,60 @@ type Mutation {
     "Whether each region has its own tables under these names."
     apart: Boolean! = false
     """
-    The region in the rule that this one replaces, empty if there is none. The change is refused if someone else has
+    The region in the rule that you are replacing, or empty if there is none. The change is rejected if someone else has
     changed the rule in the meantime.
     """
     was: String! = ""
-    "The reason, for people."
+    "The reason, as free text."
     why: String! = ""
-    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    "Makes the change safe to retry; see Mutation. Default: a new ID."
     clientMutationId: ID
   ): CatalogChange! @requires(right: EDIT) @unfiltered
   "Removes the rule for a namespace."
   removeNamespaceRule(
     "The namespace."
     namespace: String!
-    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    "Makes the change safe to retry; see Mutation. Default: a new ID."
     clientMutationId: ID
   ): CatalogChange! @requires(right: EDIT) @unfiltered
-  "Makes one name an alias of another, or changes an alias. An alias cycle is refused."
+  "Makes one name an alias of another, or changes an alias. An alias cycle is rejected."
   setAlias(
     "The alias."
     from: RegionalName!
-    "The name that it resolves to."
+    "The name that the alias resolves to."
     to: RegionalName!
-    "The reason, for people."
+    "The reason, as free text."
     why: String! = ""
-    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    "Makes the change safe to retry; see Mutation. Default: a new ID."
     clientMutationId: ID
   ): CatalogChange! @requires(right: EDIT) @unfiltered
-  "Removes an alias. That is refused if a data store would then belong to two global tables."
+  "Removes an alias. Fails if a data store would then belong to two global tables."
   removeAlias(
     "The alias."
     from: RegionalName!
-    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    "Makes the change safe to retry; see Mutation. Default: a new ID."
     clientMutationId: ID
   ): CatalogChange! @requires(right: EDIT) @unfiltered
   """
-  Adds or changes a naming rule, which replaces the namespace and the prefix of names. With such a rule, the tables
-  ` + "`" + `hive.…` + "`" + ` of a Trino server can be those of the Hive metastore behind it, for example. A cycle of rules is refused.
+  Adds or updates a naming rule, which replaces the namespace and prefix of matching names. For example, a rule can map
+  a Trino server's ` + "`" + `hive.…` + "`" + ` tables to the Hive metastore behind it. Rules that form a cycle are rejected.
   """
   setNamingRule(
-    "The region that reports the names. Empty: any region."
+    "The region that reports the names. An empty string matches any region."
     region: String! = ""
     "The namespace of the names."
     namespace: String!
-    "The prefix that the names begin with. Empty: all names."
+    "The prefix that the names start with. An empty string matches all names."
     prefix: String! = ""
-    "The region of the new names. Empty: the region that reports them."
+    "The region of the new names. If empty, the names stay in the region that reports them."
     toRegion: String! = ""
     "The namespace of the new names."
     toNamespace: String!
     "The text that replaces the prefix."
     toPrefix: String! = ""
-    "The reason, for people."
+    "The reason, as free text."
     why: String! = ""
-    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    "Makes the change safe to retry; see Mutation. Default: a new ID."
     clientMutationId: ID
   ): CatalogChange! @requires(right: EDIT) @unfiltered
   "Removes a naming rule."
@@ -5154,12 +5339,12 @@ type Mutation {
     namespace: String!
     "The prefix in the rule."
     prefix: String! = ""
-    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    "Makes the change safe to retry; see Mutation. Default: a new ID."
     clientMutationId: ID
   ): CatalogChange! @requires(right: EDIT) @unfiltered
   """
   Adds a global table, or replaces its kind and its declared members. Members that come from data catalogs remain. The
-  change is refused if a member would then belong to two global tables, under any of its names.
+  change is rejected if a member would then belong to two global tables, under any of its names.
   """
   declareGlobalTable(
     "The name of the table. All regions can use it in the namespace ` + "`" + `global` + "`" + `."
@@ -5168,7 +5353,7 @@ type Mutation {
     kind: GlobalTableKind!
     "The members."
     members: [RegionalName!]! = []
-    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    "Makes the change safe to retry; see Mutation. Default: a new ID."
     clientMutationId: ID
   ): CatalogChange! @requires(right: EDIT) @unfiltered
   "Adds and removes declared members of a global table. Members that come from a data catalog must be changed there."
@@ -5179,59 +5364,68 @@ type Mutation {
     add: [RegionalName!]! = []
     "The members to remove."
     remove: [RegionalName!]! = []
-    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    "Makes the change safe to retry; see Mutation. Default: a new ID."
     clientMutationId: ID
   ): CatalogChange! @requires(right: EDIT) @unfiltered
-  "Removes a global table. That is refused while it has members that come from a data catalog."
+  "Removes a global table. Fails if the table still has members that come from a data catalog."
   removeGlobalTable(
     "The name of the table."
     name: String!
-    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    "Makes the change safe to retry; see Mutation. Default: a new ID."
     clientMutationId: ID
   ): CatalogChange! @requires(right: EDIT) @unfiltered
-  "Marks a data store or a process as core, or changes that. Signatures stay."
+  "Sets or updates the deadline and priority of a data store or job. Existing sign-offs are kept."
   setDeadline(
-    "The name of the deadline. It has the same form as the name of a region."
+    "The name of the deadline, in the same format as a region name."
     name: String!
     "The node."
     of: NodeRef!
-    "A time of day such as ` + "`" + `06:00` + "`" + `, or a cron expression such as ` + "`" + `0 6 * * 1-5` + "`" + `. Default: that in the definition of a task, or none."
+    """
+    A time of day such as ` + "`" + `06:00` + "`" + `, or a cron expression such as ` + "`" + `0 6 * * 1-5` + "`" + `. Default: the deadline in the task
+    definition, if any.
+    """
     at: String
     "The time zone of ` + "`" + `at` + "`" + `, for example ` + "`" + `Asia/Shanghai` + "`" + `."
     timeZone: String! = "UTC"
-    "P0, the highest, to P9."
+    "The priority, from P0 (highest) to P9."
     priority: String! = "P2"
-    "Why the node matters, for people."
+    "Why the node matters, as free text."
     why: String! = ""
-    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    "Makes the change safe to retry; see Mutation. Default: a new ID."
     clientMutationId: ID
   ): CatalogChange! @requires(right: EDIT) @filtered
-  "Sets the layers of the warehouse: a preset, or a list. With neither, the report ` + "`" + `layers` + "`" + ` detects a preset again."
+  """
+  Sets the warehouse layers from a preset or a list. If you omit both, the ` + "`" + `layers` + "`" + ` report goes back to detecting a
+  preset automatically.
+  """
   setLayers(
     "` + "`" + `ods` + "`" + ` for ods, dwd, dws and ads, or ` + "`" + `dbt` + "`" + ` for staging, intermediate and marts."
     preset: String
-    "From 2 to 20 layers, in the direction of the data."
+    "2 to 20 layers, ordered from upstream to downstream."
     layers: [LayerInput!]
-    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    "Makes the change safe to retry; see Mutation. Default: a new ID."
     clientMutationId: ID
   ): CatalogChange! @requires(right: EDIT) @unfiltered
-  "Removes a deadline from the catalog, with its signatures."
+  "Removes a deadline and its sign-offs from the Headwater catalog."
   removeDeadline(
     "The name of the deadline."
     name: String!
-    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    "Makes the change safe to retry; see Mutation. Default: a new ID."
     clientMutationId: ID
   ): CatalogChange! @requires(right: EDIT) @filtered
-  "Records that an owner promises to finish their tasks on a chain by the times that are asked of them now. It is safe to repeat."
+  """
+  Records an owner's commitment to finish their jobs in a deadline's dependency chain by the currently required times.
+  It is safe to retry.
+  """
   signDeadline(
     "The name of the deadline."
     name: String!
-    "The owner. The client is recorded as having signed for them."
+    "The owner. You are recorded as having signed off on the owner's behalf."
     owner: String!
   ): CatalogChange! @requires(right: EDIT) @unfiltered
-  "Adds or changes a filter, which hides nodes that do not matter in ` + "`" + `lineage` + "`" + `. Other queries still show them."
+  "Adds or updates a filter, which hides unimportant nodes from ` + "`" + `lineage` + "`" + `. Other queries still show them."
   setFilter(
-    "The name of the filter. It has the same form as the name of a region."
+    "The name of the filter, in the same format as a region name."
     name: String!
     "The nodes to hide."
     match: NodePattern!
@@ -5239,21 +5433,21 @@ type Mutation {
     reason: String!
     "The person or team that is responsible for the filter."
     owner: String!
-    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    "Makes the change safe to retry; see Mutation. Default: a new ID."
     clientMutationId: ID
   ): CatalogChange! @requires(right: EDIT) @filtered
   "Removes a filter."
   removeFilter(
     "The name of the filter."
     name: String!
-    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    "Makes the change safe to retry; see Mutation. Default: a new ID."
     clientMutationId: ID
   ): CatalogChange! @requires(right: EDIT) @filtered
-  "Adds or changes a notice, which is shown with some nodes; see ` + "`" + `Node.notices` + "`" + `."
+  "Adds or updates a notice, which is shown on matching nodes. See ` + "`" + `Node.notices` + "`" + `."
   setNotice(
-    "The name of the notice. It has the same form as the name of a region."
+    "The name of the notice, in the same format as a region name."
     name: String!
-    "The nodes to show it with."
+    "The nodes to show the notice on."
     match: NodePattern!
     "The text of the notice."
     text: String!
@@ -5261,10 +5455,10 @@ type Mutation {
     owner: String!
     "When the notice expires. Default: never."
     until: DateTime
-    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    "Makes the change safe to retry; see Mutation. Default: a new ID."
     clientMutationId: ID
   ): CatalogChange! @requires(right: EDIT) @filtered
-  "Adds or replaces the policy of a tag. It requires the role admin."
+  "Adds or replaces a tag's policy. Requires the admin role."
   setPolicy(
     "The tag to restrict. It must be defined."
     tag: String!
@@ -5274,48 +5468,48 @@ type Mutation {
     identities: [String!]! = []
     "The reason for the policy."
     why: String! = ""
-    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    "Makes the change safe to retry; see Mutation. Default: a new ID."
     clientMutationId: ID
   ): CatalogChange! @requires(right: ADMINISTER) @unfiltered
-  "Removes the policy of a tag, so that all readers see the nodes that have it. It requires the role admin."
+  "Removes a tag's policy, so that all readers can see nodes with that tag. Requires the admin role."
   removePolicy(
     "The name of the tag."
     tag: String!
-    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    "Makes the change safe to retry; see Mutation. Default: a new ID."
     clientMutationId: ID
   ): CatalogChange! @requires(right: ADMINISTER) @unfiltered
   "Removes a notice."
   removeNotice(
     "The name of the notice."
     name: String!
-    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    "Makes the change safe to retry; see Mutation. Default: a new ID."
     clientMutationId: ID
   ): CatalogChange! @requires(right: EDIT) @filtered
   """
-  Flags a flow as wrong or missing, unless an open flag does. Every reader may do this. The lineage stays as it is until an editor
-  accepts the flag, whose number is the ` + "`" + `version` + "`" + ` of the answer.
+  Flags an edge as wrong or missing, unless an open flag already says so. Any reader can flag an edge. The lineage does
+  not change until an editor accepts the flag. The ` + "`" + `version` + "`" + ` in the result is the flag's number.
   """
   flagFlow(
-    "The claim."
+    "Whether the edge is flagged as wrong or as missing."
     kind: FlowFlagKind!
-    "The data store or column where the flow begins. For a missing flow, ` + "`" + `why` + "`" + ` may describe it instead."
+    "The upstream data store or column. For a missing edge, you can describe it in ` + "`" + `why` + "`" + ` instead."
     from: NodeRef
-    "The data store or column that it leads to."
+    "The downstream data store or column."
     to: NodeRef!
     "The reason, for the editor."
     why: String
-    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    "Makes the change safe to retry; see Mutation. Default: a new ID."
     clientMutationId: ID
   ): CatalogChange! @requires(right: READ) @filtered
-  "Closes a flag. Accepting one that has ` + "`" + `from` + "`" + ` removes or declares its flow, as ` + "`" + `declare` + "`" + ` does."
+  "Closes a flag. If you accept a flag that has ` + "`" + `from` + "`" + `, its edge is removed or declared, as with ` + "`" + `declare` + "`" + `."
   resolveFlag(
     "The number of the flag."
     number: Int!
-    "Whether the reader is right."
+    "True to accept the flag, false to reject it."
     accept: Boolean!
     "The reason, for the reader."
     note: String
-    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    "Makes the change safe to retry; see Mutation. Default: a new ID."
     clientMutationId: ID
   ): CatalogChange! @requires(right: EDIT) @unfiltered
   "Accepts doubts until their files change. They stay in answers, with ` + "`" + `acceptance` + "`" + ` set."
@@ -5324,28 +5518,30 @@ type Mutation {
     doubts: [DoubtInput!]!
     "Why they can be ignored, in up to 500 bytes."
     reason: String!
-    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    "Makes the change safe to retry; see Mutation. Default: a new ID."
     clientMutationId: ID
   ): CatalogChange! @requires(right: EDIT) @unfiltered
   "Undoes ` + "`" + `acceptDoubts` + "`" + `."
   reopenDoubts(
     "The ` + "`" + `stableId` + "`" + ` of each doubt."
     stableIds: [String!]!
-    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    "Makes the change safe to retry; see Mutation. Default: a new ID."
     clientMutationId: ID
   ): CatalogChange! @requires(right: EDIT) @unfiltered
-  "Starts or stops recording the scores of the report ` + "`" + `quality` + "`" + ` once a day. The catalog keeps the last 180 records."
+  """
+  Starts or stops recording the ` + "`" + `quality` + "`" + ` report's scores once a day. The Headwater catalog keeps the last 180 records.
+  """
   trackQuality(
-    "Whether to record them."
+    "Whether to record the scores."
     on: Boolean!
-    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    "Makes the change safe to retry; see Mutation. Default: a new ID."
     clientMutationId: ID
   ): CatalogChange! @requires(right: EDIT) @unfiltered
   "Replaces the scale of security levels. The default is public, internal, confidential, restricted."
   setSecurityLevels(
-    "The names of 2 to 16 levels, the lowest first. They must include those of all defined tags."
+    "The names of 2 to 16 levels, lowest first. The list must include every level that a defined tag uses."
     levels: [String!]!
-    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    "Makes the change safe to retry; see Mutation. Default: a new ID."
     clientMutationId: ID
   ): CatalogChange! @requires(right: EDIT) @unfiltered
   "Adds or replaces the definition of a tag."
@@ -5354,70 +5550,77 @@ type Mutation {
     name: String!
     "The security level of data with the tag. Default: none."
     level: String
-    "Whether the tag propagates along flows of values."
+    "Whether the tag propagates downstream with the tagged values."
     propagates: Boolean! = true
-    "What it means, for people."
+    "What the tag means, as free text."
     why: String
-    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    "Makes the change safe to retry; see Mutation. Default: a new ID."
     clientMutationId: ID
   ): CatalogChange! @requires(right: EDIT) @unfiltered
-  "Removes the definition of a tag that no rule sets. The tag stays where producers and editors have put it."
+  """
+  Removes a tag's definition, provided that no rule sets the tag. The tag stays on the nodes where producers and editors
+  set it.
+  """
   removeTagDefinition(
     "The name of the tag."
     name: String!
-    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    "Makes the change safe to retry; see Mutation. Default: a new ID."
     clientMutationId: ID
   ): CatalogChange! @requires(right: EDIT) @unfiltered
-  "Adds or replaces rules that set tags, and defines those of their tags that are not defined."
+  "Adds or replaces tag rules. Any undefined tags that the rules set are defined automatically."
   setTagRules(
-    "The rules. The catalog holds up to 200."
+    "The rules. The Headwater catalog holds up to 200."
     rules: [TagRuleInput!]!
-    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    "Makes the change safe to retry; see Mutation. Default: a new ID."
     clientMutationId: ID
   ): CatalogChange! @requires(right: EDIT) @unfiltered
   "Removes a rule that sets a tag."
   removeTagRule(
     "The name of the rule."
     name: String!
-    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    "Makes the change safe to retry; see Mutation. Default: a new ID."
     clientMutationId: ID
   ): CatalogChange! @requires(right: EDIT) @unfiltered
-  "Adds or replaces a rule for notifications. It ignores what began before this change."
+  "Adds or replaces a notification rule. The rule ignores anything that began before this change."
   setNotificationRule(
     """
-    The name of the rule. It has the same form as the name of a region. For a rule of one node the default is made of
-    the node and the receiver, so that watching a node again replaces the rule.
+    The name of the rule, in the same format as a region name. For a single-node rule, the default name is derived from
+    the node and the receiver, so watching the same node again replaces the rule.
     """
     name: String
     "The rule."
     rule: NotificationRuleInput!
-    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    "Makes the change safe to retry; see Mutation. Default: a new ID."
     clientMutationId: ID
   ): CatalogChange! @requires(right: EDIT) @unfiltered
-  "Removes a rule for notifications."
+  "Removes a notification rule."
   removeNotificationRule(
     "The name of the rule."
     name: String!
-    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    "Makes the change safe to retry; see Mutation. Default: a new ID."
     clientMutationId: ID
   ): CatalogChange! @requires(right: EDIT) @unfiltered
-  "Announces a planned change to the rules with the event PLANNED_CHANGE that select the node or anything downstream."
+  """
+  Announces a planned change. This triggers the PLANNED_CHANGE notification rules that select the node or anything
+  downstream of it.
+  """
   announceChange(
-    "The data store or process that will change."
+    "The data store or job that will change."
     of: NodeRef!
     "What will change, in at most 2000 bytes."
     text: String!
-    "When the change is planned."
+    "When the change is planned to happen."
     due: DateTime
-    "Makes the change safe to repeat; see Mutation. Default: a new ID."
+    "Makes the change safe to retry; see Mutation. Default: a new ID."
     clientMutationId: ID
   ): CatalogChange! @requires(right: EDIT) @filtered
   """
-  Adds a gateway to the cluster, or changes its addresses. It is refused unless the gateway answers at both addresses
-  and has no other cluster's catalog. The gateway gets its vote once it has the whole catalog. It is safe to repeat.
+  Adds a gateway to the cluster, or changes its addresses. The gateway must respond at both addresses and must not hold
+  another cluster's catalog. It becomes a voting member once it has received the whole Headwater catalog. This mutation
+  is safe to retry.
   """
   joinGateway(
-    "The name of the gateway. It has the same form as the name of a region."
+    "The name of the gateway, in the same format as a region name."
     name: String!
     "The Raft address where the other gateways reach it, as host:port."
     raft: String!
@@ -5425,47 +5628,50 @@ type Mutation {
     url: String!
   ): GatewaysChange! @requires(right: ADMINISTER) @unfiltered
   """
-  Ends the loss of a quorum: the gateway that receives this request founds a new cluster with its catalog. Members that
-  run on an empty folder join it, and all others are removed. Changes that only lost gateways had are lost. It is
-  refused if there is a quorum, or if another gateway has newer changes.
+  Recovers from a lost quorum. The gateway that receives this request starts a new cluster from its copy of the
+  Headwater catalog. Members running with an empty directory join the new cluster, and all other members are removed.
+  Changes stored only on lost gateways are lost. The request is rejected if a quorum exists or another gateway has newer
+  changes.
   """
   recoverGateway(
-    "The name of the gateway. Any other gateway refuses the request."
+    "The name of the gateway. Any other gateway rejects the request."
     name: String!
-    "The members that do not answer, to confirm that their data are lost."
+    "The members that are not responding. By listing them, you confirm that their data is lost."
     without: [String!]! = []
   ): GatewaysChange! @requires(right: ADMINISTER) @unfiltered
-  "Empties ` + "`" + `Cluster.keptChanges` + "`" + ` at the gateway that receives this request, which ends its problem ` + "`" + `KEPT_CHANGES` + "`" + `."
+  "Clears ` + "`" + `Cluster.keptChanges` + "`" + ` on the gateway that receives this request, which resolves its ` + "`" + `KEPT_CHANGES` + "`" + ` problem."
   dismissKeptChanges: GatewaysChange! @requires(right: ADMINISTER) @unfiltered
   """
-  Removes a gateway from the cluster, even if it no longer runs. The change is refused if the remaining gateways would
-  have no quorum. It is safe to repeat.
+  Removes a gateway from the cluster, even if it no longer runs. The change is rejected if the remaining gateways would
+  have no quorum. It is safe to retry.
   """
   leaveGateway(
     "The name of the gateway."
     name: String!
   ): GatewaysChange! @requires(right: ADMINISTER) @unfiltered
   """
-  Deletes a data store or a process as it is now, and waits until the graph has applied the deletion. The node comes back when a
-  producer reports it again. If the deletion is not applied in time, the TIMEOUT error has its log position in
-  ` + "`" + `extensions.position` + "`" + `; use it as ` + "`" + `atLeast` + "`" + ` in a later query. Columns cannot be deleted. A gateway forwards the
-  deletion to the node's region.
+  Deletes a data store or job from the current graph, and waits until the deletion is applied. The node returns if a
+  producer reports it again. If the deletion is not applied in time, the TIMEOUT error contains its log position in
+  ` + "`" + `extensions.position` + "`" + `, which you can pass as ` + "`" + `atLeast` + "`" + ` in a later query. Columns cannot be deleted. A gateway forwards
+  the deletion to the node's region.
   """
   deleteNode(
     "The node."
     of: NodeRef!
   ): Receipt! @requires(right: EDIT) @unfiltered
   """
-  Declares or removes flows, owners and descriptions, or withdraws that, and waits until the graph has applied it. Declarations
-  outrank what producers report, and stay until they are withdrawn. A later one about the same thing replaces the earlier.
+  Declares or removes edges, owners and descriptions, or withdraws earlier declarations. Waits until the changes are
+  applied. Declarations override what producers report, and remain until you withdraw them. A new declaration replaces
+  an earlier one about the same item.
 
-  If a change is invalid, none is made, and there is an error for each such change. A gateway forwards the changes to the regions
-  of the nodes; if one of these does not respond, others may have made their part. It is safe to repeat.
+  If any change is invalid, nothing is applied, and you get one error per invalid change. A gateway forwards each change
+  to the node's region. If one region does not respond, the others may still have applied their changes. This mutation
+  is safe to retry.
   """
   declare(
     "The changes in order, 1 to 1000."
     changes: [DeclarationInput!]!
-    "Whether a declared flow may name data stores and columns that do not exist yet, such as a spreadsheet."
+    "Whether a declared edge may name data stores and columns that do not exist yet, such as a spreadsheet."
     create: Boolean! = false
   ): Receipt! @requires(right: EDIT) @filtered
 }
@@ -5476,15 +5682,15 @@ Tells clients when something changes. Subscriptions use Server-Sent Events: send
 """
 type Subscription {
   """
-  Sends an event when the lineage of a node has changed: its nodes, their names, schemas, descriptions and notices, or its edges.
-  The first event comes at once. Query the lineage after each event, and no change is missed. The arguments are those of
-  ` + "`" + `lineage` + "`" + `.
+  Sends an event when a node's lineage changes. This covers the set of nodes and edges, and the nodes' names, table
+  schemas, descriptions and notices. The first event is sent immediately. If you query the lineage after each event, you
+  will not miss a change. The arguments work as in ` + "`" + `lineage` + "`" + `.
 
-  A lineage is checked once a second. Runs and partitions do not count. A change that the server cannot rule out while a
-  region does not respond can take 10 seconds longer.
+  The server checks the lineage once a second. Runs and partitions do not trigger events. While a region is not
+  responding, a change that the server cannot rule out can take 10 seconds longer to be announced.
   """
   changes(
-    "The root, as it is now."
+    "The root node, in its current state."
     of: NodeRef!
     "The direction to follow."
     direction: Direction! = BOTH
@@ -5492,18 +5698,18 @@ type Subscription {
     granularity: Granularity! = DATASTORE
     "The maximum number of hops from the root."
     depth: Int! = 3
-    "The kinds of dependency to follow. Default: all but CONTROL."
+    "The dependency kinds to follow. Default: all except CONTROL."
     dependencies: [DependencyKind!]
     "Which nodes to include. Default: all."
     filter: LineageFilter
-    "The maximum number of nodes, the nearest first. Changes behind them are not noticed."
+    "The maximum number of nodes to watch, nearest first. Changes beyond these nodes are not detected."
     limit: Int! = 1000
   ): Change! @requires(right: READ) @filtered @cost(times: "limit", walks: true)
 }
 
-"An event of ` + "`" + `changes` + "`" + `."
+"An event from the ` + "`" + `changes` + "`" + ` subscription."
 type Change {
-  "The revision of the graph with the change, as in ` + "`" + `Lineage.revision` + "`" + `."
+  "The graph revision that includes the change, in the same format as ` + "`" + `Lineage.revision` + "`" + `."
   revision: String! @filtered
 }
 
@@ -5513,38 +5719,38 @@ type Receipt {
   position: String! @filtered
 }
 
-"The lineage of a node: what flows into it and out of it."
+"A node's upstream and downstream lineage."
 type Lineage {
-  "The node that was asked for, or the first of several."
+  "The requested node, or the first one if you requested several."
   root: Node! @filtered
-  "All nodes that were asked for, each once, in their order."
+  "All requested nodes, in request order, each listed once."
   roots: [Node!]! @filtered
   """
-  The nodes of this page, the nearest first. The root is on the first page. If it is a process, the data stores that it
-  writes are 0 hops away.
+  The nodes on this page, nearest first. The root is on the first page. If it is a job, the data stores that it writes
+  are 0 hops away.
   """
   nodes: [LineageNode!]! @filtered
-  "The flows between nodes of this page, and between this page and earlier ones."
+  "The edges between nodes on this page, and between this page and earlier ones."
   edges: [LineageEdge!]! @filtered
-  "The nodes and edges of this page in groups."
+  "The nodes and edges on this page, combined into groups."
   groups(
     "What the nodes are grouped by."
     by: GroupBy! = DATABASE
     """
-    The IDs of groups to open. An open group is replaced by the groups in it, or by its nodes. If there is only one group in
-    it, that is open, too.
+    The IDs of the groups to open. An open group is replaced by its subgroups or nodes. If it has only one subgroup,
+    that subgroup is opened too.
     """
     open: [ID!]! = []
   ): GroupedGraph! @filtered
   "Whether the answer has all nodes and edges: it was not truncated, and all regions responded."
   complete: Boolean! @filtered
-  "Why the answer may be short or wrong. See Doubt."
+  "Warnings that the answer may be incomplete or wrong. See Doubt."
   doubts: [Doubt!]! @filtered @cost(times: "10")
-  "Whether there is no doubt."
+  "True if the answer has no doubts."
   certain: Boolean! @filtered
   "Why the answer was truncated and how to continue it, or null if it was not."
   truncated: Truncation @filtered
-  "Whether the graph, or the filters of the catalog, have changed since the previous page."
+  "Whether the graph or the filters in the Headwater catalog have changed since the previous page."
   changed: Boolean! @filtered
   "The regions that did not respond, or have not reached ` + "`" + `atLeast` + "`" + `."
   gaps: [Gap!]! @filtered
@@ -5562,21 +5768,21 @@ enum GroupBy {
   PLATFORM
   "The namespace: one Hive metastore, database server or bucket, for example."
   NAMESPACE
-  "The first part of the name: a database, or a folder."
+  "The first part of the name: a database or directory."
   DATABASE
-  "The first two parts of the name: a schema in a database, or a folder in a folder."
+  "The first two parts of the name: a database schema or subdirectory."
   SCHEMA
-  "The owners. Only for lineage."
+  "The owners. Available only in lineage results."
   OWNER
-  "The tags. Only for lineage."
+  "The tags. Available only in lineage results."
   TAG
-  "The application of services and their endpoints. Only for lineage."
+  "The application that services and their endpoints belong to. Available only in lineage results."
   APPLICATION
 }
 
-"A group of data stores, columns or processes."
+"A group of data stores, columns or jobs."
 type NodeGroup {
-  "Identifies the group in ` + "`" + `open` + "`" + ` and in flows. It stays the same as long as the names do."
+  "Identifies the group in ` + "`" + `open` + "`" + ` and ` + "`" + `flows` + "`" + `. The ID is stable as long as the names stay the same."
   id: ID! @filtered
   "What the members have in common, for example the name of a database. It is empty for nodes without owners, tags or application."
   name: String! @filtered
@@ -5589,21 +5795,24 @@ type NodeGroup {
   "The parts of the name that the members have in common, such as database and schema."
   path: [String!]! @filtered
   """
-  The number of members. In the overview only data stores with flows count. If several regions report some of them, it is
-  the number of the region that reports most.
+  The number of members. The overview counts only data stores that have edges. If several regions report members, this
+  is the highest count from any one region.
   """
   count: Int! @filtered
-  "Whether the group is open. Its other members are then shown, and ` + "`" + `count` + "`" + ` has only those that exceed the limit."
+  """
+  Whether the group is open. An open group's members are shown individually, and ` + "`" + `count` + "`" + ` includes only the members
+  beyond the limit.
+  """
   open: Boolean! @filtered
 }
 
-"Flows between two groups, or between a group and a node."
+"Edges between two groups, or between a group and a node."
 type GroupFlow {
   "The ID of the group or node that the data comes from."
   from: ID! @filtered
   "The ID of the group or node that the data goes to. It can be the same group."
   to: ID! @filtered
-  "The number of flows. In the overview each task counts for itself."
+  "The number of edges. In the overview, each job is counted separately."
   count: Int! @filtered
 }
 
@@ -5611,73 +5820,73 @@ type GroupFlow {
 type GroupedGraph {
   "The groups, sorted by ID."
   groups: [NodeGroup!]! @filtered
-  "The flows between groups, and between groups and the members of open groups."
+  "The edges between groups, and between groups and the members of open groups."
   flows: [GroupFlow!]! @filtered
 }
 
-"A page of a folder."
+"A page of folder entries."
 type BrowseConnection {
   "The entries on this page."
   nodes: [BrowseEntry!]! @filtered
-  "The same, each with a cursor."
+  "The items on this page, each with a cursor."
   edges: [BrowseEdge!]! @filtered
   "Where this page is in the list."
   pageInfo: PageInfo! @filtered
   "The number of entries on all pages."
   totalCount: Int! @filtered
-  "Whether all nodes were examined. It is false while a server reads the names of a large graph for the first time."
+  "Whether all nodes were examined. False while the server is loading the names in a large graph for the first time."
   complete: Boolean! @filtered
-  "Why the answer may be short or wrong. See Doubt."
+  "Warnings that the answer may be incomplete or wrong. See Doubt."
   doubts: [Doubt!]! @filtered @cost(times: "10")
-  "Whether there is no doubt."
+  "True if the answer has no doubts."
   certain: Boolean! @filtered
   "The regions that did not respond."
   gaps: [Gap!]! @filtered
 }
 
-"An element of a folder, with its cursor."
+"A folder entry and its cursor."
 type BrowseEdge {
-  "The value of ` + "`" + `after` + "`" + ` for the page that begins after this element."
+  "The value to pass as ` + "`" + `after` + "`" + ` to get the items that follow this one."
   cursor: String! @filtered
-  "The element."
+  "The item."
   node: BrowseEntry! @filtered
 }
 
-"A folder, a data store or a process in the tree of ` + "`" + `browse` + "`" + `."
+"A folder, data store or job in the ` + "`" + `browse` + "`" + ` tree."
 type BrowseEntry {
-  "The name of a folder, which continues ` + "`" + `path` + "`" + `, or that of a node without its folders."
+  "For a folder, the name to append to ` + "`" + `path` + "`" + `. For a node, its name without the folders."
   name: String! @filtered
-  "The number of nodes in a folder and in all below it, or 1."
+  "For a folder, the number of nodes in it and in all subfolders. For a node, 1."
   count: Int! @filtered
   "The node, or null for a folder."
   node: Node @filtered
 }
 
-"The whole graph in groups."
+"The whole graph, combined into groups."
 type Overview {
   "The groups, sorted by ID."
   groups: [NodeGroup!]! @filtered
   "The members of open groups, sorted by name."
   dataStores: [DataStore!]! @filtered
-  "The flows between them."
+  "The edges between the groups and data stores."
   flows: [GroupFlow!]! @filtered
   "Whether all regions responded."
   complete: Boolean! @filtered
-  "Why the answer may be short or wrong. See Doubt."
+  "Warnings that the answer may be incomplete or wrong. See Doubt."
   doubts: [Doubt!]! @filtered @cost(times: "10")
-  "Whether there is no doubt."
+  "True if the answer has no doubts."
   certain: Boolean! @filtered
   "The regions that did not respond."
   gaps: [Gap!]! @filtered
 }
 
-"A node in a lineage."
+"A node in a lineage result."
 type LineageNode {
   "The node."
   node: Node! @filtered
   """
-  The number of hops from the root: negative upstream, positive downstream, and 0 for the root itself. If the node is in
-  both directions, the nearer one counts, and downstream if they are equal.
+  The number of hops from the root: negative for upstream, positive for downstream, and 0 for the root itself. If the
+  node is both upstream and downstream, the shorter distance is used. In a tie, downstream is used.
   """
   distance: Int! @filtered
   """
@@ -5689,70 +5898,75 @@ type LineageNode {
   downstream: Int @filtered
 }
 
-"A flow of data between two nodes."
+"An edge, which shows data moving from one node to another."
 type LineageEdge {
   "The ID of the node that the data comes from."
   from: ID! @filtered
   "The ID of the node that the data goes to."
   to: ID! @filtered
-  "The kinds of dependency. They are known only at COLUMN granularity, and if a producer reports them."
+  "The dependency kinds. Available only at COLUMN granularity, and only if a producer reports them."
   kinds: [DependencyKind!]! @filtered
-  "Whether the flow is known only between the data stores, not between their columns."
+  "Whether this is a table-level edge: the data stores are known, but the columns are not."
   coarse: Boolean! @filtered
-  "The sources that report the flow, one for each process and origin."
+  "Where the edge was reported from, with one entry per job and origin."
   sources: [FlowSource!]! @filtered
   "Whether different regions reported the two nodes."
   crossRegion: Boolean! @filtered
-  "The global table that the flow was reported for, if one of the nodes is a member of it."
+  "The global table that the edge was reported for, if one of the nodes is a member of it."
   viaGlobal: String @filtered
-  "Whether any job still moves data along the edge. A flow into a view is active for as long as the view exists."
+  "Whether any job still moves data along the edge. An edge into a view is active for as long as the view exists."
   activity: Activity! @filtered
-  "The start of the last run with this flow if it is dormant or a one-off, and otherwise null."
+  "For a dormant or one-off edge, when the last run that used it started. Otherwise null."
   lastRunAt: DateTime @filtered
 }
 
-"A source that reports a flow."
+"A system or person that reports an edge."
 type FlowSource {
-  "The process that makes the flow, or null if the data store itself reports it, such as a view."
+  "The job that creates the edge, or null if the edge comes from the data store itself, as with a view."
   process: Process @filtered
-  "The system that reports the flow, for example ` + "`" + `openlineage` + "`" + ` or ` + "`" + `declared` + "`" + `."
+  "The system that reports the edge, for example ` + "`" + `openlineage` + "`" + ` or ` + "`" + `declared` + "`" + `."
   origin: String! @filtered
-  "The kinds of dependency, as in DependencyKind. Instead of OTHER, the list has the producer's own kinds."
+  "The dependency kinds, as in DependencyKind. A producer's custom kinds are listed by name instead of as OTHER."
   kinds: [String!]! @filtered
-  "The expression that computes the output, in the dialect of the source. It is known only at COLUMN granularity."
+  "The expression that computes the output, in its original dialect. Available only at COLUMN granularity."
   expression: String @filtered
   """
-  The operators that the data passes, from the input to the output, for example SCAN, FILTER, JOIN, AGGREGATE, PROJECT.
-  They come from the logical plan if the flow was derived from SQL, and otherwise from the kinds of dependency.
+  The operators that the data passes through, from the input to the output, for example SCAN, FILTER, JOIN, AGGREGATE,
+  PROJECT. They come from the logical plan if the edge was derived from SQL, and otherwise from the dependency kinds.
   """
   operators: [Operator!]! @filtered
-  "Whether the process has not completed a run yet. The flow then comes from its newest unfinished run."
+  "True if the job has not completed a run yet. The edge then comes from its newest unfinished run."
   provisional: Boolean! @filtered
-  "Who declared the flow and when, or null if a producer reports it."
+  "Who declared the edge and when, or null if a producer reports it."
   declaration: Declaration @filtered
-  "What kind of source reports the flow. Two kinds that report it confirm each other."
+  "The kind of evidence for the edge. Two different kinds of evidence for the same edge confirm each other."
   authority: Authority @filtered
-  "Since when the source has reported what it does now. The flow itself may be older."
+  "When the origin started reporting its current information. The edge itself may be older."
   since: DateTime @filtered
 }
 
-"A kind of source. Where sources disagree, each fact is taken from the kind that knows it best."
+"""
+A kind of evidence. When systems disagree, Headwater takes each fact from the kind that is most reliable for that fact.
+"""
 enum Authority {
-  "A person."
+  "A manual declaration."
   DECLARATION
-  "The catalog of a database, or a schema registry. It knows what exists, with its columns and types."
+  "A database catalog or schema registry. Authoritative for what exists, including columns and types."
   STATE
-  "A file, a task, a dashboard or dbt's manifest. It knows the text, the owners and the description, and that a job is gone."
+  """
+  A file, task definition, dashboard or dbt manifest. Authoritative for source code, owners, descriptions, and whether a
+  job has been removed.
+  """
   DEFINITION
-  "Events. They know that and when a job ran, and what it read and wrote."
+  "Run events. Authoritative for whether and when a job ran, and what it read and wrote."
   RUN
-  "A query log or traces. They know that a statement ran."
+  "Query logs or traces, which show that a statement ran."
   OBSERVATION
 }
 
-"Something that a source can report about a node."
+"A type of information that a system can report about a node."
 enum Fact {
-  "The kind of a data store or process."
+  "The kind of a data store or job."
   KIND
   "The columns of a data store."
   COLUMNS
@@ -5762,35 +5976,38 @@ enum Fact {
   OWNERS
   "Tags."
   TAGS
-  "The text of a process."
+  "A job's source code."
   SQL
-  "What a process reads and writes."
+  "What a job reads and writes."
   LINEAGE
-  "The runs of a process."
+  "The runs of a job."
   RUNS
 }
 
-"What one source reports about a node."
+"What one system or person reports about a node."
 type NodeSource {
   "The system, as in FlowSource."
   origin: String! @filtered
-  "What kind of source it is."
+  "The kind of evidence."
   authority: Authority! @filtered
-  "Its own name for the node, or that of the process whose output the data store is."
+  "The system's own name for the node, or the name of the job that writes the data store."
   name: ReportedName! @filtered
-  "Why ` + "`" + `name` + "`" + ` is a name of this job, or null if it is the job's own."
+  "Why Headwater treats ` + "`" + `name` + "`" + ` as referring to this job, or null if it is the job's own name."
   evidence: String @filtered
-  "What it reports now. That is nothing once it has deleted the node, or other reports have overtaken it."
+  """
+  The facts that the system currently reports. Empty once the system has deleted the node, or other information has
+  superseded its own.
+  """
   facts: [Fact!]! @filtered
-  "Those of ` + "`" + `facts` + "`" + ` for which the node has another source's value."
+  "The entries in ` + "`" + `facts` + "`" + ` for which Headwater uses another system's value."
   overruled: [Fact!]! @filtered
-  "Since when it has reported what it does now."
+  "When the system started reporting its current information."
   since: DateTime @filtered
-  "Since when it has been history, or null."
+  "When this information stopped being current, or null if it is still current."
   until: DateTime @filtered
 }
 
-"An operator that a flow passes."
+"An operator that the data passes through along an edge."
 type Operator {
   "The type of the operator, as in PlanNode.operator."
   kind: String! @filtered
@@ -5801,32 +6018,32 @@ type Operator {
 "Why an answer was truncated."
 type Truncation {
   """
-  LIMIT: the limit of nodes was reached. DEADLINE: the time limit was reached. EDGES: there are more edges than the
-  server can hold.
+  LIMIT: the node limit was reached. DEADLINE: the time limit was reached. EDGES: there are more edges than the server
+  can hold.
   """
   reason: String! @filtered
   "The value of ` + "`" + `after` + "`" + ` that continues the answer, or null if it cannot be continued."
   after: String @filtered
 }
 
-"A part of the graph that is missing in an answer."
+"A part of the graph that is missing from an answer."
 type Gap {
   "The region."
   region: String! @filtered
-  "The reason, in words."
+  "A human-readable explanation."
   reason: String! @filtered
 }
 
 "The number of nodes that were left out of an answer on purpose."
 type Hidden {
   """
-  Data stores that were deleted, mostly staging tables that a job dropped after use. Edges between their neighbours
-  replace them.
+  Deleted data stores, mostly staging tables that a job dropped after use. Their neighbors are connected directly
+  instead.
   """
   temporary: Int! @filtered
   """
-  Data stores, or at PROCESS granularity processes, that filters of the catalog hide. Lineage passes through them without
-  a hop, and edges between their neighbours replace them. In a truncated answer, some may belong to other pages.
+  Data stores hidden by filters in the Headwater catalog, or hidden jobs at PROCESS granularity. They do not count as
+  hops, and their neighbors are connected directly instead. In a truncated answer, some may belong to other pages.
   """
   unimportant: Int! @filtered
   "Nodes that do not match the filter in the query."
@@ -5836,17 +6053,17 @@ type Hidden {
 "The shortest paths between two nodes."
 type Paths {
   """
-  The paths, each as a list of node IDs that begins with ` + "`" + `from` + "`" + ` and ends with ` + "`" + `to` + "`" + `. If a path enters a data store and
-  leaves it through a column, it has both.
+  The paths, each as a list of node IDs that starts with ` + "`" + `from` + "`" + ` and ends with ` + "`" + `to` + "`" + `. If a path enters a data store and
+  leaves through one of its columns, the list includes both nodes.
   """
   paths: [[ID!]!]! @filtered
   "The nodes on all paths, sorted by ID."
   nodes: [Node!]! @filtered
-  "Whether these are all shortest paths, or it is certain that there is none."
+  "True if all shortest paths are listed, or if there is definitely no path."
   complete: Boolean! @filtered
-  "Why the answer may be short or wrong. See Doubt."
+  "Warnings that the answer may be incomplete or wrong. See Doubt."
   doubts: [Doubt!]! @filtered @cost(times: "10")
-  "Whether there is no doubt."
+  "True if the answer has no doubts."
   certain: Boolean! @filtered
   "The regions that did not respond."
   gaps: [Gap!]! @filtered
@@ -5858,62 +6075,71 @@ type Region {
   name: String! @filtered
   "Whether the region responds, and applies the events that it accepts."
   healthy: Boolean! @filtered
-  "Why the region is not healthy. It is null if it is."
+  "Why the region is unhealthy, or null if it is healthy."
   problem: String @filtered
-  "The revision of the region's graph, for example ` + "`" + `eu#77` + "`" + `. Every change of the graph increases it."
+  "The revision of the region's graph, for example ` + "`" + `eu#77` + "`" + `. Every change to the graph increases it."
   revision: String! @filtered
   "The last position of the region's log that the graph includes, for example ` + "`" + `eu@1042` + "`" + `. It can be used as ` + "`" + `atLeast` + "`" + `."
   position: String! @filtered
   """
-  The position up to which the graph also includes all that follows from the events, such as joined jobs. It is null if there is
-  none yet, as for a moment after a crash or an upgrade, and if the region does not respond or is of an older release.
+  The log position up to which background work, such as merging jobs, has also finished. Null if there is no such
+  position yet, for example just after a crash or upgrade. Also null if the region does not respond or runs an older
+  release.
   """
   settled: String @filtered
   "How many seconds the graph is behind the events that the region has accepted, if known."
   lagSeconds: Float @filtered
-  "The sources that the region pulls, or whose scans clients send, sorted by name. It is null if the region does not respond."
+  """
+  The connected sources that the region polls or that clients scan, sorted by name. Null if the region does not respond.
+  """
   sources: [Source!] @filtered @cost(times: "10")
 }
 
-"A place that a region gets tasks and data stores from, such as a folder or a database."
+"A connected source, such as a directory or database, from which a region gets jobs and data stores."
 type Source {
-  "The name of the source."
+  "The name of the connected source."
   name: String! @filtered
-  "folder, database, tasks, schema-registry, dbt or log, among others."
+  "The type of connected source, such as ` + "`" + `folder` + "`" + `, ` + "`" + `database` + "`" + `, ` + "`" + `tasks` + "`" + `, ` + "`" + `schema-registry` + "`" + `, ` + "`" + `dbt` + "`" + ` or ` + "`" + `log` + "`" + `."
   kind: String! @filtered
-  "Whether the region pulls it periodically. Otherwise a client sends it."
+  "True if the region polls the connected source, false if a client sends its contents."
   pulled: Boolean! @filtered
-  "When the last pull or scan ended, or null if none has."
+  "When the last poll or scan ended, or null if none has."
   lastAttempt: DateTime @filtered
-  "When the last one without an error ended, or null if none has."
+  "When the last successful poll or scan ended, or null if none has succeeded."
   lastSuccess: DateTime @filtered
-  "Why the last one failed, was partial or was suddenly empty, or null. Such a pull deletes nothing."
+  """
+  Why the last poll or scan failed, was partial or was unexpectedly empty. Otherwise null. Nothing is deleted in these
+  cases.
+  """
   error: String @filtered
-  "The number of tasks and data stores that the source has in the graph."
+  "The number of jobs and data stores in the graph that come from this connected source."
   items: Int! @filtered
-  "The first of the things that the last one did not understand."
+  "The first problems from the last poll or scan. Each is something that could not be analyzed."
   problems: [SourceProblem!]! @filtered @cost(times: "10")
-  "The number of all of these."
+  "The total number of problems."
   problemCount: Int! @filtered
-  "What the source says about itself, in Markdown: the docs block ` + "`" + `__overview__` + "`" + ` of a dbt project. It is null if there is none."
+  """
+  The connected source's own description in Markdown, taken from a dbt project's ` + "`" + `__overview__` + "`" + ` docs block. Null if
+  there is none.
+  """
   description: String @filtered
 }
 
-"Something in a source that was not understood."
+"Something in a connected source that could not be analyzed."
 type SourceProblem {
-  "The file, table or routine, or null if it concerns the source as a whole."
+  "The file, table or routine, or null if the problem affects the whole connected source."
   where: String @filtered
   "The line, starting at 1, if known."
   line: Int @filtered
-  "What was not understood."
+  "What could not be analyzed."
   reason: String! @filtered
-  "Whether it could not be read at all. What it had in earlier pulls then stays in the graph."
+  "True if the item could not be read at all. Its results from earlier polls then stay in the graph."
   unread: Boolean! @filtered
 }
 
-"The catalog: the decisions of people about regions, names and global tables, which all gateways share."
+"The Headwater catalog: the settings that people maintain for regions, names and global tables. All gateways share it."
 type Catalog {
-  "The version of the catalog. Every change increases it."
+  "The version of the Headwater catalog. Every change increases it."
   version: Int!
   """
   The name of the gateway that leads the cluster. It is empty if there is no leader, and then changes are not accepted.
@@ -5921,24 +6147,24 @@ type Catalog {
   """
   leader: String!
   """
-  The time in seconds since this gateway last heard from the leader, which is how old the data can be. It is 0 at the
-  leader, and null if the gateway has not heard from a leader since it started.
+  The number of seconds since this gateway last heard from the leader, which is how stale the data may be. The value is
+  0 on the leader, and null if the gateway has not heard from a leader since it started.
   """
   ageSeconds: Float
   "The regions, sorted by name."
   regions: [CatalogRegion!]!
-  "The gateways with a vote, sorted by name."
+  "The voting gateways, sorted by name."
   gateways: [CatalogGateway!]!
-  "The identity and the problems of the gateways' cluster. It is null at ` + "`" + `headwater serve` + "`" + `."
+  "The gateway cluster's identity and problems. Null for ` + "`" + `headwater serve` + "`" + `."
   cluster: Cluster
   "The rules that decide which region the tables of a namespace belong to, sorted by namespace."
   namespaceRules: [NamespaceRule!]!
   """
-  Namespaces that several regions report although no rule tells whether they mean the same tables. Until there is a
-  rule, their tables are treated as different ones.
+  Namespaces that several regions report, with no rule to say whether they refer to the same tables. Until you add a
+  rule, each region's tables are treated as separate.
   """
   suspects: [Suspect!]!
-  "Returns data stores that are probably one, although no rule can know, so that an editor can confirm it."
+  "Returns probable duplicates that no rule can resolve, so that an editor can review and merge the data stores."
   probableDuplicates(
     "Only data stores whose names contain this text are compared."
     query: String! = ""
@@ -5947,7 +6173,7 @@ type Catalog {
   ): ProbableDuplicates! @cost(times: "max(first, 1000)", walks: true)
   "The aliases, sorted by name."
   aliases(
-    "The length of the page, 1 to 10000."
+    "The page size, 1 to 10000."
     first: Int = 100
     "The ` + "`" + `pageInfo.endCursor` + "`" + ` of the previous page."
     after: String
@@ -5958,7 +6184,7 @@ type Catalog {
   namingRules: [NamingRule!]!
   "The global tables, sorted by name."
   globalTables(
-    "The length of the page, 1 to 10000."
+    "The page size, 1 to 10000."
     first: Int = 100
     "The ` + "`" + `pageInfo.endCursor` + "`" + ` of the previous page."
     after: String
@@ -5974,38 +6200,44 @@ type Catalog {
   notices: [CatalogNotice!]!
   "The policies, sorted by tag."
   policies: [Policy!]!
-  "The last 1000 changes of the catalog, the newest first."
+  "The last 1000 changes to the Headwater catalog, newest first."
   audit(
-    "The length of the page, 1 to 10000."
+    "The page size, 1 to 10000."
     first: Int = 100
     "The ` + "`" + `pageInfo.endCursor` + "`" + ` of the previous page."
     after: String
   ): AuditConnection! @cost(times: "or(first, 100)")
 }
 
-"A policy restricts a tag: only admins and those that it names see the nodes that have the tag. See ` + "`" + `Node.restricted` + "`" + `."
+"""
+A policy restricts a tag. Only admins and the groups and identities in the policy can see nodes with that tag. See
+` + "`" + `Node.restricted` + "`" + `.
+"""
 type Policy {
-  "The name of the tag, in lower case."
+  "The name of the tag, in lowercase."
   tag: String!
   "The groups whose members may see the tag."
   groups: [String!]!
-  "Who else may, by their names in the audit trail, such as ` + "`" + `ann@example.com` + "`" + ` or ` + "`" + `token airflow` + "`" + `, or as ` + "`" + `id ID` + "`" + ` with their ID at the OpenID provider."
+  """
+  Other identities that may see the tag. Each is a name as it appears in the audit trail, such as ` + "`" + `ann@example.com` + "`" + ` or
+  ` + "`" + `token airflow` + "`" + `, or ` + "`" + `id ID` + "`" + ` with the ID from the OpenID provider.
+  """
   identities: [String!]!
   "The reason for the policy, or an empty string."
   why: String!
 }
 
-"A region in the catalog."
+"A region in the Headwater catalog."
 type CatalogRegion {
   "The name of the region."
   name: String!
   "The addresses where gateways reach the region, each as host:port. They are tried in order."
   addresses: [String!]!
-  "A note for people, which can be empty."
+  "A free-text note, which can be empty."
   note: String!
 }
 
-"A gateway in the catalog."
+"A gateway in the Headwater catalog."
 type CatalogGateway {
   "The name of the gateway."
   name: String!
@@ -6017,9 +6249,9 @@ type CatalogGateway {
   leads: Boolean!
 }
 
-"A namespace that several regions report although no rule tells whether they mean the same tables."
+"A namespace that several regions report, with no rule to say whether they refer to the same tables."
 type Suspect {
-  "The namespace, in the form in which namespaces are compared."
+  "The namespace, in the normalized form used for comparisons."
   namespace: String!
   "The regions that report it, sorted by name."
   regions: [String!]!
@@ -6037,11 +6269,11 @@ type NamespaceRule {
   why: String!
 }
 
-"An alias in the catalog."
+"An alias in the Headwater catalog."
 type CatalogAlias {
   "The alias."
   from: ReportedName!
-  "The name that it resolves to."
+  "The name that the alias resolves to."
   to: ReportedName!
   "The reason, which can be empty."
   why: String!
@@ -6051,29 +6283,29 @@ type CatalogAlias {
 type CatalogAliasConnection {
   "The aliases on this page."
   nodes: [CatalogAlias!]!
-  "The same, each with a cursor."
+  "The items on this page, each with a cursor."
   edges: [CatalogAliasEdge!]!
   "Where this page is in the list."
   pageInfo: PageInfo!
 }
 
-"An element of a page."
+"An item and its cursor."
 type CatalogAliasEdge {
-  "The value of ` + "`" + `after` + "`" + ` for the page that begins after this element."
+  "The value to pass as ` + "`" + `after` + "`" + ` to get the items that follow this one."
   cursor: String!
-  "The element."
+  "The item."
   node: CatalogAlias!
 }
 
 "A rule that replaces the namespace and the prefix of names."
 type NamingRule {
-  "The region that reports the names. Empty: any region."
+  "The region that reports the names. An empty string matches any region."
   region: String!
   "The namespace of the names."
   namespace: String!
-  "The prefix that the names begin with. Empty: all names."
+  "The prefix that the names start with. An empty string matches all names."
   prefix: String!
-  "The region of the new names. Empty: the region that reports them."
+  "The region of the new names. If empty, the names stay in the region that reports them."
   toRegion: String!
   "The namespace of the new names."
   toNamespace: String!
@@ -6085,7 +6317,7 @@ type NamingRule {
 
 "How the members of a global table relate to each other."
 enum GlobalTableKind {
-  "Each member has a part of the rows. A reader of the global table reads all members."
+  "Each member holds some of the rows. Reading the global table reads all members."
   PARTITIONED
   """
   Each member has a copy of all rows. A reader of the global table reads the member in its own region, or all members if
@@ -6100,13 +6332,13 @@ type GlobalTable {
   name: String!
   "How the members relate to each other."
   kind: GlobalTableKind!
-  "Whether people declared the table. Otherwise it disappears with the last member that a data catalog lists."
+  "Whether the table was declared manually. If not, it disappears once no data catalog lists any of its members."
   declared: Boolean!
   "The number of members."
   memberCount: Int!
   "The members, sorted by region, namespace and name."
   members(
-    "The length of the page, 1 to 10000."
+    "The page size, 1 to 10000."
     first: Int = 100
     "The ` + "`" + `pageInfo.endCursor` + "`" + ` of the previous page."
     after: String
@@ -6117,17 +6349,17 @@ type GlobalTable {
 type GlobalTableConnection {
   "The tables on this page."
   nodes: [GlobalTable!]!
-  "The same, each with a cursor."
+  "The items on this page, each with a cursor."
   edges: [GlobalTableEdge!]!
   "Where this page is in the list."
   pageInfo: PageInfo!
 }
 
-"An element of a page."
+"An item and its cursor."
 type GlobalTableEdge {
-  "The value of ` + "`" + `after` + "`" + ` for the page that begins after this element."
+  "The value to pass as ` + "`" + `after` + "`" + ` to get the items that follow this one."
   cursor: String!
-  "The element."
+  "The item."
   node: GlobalTable!
 }
 
@@ -6152,31 +6384,31 @@ type GlobalTableMember {
 type GlobalTableMemberConnection {
   "The members on this page."
   nodes: [GlobalTableMember!]!
-  "The same, each with a cursor."
+  "The items on this page, each with a cursor."
   edges: [GlobalTableMemberEdge!]!
   "Where this page is in the list."
   pageInfo: PageInfo!
 }
 
-"An element of a page."
+"An item and its cursor."
 type GlobalTableMemberEdge {
-  "The value of ` + "`" + `after` + "`" + ` for the page that begins after this element."
+  "The value to pass as ` + "`" + `after` + "`" + ` to get the items that follow this one."
   cursor: String!
-  "The element."
+  "The item."
   node: GlobalTableMember!
 }
 
 "Selects the nodes that a filter or a notice applies to. All fields that are not empty must match."
 type CatalogPattern {
-  "The namespace, where ` + "`" + `*` + "`" + ` matches any number of characters. Empty: any."
+  "The namespace, where ` + "`" + `*` + "`" + ` matches any number of characters. An empty string matches any value."
   namespace: String! @filtered
-  "The name, where ` + "`" + `*` + "`" + ` matches any number of characters. Empty: any."
+  "The name, where ` + "`" + `*` + "`" + ` matches any number of characters. An empty string matches any value."
   name: String! @filtered
-  "The name of a tag. Empty: nodes with any tags, or none."
+  "A tag name. An empty string matches all nodes, with or without tags."
   tag: String! @filtered
 }
 
-"A filter that hides nodes that do not matter, such as scratch tables."
+"A filter that hides unimportant nodes, such as scratch tables."
 type CatalogFilter {
   "The name of the filter."
   name: String! @filtered
@@ -6188,11 +6420,13 @@ type CatalogFilter {
   owner: String! @filtered
 }
 
-"A text that is shown with some nodes, such as \"being rebuilt\"."
+"""
+A message shown on matching nodes, such as "being rebuilt".
+"""
 type CatalogNotice {
   "The name of the notice."
   name: String! @filtered
-  "The nodes that it is shown with."
+  "The nodes that the notice is shown on."
   match: CatalogPattern! @filtered
   "The text."
   text: String! @filtered
@@ -6202,9 +6436,9 @@ type CatalogNotice {
   until: DateTime @filtered
 }
 
-"A change of the catalog."
+"A change to the Headwater catalog."
 type AuditEntry {
-  "The version of the catalog after the change."
+  "The version of the Headwater catalog after the change."
   version: Int!
   "When the change was made, by the clock of the gateway that received it."
   at: DateTime!
@@ -6227,64 +6461,67 @@ type AuditEntry {
 type AuditConnection {
   "The changes on this page."
   nodes: [AuditEntry!]!
-  "The same, each with a cursor."
+  "The items on this page, each with a cursor."
   edges: [AuditEdge!]!
   "Where this page is in the list."
   pageInfo: PageInfo!
 }
 
-"An element of a page."
+"An item and its cursor."
 type AuditEdge {
-  "The value of ` + "`" + `after` + "`" + ` for the page that begins after this element."
+  "The value to pass as ` + "`" + `after` + "`" + ` to get the items that follow this one."
   cursor: String!
-  "The element."
+  "The item."
   node: AuditEntry!
 }
 
-"The result of a change of the catalog."
+"The result of a change to the Headwater catalog."
 type CatalogChange {
-  "The version of the catalog after the change. This gateway already uses it."
+  "The version of the Headwater catalog after the change. This gateway already uses it."
   version: Int! @filtered
-  "Whether anything has changed. It is false if the catalog was already as requested."
+  "Whether anything has changed. It is false if the Headwater catalog was already as requested."
   changed: Boolean! @filtered
   "The ID under which the change was made."
   clientMutationId: ID! @filtered
 }
 
-"The gateways' cluster, as the gateway that answers sees it."
+"The gateway cluster, as seen by the responding gateway."
 type Cluster {
-  "The identity of the cluster. It is empty until the gateway has joined one, or an upgraded cluster has got one."
+  """
+  The cluster's identity. Empty until the gateway has joined a cluster, or until an upgraded cluster has been assigned
+  an identity.
+  """
   identity: String!
-  "A hash of this gateway's catalog. Gateways with the same version of the catalog have the same hash."
+  "A hash of this gateway's catalog. Gateways with the same version of the Headwater catalog have the same hash."
   hash: String!
-  "What is wrong with this gateway or with other members. Gateways ask each other every two seconds."
+  "Problems with this gateway or other members. Gateways check each other every two seconds."
   problems: [ClusterProblem!]!
   """
-  Changes that this gateway accepted while it was alone after the loss of its disk, and that are not in effect because
-  they could not be repeated in the cluster. The oldest is first.
+  Changes that this gateway accepted while it ran alone after losing its disk, oldest first. They are not in effect,
+  because they could not be replayed in the cluster.
   """
   keptChanges: [AuditEntry!]!
 }
 
-"Something about a gateway that its operators should know."
+"A gateway problem that operators should know about."
 type ClusterProblem {
   "The kind of problem."
   kind: ClusterProblemKind!
   "The name of the gateway that the problem is about."
   gateway: String!
-  "A description for people, with what to do."
+  "A description of the problem and how to fix it."
   message: String!
 }
 
-"The kinds of problems of a cluster."
+"A kind of cluster problem."
 enum ClusterProblemKind {
-  "The gateway does not answer."
+  "The gateway is not responding."
   UNREACHABLE
   "The gateway has not received the whole catalog yet, or has been removed."
   NO_VOTE
   "The gateway belongs to another cluster, although one of the two clusters lists both gateways."
   OTHER_CLUSTER
-  "The gateway has another catalog after the same changes."
+  "The gateway's copy of the Headwater catalog differs, even though it applied the same changes."
   DIFFERENT_CATALOG
   "The gateway has ` + "`" + `Cluster.keptChanges` + "`" + `."
   KEPT_CHANGES
@@ -6292,9 +6529,9 @@ enum ClusterProblemKind {
 
 "The result of adding or removing a gateway."
 type GatewaysChange {
-  "The version of the catalog after the change, or a later one."
+  "The version of the Headwater catalog after the change, or a later one."
   version: Int!
-  "Whether anything has changed. It is false if this gateway knew the gateways to be as requested."
+  "Whether anything changed. False if, according to this gateway, the cluster was already in the requested state."
   changed: Boolean!
 }
 
@@ -6310,15 +6547,15 @@ input RegionalName {
 
 "Selects nodes. All fields that are not empty must match, and at least one is required."
 input NodePattern {
-  "The namespace, where ` + "`" + `*` + "`" + ` matches any number of characters. Empty: any."
+  "The namespace, where ` + "`" + `*` + "`" + ` matches any number of characters. An empty string matches any value."
   namespace: String! = ""
-  "The name, where ` + "`" + `*` + "`" + ` matches any number of characters. Empty: any."
+  "The name, where ` + "`" + `*` + "`" + ` matches any number of characters. An empty string matches any value."
   name: String! = ""
-  "The name of a tag. Empty: nodes with any tags, or none."
+  "A tag name. An empty string matches all nodes, with or without tags."
   tag: String! = ""
 }
 
-"What a rule for notifications can ask for."
+"An event that a notification rule can subscribe to."
 enum NotificationEvent {
   "A run has failed."
   FAILED_RUN
@@ -6332,29 +6569,35 @@ enum NotificationEvent {
   ROW_DROP
   "A deadline is at risk, or was missed."
   DEADLINE_AT_RISK
-  "A column was added or removed, or has another type."
+  "A column was added or removed, or its type changed."
   SCHEMA_CHANGE
   "A tag was added or removed."
   TAG_CHANGE
   "The description of a node or of one of its columns has changed."
   DESCRIPTION_CHANGE
-  "A process has other SQL."
+  "A job's SQL has changed."
   SQL_CHANGE
-  "An editor has announced a change of the node or of anything upstream, whether the rule includes that or not."
+  """
+  An editor announced a change to the node or to anything upstream of it, even if the rule does not include upstream
+  nodes.
+  """
   PLANNED_CHANGE
-  "A tag has been propagated to a new place. A rule with a tag watches all places of that tag, any other rule its own nodes."
+  """
+  A tag propagated to a new node. A rule that selects by tag watches every node with that tag. Other rules watch only
+  the nodes that they select.
+  """
   TAG_SPREAD
 }
 
-"A rule for notifications. Set either ` + "`" + `of` + "`" + `, or ` + "`" + `match` + "`" + ` and ` + "`" + `owner` + "`" + `, of which one is enough."
+"A notification rule. Set either ` + "`" + `of` + "`" + `, or at least one of ` + "`" + `match` + "`" + ` and ` + "`" + `owner` + "`" + `."
 input NotificationRuleInput {
-  "One data store or process. The processes that write a data store count as a part of it."
+  "A single data store or job to watch. Watching a data store includes the jobs that write it."
   of: NodeRef
-  "The data stores and processes that match. A data store has the tags of its columns."
+  "Watch the data stores and jobs that match this pattern. Column tags count as tags of their data store."
   match: NodePattern
-  "The data stores and processes of this owner."
+  "Watch the data stores and jobs with this owner."
   owner: String
-  "Whether the events of everything upstream count too."
+  "Whether to include events from all upstream nodes."
   upstream: Boolean! = false
   "The events. Default: all."
   events: [NotificationEvent!]
@@ -6362,7 +6605,7 @@ input NotificationRuleInput {
   receiver: String!
 }
 
-"A rule that sends events of nodes to a receiver."
+"A rule that notifies a receiver of events on selected nodes."
 type NotificationRule {
   "The name of the rule."
   name: String! @filtered
@@ -6372,7 +6615,7 @@ type NotificationRule {
   match: CatalogPattern @filtered
   "The owner of the nodes, or null for any."
   owner: String @filtered
-  "Whether the events of everything upstream count too."
+  "Whether to include events from all upstream nodes."
   upstream: Boolean! @filtered
   "The events."
   events: [NotificationEvent!]! @filtered
@@ -6380,31 +6623,31 @@ type NotificationRule {
   receiver: String! @filtered
   "Who changed the rule last."
   who: String! @filtered
-  "When that was. The rule ignores what began earlier."
+  "When the rule was last changed. The rule ignores anything that began earlier."
   since: DateTime! @filtered
 }
 
 "The protocol of a receiver."
 enum NotificationReceiverKind {
-  "An incoming webhook of Slack."
+  "A Slack incoming webhook."
   SLACK
-  "A custom bot of Lark or Feishu."
+  "A Lark or Feishu custom bot."
   LARK
-  "A webhook with a signature."
+  "A signed webhook."
   WEBHOOK
-  "Prometheus' Alertmanager."
+  "Prometheus Alertmanager."
   ALERTMANAGER
 }
 
 "A receiver of notifications."
 type NotificationReceiver {
-  "The name by which rules refer to it."
+  "The name that rules use to refer to the receiver."
   name: String! @filtered
-  "Its protocol."
+  "The receiver's protocol."
   kind: NotificationReceiverKind! @filtered
-  "The number of messages that wait."
+  "The number of messages waiting to be sent."
   pending: Int! @filtered
-  "When it last accepted a message, or null if it never has."
+  "When the receiver last accepted a message, or null if it never has."
   lastSuccess: DateTime @filtered
   "When a request last failed, or null if none has."
   lastFailure: DateTime @filtered
@@ -6414,7 +6657,7 @@ type NotificationReceiver {
 
 "What a message is about."
 enum NotificationStatus {
-  "An incident has begun, or has begun to endanger a deadline."
+  "An incident has started, or now puts a deadline at risk."
   FIRING
   "The incident is over."
   RESOLVED
@@ -6422,51 +6665,51 @@ enum NotificationStatus {
   CHANGED
 }
 
-"A message for one receiver. Its texts are plain, without markup."
+"A message for one receiver, in plain text without markup."
 type Notification {
-  "Identifies the message, and stays the same if it is repeated."
+  "Identifies the message. The key stays the same if the message is resent."
   key: String!
-  "The same for all messages of one incident."
+  "An identifier shared by all messages about the same incident."
   incident: String!
   "What the message is about."
   status: NotificationStatus!
-  "The event of the cause."
+  "The type of event that caused the message."
   event: NotificationEvent!
-  "The node of the cause. Names are cut after 200 bytes."
+  "The node where the cause occurred. Names are truncated to 200 bytes."
   node: ReportedName!
-  "When that happened which the message reports."
+  "When the event happened."
   time: DateTime!
   "The headline."
   title: String!
   "The evidence for the cause, and the first consequences."
   lines: [String!]!
-  "The URL of the picture of the cause."
+  "The URL that opens the lineage graph around the cause."
   link: String!
   "The name of the receiver."
   receiver: String!
-  "The names of the first 20 rules that ask for it."
+  "The names of the first 20 rules that triggered the message."
   rules: [String!]!
 }
 
-"How far the delivery of a message is."
+"A message's delivery status."
 enum NotificationDeliveryState {
-  "It waits, or is being sent."
+  "The message is queued or being sent."
   PENDING
-  "The receiver has accepted it."
+  "The receiver accepted the message."
   SENT
-  "The receiver has rejected it, or has not accepted it within 24 hours."
+  "The receiver rejected the message, or did not accept it within 24 hours."
   FAILED
 }
 
-"A message with the state of its delivery."
+"A message and its delivery status."
 type NotificationDelivery {
   "The message."
   message: Notification!
-  "How far its delivery is."
+  "The delivery status."
   state: NotificationDeliveryState!
-  "When it was made."
+  "When the message was created."
   queuedAt: DateTime!
-  "How often sending it was begun."
+  "The number of delivery attempts started."
   attempts: Int!
   "Why the last attempt failed, or null."
   error: String
@@ -6474,19 +6717,19 @@ type NotificationDelivery {
 
 "What a rule would have sent."
 type NotificationDryRun {
-  "When the time begins that was examined."
+  "The start of the examined time range."
   from: DateTime!
-  "The last messages, the oldest first."
+  "The most recent messages, oldest first."
   messages: [Notification!]!
-  "The number of all messages."
+  "The total number of messages."
   totalCount: Int!
-  "Whether all regions have answered, and the rule covers no more nodes than are examined."
+  "Whether all regions responded and all nodes covered by the rule were examined."
   complete: Boolean!
-  "Why the answer may be short or wrong. See Doubt."
+  "Warnings that the answer may be incomplete or wrong. See Doubt."
   doubts: [Doubt!]! @cost(times: "10")
-  "Whether there is no doubt."
+  "True if the answer has no doubts."
   certain: Boolean!
-  "The regions that have not answered."
+  "The regions that did not respond."
   gaps: [Gap!]!
 }
 
@@ -6496,11 +6739,11 @@ type Announcement {
   of: ReportedName! @filtered
   "What will change."
   text: String! @filtered
-  "When the change is planned, or null."
+  "When the change is planned to happen, or null."
   due: DateTime @filtered
-  "Who has announced it."
+  "Who announced the change."
   who: String! @filtered
-  "When that was."
+  "When the change was announced."
   at: DateTime! @filtered
 }
 
@@ -6508,43 +6751,49 @@ type Announcement {
 type RunLineage {
   "The run."
   run: LineageRun! @filtered
-  "The links from the runs whose writes were in its inputs when it read them, the newest first."
+  "Links from the runs that wrote the data that this run read, newest first."
   producers: [RunLink!]! @filtered
-  "One link to each run that has read its outputs before they were written again, directly or through other runs; the nearest first."
+  """
+  One link to each run that read this run's outputs before they were overwritten, either directly or through other runs.
+  The nearest runs come first.
+  """
   consumers: [RunLink!]! @filtered
   "Runs before this time have expired, and are not among the producers."
   retainedSince: DateTime! @filtered
   "Whether no limit was reached and all regions responded."
   complete: Boolean! @filtered
-  "Why the answer may be short or wrong. See Doubt."
+  "Warnings that the answer may be incomplete or wrong. See Doubt."
   doubts: [Doubt!]! @filtered @cost(times: "10")
-  "Whether there is no doubt."
+  "True if the answer has no doubts."
   certain: Boolean! @filtered
-  "Why the answer was cut, or null. It cannot be continued."
+  "Why the answer was truncated, or null if it was not. You cannot fetch the remainder with a cursor."
   truncated: Truncation @filtered
   "The regions that did not respond."
   gaps: [Gap!]! @filtered
 }
 
-"A run with the data stores that it has used. For a failed or open run, these are the ones that it set out to use."
+"""
+A run and the data stores that it used. For a failed or unfinished run, these are the data stores that it intended to
+use.
+"""
 type LineageRun {
-  "Its process."
+  "The run's job."
   process: Process! @filtered
   "The ID that the producer gave the run."
   runId: String! @filtered
   "START, COMPLETE, FAIL or ABORT."
   state: String! @filtered
-  "The time of its earliest event."
+  "The time of the run's earliest event."
   startedAt: DateTime! @filtered
-  "When it ended, or null if it has not."
+  "When the run ended, or null if it has not ended."
   endedAt: DateTime @filtered
-  "What it has read."
+  "What the run read."
   inputs: [RunData!]! @filtered
-  "What it has written."
+  "What the run wrote."
   outputs: [RunData!]! @filtered
 }
 
-"A data store as one run has read or written it."
+"One input or output of a run."
 type RunData {
   "The ID of the data store, or null if it is not in the graph, for example because only failed runs name it."
   nodeId: ID @filtered
@@ -6552,97 +6801,103 @@ type RunData {
   namespace: String! @filtered
   "The name of the data store."
   name: String! @filtered
-  "The partitions, or none if they are not known. A read can have a range of days, with open ends: ` + "`" + `dt=2026-03-01..2026-03-07` + "`" + `."
+  """
+  The partitions, or an empty list if unknown. For a read, an entry can be a date range such as
+  ` + "`" + `dt=2026-03-01..2026-03-07` + "`" + `. Either end of a range can be open.
+  """
   partitions: [String!]! @filtered
-  "How it is known that the run has used the data store."
+  "How Headwater knows that the run used the data store."
   basis: RunDataBasis! @filtered
-  "When all of an output had been written again, or null if it has not. Only set for the run itself and its completed consumers."
+  """
+  When the output was completely overwritten, or null if it has not been. Set only for the requested run and its
+  completed consumers.
+  """
   replacedAt: DateTime @filtered
 }
 
-"How it is known that a run has used a data store."
+"How Headwater knows that a run used a data store."
 enum RunDataBasis {
-  "An event of the run lists it."
+  "One of the run's events lists the data store."
   REPORTED
-  "The SQL of the run names it."
+  "The run's SQL refers to the data store."
   SQL
-  "It is in the lineage of the job. The run has not reported its own, or was stored by an earlier release."
+  "The data store is in the job's lineage. The run did not report its own lineage, or was stored by an earlier release."
   JOB
 }
 
-"Data that one run has written and another has read."
+"Data that one run wrote and another run read."
 type RunLink {
-  "The run that has written them."
+  "The run that wrote the data."
   writer: LineageRun! @filtered
-  "The run that has read them, directly or through views."
+  "The run that read the data, directly or through views."
   reader: LineageRun! @filtered
-  "The output of the writer, with those of its partitions that the reader may have read."
+  "The writer's output, with the partitions that the reader may have read."
   through: RunData! @filtered
   "What the link is inferred from."
   evidence: RunEvidence! @filtered
-  "The number of links from the run that was asked about, including this one."
+  "The number of links from the requested run, including this link."
   distance: Int! @filtered
 }
 
 "What a link between two runs is inferred from."
 enum RunEvidence {
-  "Both name the same partition, and the reader started after it was written and before it was written again."
+  "Both runs name the same partition. The reader started after the partition was written and before it was overwritten."
   PARTITION
-  "Times alone: the reader started after the data store was written and before it was written again."
+  "Timing only. The reader started after the data store was written and before it was written again."
   TIME
   "The writer had not completed when the reader started, so the reader may not have seen its data."
   OVERLAP
-  "The times fit, but for one of the runs only its job is known to use the data store."
+  "The timing matches, but one run's use of the data store is only inferred from its job's lineage."
   JOB
 }
 
-"What a retraction has done, or would do."
+"The result or preview of a retraction."
 type Retraction {
   "False for a preview."
   applied: Boolean!
-  "The number of selected reports. A report is what one message says about one job or data store."
+  "The number of selected records. A record is what one message says about one job or data store."
   reports: Int!
-  "How many of the reports were selected by their event time, because their arrival is not on record."
+  "The number of records that were selected by event time because their arrival time is unknown."
   estimated: Int!
-  "Who sent the other reports."
+  "Who sent the records that have a known arrival time."
   senders: [ReportSender!]!
-  "The number of jobs and data stores that return."
+  "The number of jobs and data stores that are restored."
   added: Int!
-  "The number of jobs and data stores whose own current report changes."
+  "The number of jobs and data stores whose own current record changes."
   changed: Int!
   "The number of jobs and data stores that disappear."
   deleted: Int!
-  "The first of these changes, deletions first. Changes of past lineage and of runs are not listed."
+  "Up to ` + "`" + `first` + "`" + ` of the changes, starting with deletions. Changes to historical lineage and to runs are not listed."
   changes: [GraphChange!]!
-  "What can't be restored exactly, in words."
+  "Notes on anything that cannot be restored exactly."
   caveats: [String!]!
-  "The regions that have not responded. After ` + "`" + `apply` + "`" + `, repeat the retraction for them."
+  "The regions that did not respond. If you used ` + "`" + `apply` + "`" + `, repeat the retraction for these regions."
   gaps: [Gap!]!
 }
 
-"The selected reports of one client and source in one region."
+"The selected records from one client and one ` + "`" + `source` + "`" + ` in one region."
 type ReportSender {
   "The region."
   region: String!
-  "The identity, such as ` + "`" + `token airflow` + "`" + `. It is null for what the server has read itself."
+  "The client's identity, such as ` + "`" + `token airflow` + "`" + `. Null for data that the server read itself."
   client: String
-  "The source, as ` + "`" + `retract` + "`" + ` takes it."
+  "Where the records came from, in the format of the ` + "`" + `source` + "`" + ` argument of ` + "`" + `retract` + "`" + `."
   source: String!
-  "The number of reports."
+  "The number of records."
   reports: Int!
-  "When the first one arrived."
+  "When the first record arrived."
   firstArrival: DateTime!
-  "When the last one arrived."
+  "When the last record arrived."
   lastArrival: DateTime!
 }
 
 "What happens to a job or a data store."
 enum GraphEffect {
-  "It appears."
+  "The node is added."
   ADDED
-  "It is reported differently."
+  "The information reported about the node changes."
   CHANGED
-  "It disappears."
+  "The node is deleted."
   DELETED
 }
 
@@ -6650,13 +6905,13 @@ enum GraphEffect {
 type GraphChange {
   "What happens to the node."
   effect: GraphEffect!
-  "Its kind."
+  "The node type."
   kind: NodeKind!
-  "Its region."
+  "The region."
   region: String!
-  "Its namespace."
+  "The namespace."
   namespace: String!
-  "Its name."
+  "The name."
   name: String!
   "The inputs, outputs and columns that differ, such as ` + "`" + `+ reads shop.orders` + "`" + `."
   details: [String!]!
@@ -6668,27 +6923,27 @@ type Retirement {
   applied: Boolean!
   "The number of jobs."
   count: Int!
-  "The first of them, those that have not run for longest first."
+  "Up to ` + "`" + `first` + "`" + ` of the jobs, longest idle first."
   jobs: [IdleJob!]!
-  "The number of selected jobs that stay because they have created a view."
+  "The number of selected jobs that are kept because they created a view."
   spared: Int!
-  "The regions that have not responded. After ` + "`" + `apply` + "`" + `, repeat the change for them."
+  "The regions that did not respond. If you used ` + "`" + `apply` + "`" + `, repeat the change for these regions."
   gaps: [Gap!]!
 }
 
 "A job that is dormant or one-off."
 type IdleJob {
-  "Its region."
+  "The region."
   region: String!
-  "Its namespace."
+  "The namespace."
   namespace: String!
-  "Its name."
+  "The name."
   name: String!
-  "Its environment, or null for production."
+  "The job's environment, or null for production."
   environment: String
-  "Its activity before the retirement."
+  "The job's activity before it was retired."
   activity: Activity!
-  "When its last run began."
+  "When the job's last run started."
   lastRunAt: DateTime
 }
 `},

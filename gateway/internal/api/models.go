@@ -16,7 +16,7 @@ import (
 type AffectedUsage struct {
 	// The number of queries.
 	Reads int `json:"reads"`
-	// The number of different users.
+	// The number of distinct users.
 	Users int `json:"users"`
 }
 
@@ -35,47 +35,47 @@ type Announcement struct {
 	Of *ReportedName `json:"of"`
 	// What will change.
 	Text string `json:"text"`
-	// When the change is planned, or null.
+	// When the change is planned to happen, or null.
 	Due *string `json:"due"`
-	// Who has announced it.
+	// Who announced the change.
 	Who string `json:"who"`
-	// When that was.
+	// When the change was announced.
 	At string `json:"at"`
 }
 
-// Selects the tasks of a backfill. A task must match each list that is given.
+// Selects the jobs in a backfill. A job must match every list that you set.
 type BackfillFilter struct {
-	// The task has one of these owners.
+	// Include only jobs with one of these owners.
 	Owners []string `json:"owners"`
-	// It is in one of these namespaces.
+	// Include only jobs in these namespaces.
 	Namespaces []string `json:"namespaces"`
-	// It is of one of these kinds.
+	// Include only jobs of these kinds.
 	Kinds []string `json:"kinds"`
-	// It has none of these tags, each a name or name=value.
+	// Exclude jobs with any of these tags, each written as `name` or `name=value`.
 	WithoutTags []string `json:"withoutTags"`
 }
 
-// A folder, a data store or a process in the tree of `browse`.
+// A folder, data store or job in the `browse` tree.
 type BrowseEntry struct {
-	// The name of a folder, which continues `path`, or that of a node without its folders.
+	// For a folder, the name to append to `path`. For a node, its name without the folders.
 	Name string `json:"name"`
-	// The number of nodes in a folder and in all below it, or 1.
+	// For a folder, the number of nodes in it and in all subfolders. For a node, 1.
 	Count int `json:"count"`
 	// The node, or null for a folder.
 	Node node `json:"node"`
 }
 
-// The result of a change of the catalog.
+// The result of a change to the Headwater catalog.
 type CatalogChange struct {
-	// The version of the catalog after the change. This gateway already uses it.
+	// The version of the Headwater catalog after the change. This gateway already uses it.
 	Version int `json:"version"`
-	// Whether anything has changed. It is false if the catalog was already as requested.
+	// Whether anything has changed. It is false if the Headwater catalog was already as requested.
 	Changed bool `json:"changed"`
 	// The ID under which the change was made.
 	ClientMutationID string `json:"clientMutationId"`
 }
 
-// A gateway in the catalog.
+// A gateway in the Headwater catalog.
 type CatalogGateway struct {
 	// The name of the gateway.
 	Name string `json:"name"`
@@ -87,67 +87,68 @@ type CatalogGateway struct {
 	Leads bool `json:"leads"`
 }
 
-// An owner of tasks on a chain.
+// An owner of jobs in a deadline's dependency chain.
 type ChainOwner struct {
-	// The owner, or null for the tasks that have none.
+	// The owner, or null for the jobs that have none.
 	Name *string `json:"name"`
-	// Their tasks. What is asked of them is the `latestFinish` of each, the earliest first.
+	// The owner's jobs, earliest `latestFinish` first. The owner is asked to finish each job by that time.
 	Tasks []*ChainTask `json:"tasks"`
-	// Whether they have signed for all these tasks, and none is now needed more than 10 minutes earlier.
+	// Whether the owner has signed off on all of these jobs, and no job is now needed more than 10 minutes earlier than
+	// agreed.
 	Signed bool `json:"signed"`
-	// Who last signed for them, if anybody.
+	// Who last signed off on the owner's behalf, if anyone.
 	SignedBy *string `json:"signedBy"`
-	// When that was.
+	// When the last sign-off was recorded.
 	SignedAt *string `json:"signedAt"`
 }
 
-// A task that has to run for a deadline.
+// A job that must run for a deadline to be met.
 type ChainTask struct {
-	// The task.
+	// The job.
 	Process *process `json:"process"`
-	// How far it is.
+	// The job's progress.
 	State ChainTaskState `json:"state"`
 	// The ID of the run that `state` is about, if any.
 	RunID *string `json:"runId"`
 	// The error of that run, if reported.
 	Error *string `json:"error"`
-	// The IDs of the tasks that it waits for.
+	// The IDs of the jobs that this job waits for.
 	After []string `json:"after"`
-	// The median duration of its last 30 runs, in seconds.
+	// The median duration of the job's last 30 runs, in seconds.
 	UsualSeconds float64 `json:"usualSeconds"`
-	// When it started, or is expected to.
+	// The actual or expected start time.
 	Start string `json:"start"`
-	// When it finished, or is expected to at the earliest.
+	// The actual finish time, or the earliest expected finish time.
 	Finish string `json:"finish"`
-	// By when it must finish for this deadline to be kept.
+	// The latest time at which the job can finish without missing this deadline.
 	LatestFinish string `json:"latestFinish"`
-	// The highest priority of all core nodes that need it.
+	// The highest priority of any node that depends on this job.
 	Priority string `json:"priority"`
 }
 
-// An event of `changes`.
+// An event from the `changes` subscription.
 type Change struct {
-	// The revision of the graph with the change, as in `Lineage.revision`.
+	// The graph revision that includes the change, in the same format as `Lineage.revision`.
 	Revision string `json:"revision"`
 }
 
-// The reads of one column.
+// The read count for one column.
 type ColumnUsage struct {
 	// The path of the column.
 	Path string `json:"path"`
-	// The number of queries that have returned it, or used it to filter, join, group or sort.
+	// The number of queries that returned the column or used it to filter, join, group or sort.
 	Reads int `json:"reads"`
 }
 
 // A range of days. Both ends are included.
 type DayRange struct {
-	// The first day, such as 2026-03-01, or null for the earliest there is.
+	// The first day, such as 2026-03-01, or null for the earliest available day.
 	From *string `json:"from"`
-	// The last day, or null for the latest there is.
+	// The last day, or null for the latest available day.
 	To *string `json:"to"`
 }
 
-// The reads of one day.
+// The read count for one day.
 type DayUsage struct {
 	// The day in UTC, for example `2026-03-01`.
 	Day string `json:"day"`
@@ -155,61 +156,62 @@ type DayUsage struct {
 	Reads int `json:"reads"`
 }
 
-// A core task or table, with the prediction for the deadline whose runs have begun last.
+// A job or table with a deadline or priority. The prediction applies to the latest occurrence of the deadline for which
+// runs have started.
 type Deadline struct {
-	// Its name in the catalog, or that of the task whose definition has the deadline.
+	// The deadline's name in the Headwater catalog, or the name of the task that defines the deadline.
 	Name string `json:"name"`
-	// The data store or process. Only its ID is known if it does not exist, or its region does not respond.
+	// The data store or job. If the node does not exist or its region does not respond, only its ID is available.
 	Node node `json:"node"`
 	// The time of day or the cron expression. It is null if the node has only a priority.
 	At *string `json:"at"`
 	// The time zone of `at`.
 	TimeZone string `json:"timeZone"`
-	// P0, the highest, to P9.
+	// The priority, from P0 (highest) to P9.
 	Priority string `json:"priority"`
-	// Why the node matters, if that was given.
+	// Why the node matters, if specified.
 	Why *string `json:"why"`
-	// Whether `at` was set in the catalog, rather than in the definition of the task.
+	// True if `at` was set in the Headwater catalog rather than in the task definition.
 	Declared bool `json:"declared"`
-	// Whether the deadline is kept.
+	// Whether the deadline is met.
 	State DeadlineState `json:"state"`
-	// The same as a sentence that continues the name, with the cause.
+	// The state and its cause, worded to form a sentence when placed after the name.
 	Reason string `json:"reason"`
-	// `reason` for translation.
+	// `reason` in a translatable form.
 	ReasonPhrase JSON `json:"reasonPhrase"`
 	// The time of the deadline.
 	Due *string `json:"due"`
 	// When the node was ready, or is expected to be.
 	Finish *string `json:"finish"`
-	// Whether it is ready.
+	// Whether the node is ready.
 	Done bool `json:"done"`
-	// The task that holds it up, if any.
+	// The job that is delaying the node, if any.
 	Blame *ChainTask `json:"blame"`
-	// The tasks that have to run, each after those that it waits for.
+	// The jobs that must run, each listed after its dependencies.
 	Tasks []*ChainTask `json:"tasks"`
-	// The tasks that decide `finish`, in order.
+	// The jobs that determine `finish`, in order.
 	CriticalPath []*ChainTask `json:"criticalPath"`
-	// The processes upstream that report no runs. They are assumed to take no time.
+	// The upstream jobs that do not report runs. They are assumed to take no time.
 	Silent []*process `json:"silent"`
-	// The tests that fail on the chain.
+	// The failing tests in the dependency chain.
 	FailedTests []*Finding `json:"failedTests"`
-	// The owners of the tasks, those that have to finish first at the top.
+	// The job owners, starting with those whose jobs must finish first.
 	Owners []*ChainOwner `json:"owners"`
 }
 
-// The core tasks and tables.
+// The jobs and tables that have a deadline or priority.
 type Deadlines struct {
-	// The deadlines: the worst state first, then by priority and time.
+	// The deadlines: worst state first, then by priority and time.
 	Deadlines []*Deadline `json:"deadlines"`
 	// The number of deadlines, including those beyond `first`.
 	TotalCount int `json:"totalCount"`
 	// Whether no limit was reached, and all regions responded.
 	Complete bool `json:"complete"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []*Doubt `json:"doubts"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
-	// Why chains or deadlines are missing, or null if none is.
+	// Why some dependency chains or deadlines are missing, or null if none are.
 	Truncated *Truncation `json:"truncated"`
 	// The regions that did not respond.
 	Gaps []*view.Gap `json:"gaps"`
@@ -217,55 +219,57 @@ type Deadlines struct {
 
 // A change for `declare`.
 type DeclarationInput struct {
-	// What it is about.
+	// What the declaration is about.
 	Kind graph.DeclarationKind `json:"kind"`
 	// What to do.
 	Action graph.DeclarationAction `json:"action"`
-	// The node that has the owner, the description or the tag, or that the flow leads to.
+	// The node that the owner, description or tag belongs to. For an edge, the downstream node.
 	Of *NodeRef `json:"of"`
-	// The data store or column where the flow begins, or the other process of a job.
+	// For an edge, the upstream data store or column. For JOB, the other job.
 	From *NodeRef `json:"from"`
 	// The owner, the text of the description, or the tag as `name` or `name=value`.
 	Value *string `json:"value"`
-	// The reason, for people.
+	// The reason, as free text.
 	Why *string `json:"why"`
 }
 
-// A test of quality as it is defined, whether or not it has run.
+// The definition of a data quality test, whether or not the test has run.
 type DefinedTest struct {
-	// The name of the test, which its results have too.
+	// The name of the test. Its results use the same name.
 	Name string `json:"name"`
-	// What it asserts, such as `not_null`, if that is known.
+	// What the test asserts, such as `not_null`, if known.
 	Kind *string `json:"kind"`
-	// The column that it tests, if any.
+	// The tested column, if any.
 	Column *string `json:"column"`
-	// The columns of this data store that it tests, as far as they are known.
+	// The columns in this data store that the test is known to check.
 	Columns []string `json:"columns"`
-	// Its arguments, such as `values`, `to` and `expression`, and settings such as `where` and `severity`, by name.
+	// The test's arguments, such as `values`, `to` and `expression`, and settings, such as `where` and `severity`, sorted by
+	// name.
 	Arguments []*TestArgument `json:"arguments"`
-	// The query of a singular test, which is listed at each data store that it reads. It is null for other tests.
+	// The query of a singular test, or null for other tests. A singular test is listed on every data store that it reads.
 	SQL *string `json:"sql"`
 }
 
-// A flow between tables that either the lineage or the audit log lacks.
+// An edge between two tables that is missing from either the lineage graph or the audit log.
 type Disagreement struct {
-	// Which of them.
+	// Where the edge is missing.
 	Kind DisagreementKind `json:"kind"`
-	// The source.
+	// The upstream table.
 	From *ReportedName `json:"from"`
 	// The table that was written.
 	To *ReportedName `json:"to"`
-	// The number of jobs that show it.
+	// The number of jobs that show the disagreement.
 	Jobs int `json:"jobs"`
-	// One of them: the ID of a query of Hive, of a DAG of Tez, or of a job of MapReduce.
+	// An example job: the ID of a Hive query, Tez DAG or MapReduce job.
 	Job string `json:"job"`
 }
 
-// One reason why an answer may be short or wrong. A file or a job only counts for the answers whose nodes it mentions, and only in
-// the direction in which it may add a flow. Doubts are today's, regardless of `asOf`. They are sorted by kind. Beyond 100 of one
-// kind, a last one counts the others.
+// A warning that an answer may be incomplete or wrong. A file or job raises a doubt only if it mentions a node in the
+// answer, and only in the direction in which it could add an edge. Doubts always reflect the current state, regardless of
+// `asOf`. They are sorted by kind. If there are more than 100 of one kind, a final doubt gives the number of remaining
+// ones.
 //
-// Readers from whom a policy keeps a tag get the same kinds, without the names of files and jobs.
+// Readers who are restricted by a tag policy get the same kinds of doubts, but without file and job names.
 type Doubt struct {
 	// Identifies where the doubt comes from, such as a file. It is the same in all answers and survives edits of the file, so you
 	// can store it. Several doubts about one file have the same ID.
@@ -276,19 +280,20 @@ type Doubt struct {
 	Rank int `json:"rank"`
 	// Set if your team has accepted the doubt. An accepted doubt still makes `certain` false.
 	Acceptance *DoubtAcceptance `json:"acceptance"`
-	// Its kind.
+	// The kind of doubt.
 	Kind DoubtKind `json:"kind"`
-	// What may be missing, as a sentence without a full stop.
+	// What may be missing, as a sentence without a final period.
 	Message string `json:"message"`
-	// `message` for translation.
+	// `message` in a translatable form.
 	MessagePhrase JSON `json:"messagePhrase"`
-	// What to do about it.
+	// How to resolve the doubt.
 	Remedy string `json:"remedy"`
-	// `remedy` for translation.
+	// `remedy` in a translatable form.
 	RemedyPhrase JSON `json:"remedyPhrase"`
 	// The files to look at.
 	Files []*DoubtFile `json:"files"`
-	// Up to 10 nodes: the job and the data stores that it concerns, a data store and its twin, or what lies beyond the depth.
+	// Up to 10 related nodes: the affected job and data stores, a data store and its duplicate, or the nodes beyond the
+	// requested depth.
 	Nodes []*DoubtNode `json:"nodes"`
 }
 
@@ -310,13 +315,13 @@ type DoubtCause struct {
 	ID string `json:"id"`
 	// The kind of problem.
 	Kind DoubtCauseKind `json:"kind"`
-	// The problem, as a sentence without a full stop.
+	// The problem, as a sentence without a final period.
 	Summary string `json:"summary"`
-	// `summary` for translation.
+	// `summary` in a translatable form.
 	SummaryPhrase JSON `json:"summaryPhrase"`
 	// How to fix the problem.
 	Remedy string `json:"remedy"`
-	// `remedy` for translation.
+	// `remedy` in a translatable form.
 	RemedyPhrase JSON `json:"remedyPhrase"`
 }
 
@@ -336,13 +341,13 @@ type DoubtCauses struct {
 	Gaps []*view.Gap `json:"gaps"`
 }
 
-// A place in a source.
+// A location in a connected source.
 type DoubtFile struct {
-	// The name of the source, if it is known.
+	// The name of the connected source, if known.
 	Source *string `json:"source"`
 	// The path of the file, or the name of the object.
 	Path string `json:"path"`
-	// The line that mentions the table, or that was not understood, if it is known.
+	// The line that mentions the table or could not be parsed, if known.
 	Line *int `json:"line"`
 }
 
@@ -358,7 +363,7 @@ type DoubtInput struct {
 type DoubtNode struct {
 	// See Node.
 	ID string `json:"id"`
-	// Its type.
+	// The node type.
 	Kind NodeKind `json:"kind"`
 	// See Node.
 	Namespace string `json:"namespace"`
@@ -392,57 +397,57 @@ type DoubtPlace struct {
 type Due struct {
 	// The time. It is in the past if the node is late.
 	Time string `json:"time"`
-	// How it is known.
+	// What the due time is based on.
 	Basis DueBasis `json:"basis"`
-	// The same in words.
+	// An explanation of the due time.
 	Why string `json:"why"`
-	// `why` for translation.
+	// `why` in a translatable form.
 	WhyPhrase *JSON `json:"whyPhrase"`
 }
 
-// A problem of a node, or a change.
+// A problem or change found on a node.
 type Finding struct {
-	// The data store or the process.
+	// The data store or the job.
 	Node node `json:"node"`
-	// What it is.
+	// The type of finding.
 	Kind FindingKind `json:"kind"`
-	// When it began.
+	// When the problem began or the change happened.
 	Since string `json:"since"`
-	// When it was over, or null if it is not.
+	// When the problem ended, or null if it is ongoing.
 	Until *string `json:"until"`
-	// What shows it, as a sentence that continues the name of the node.
+	// The evidence, worded to form a sentence when placed after the node's name.
 	Evidence string `json:"evidence"`
-	// `evidence` for translation.
+	// `evidence` in a translatable form.
 	EvidencePhrase *JSON `json:"evidencePhrase"`
-	// The ID of the run that shows it, if any.
+	// The ID of the run that provides the evidence, if any.
 	RunID *string `json:"runId"`
 }
 
-// A reader's claim that a flow is wrong or missing.
+// A reader's claim that an edge is wrong or missing.
 type FlowFlag struct {
 	// The number of the flag, for `resolveFlag`.
 	Number int `json:"number"`
-	// The claim.
+	// Whether the edge is flagged as wrong or as missing.
 	Kind FlowFlagKind `json:"kind"`
-	// The data store where the flow begins, or null if the reader does not know.
+	// The data store where the edge begins, or null if the reader does not know.
 	From *ReportedName `json:"from"`
-	// Its column, if any.
+	// The column in that data store, if any.
 	FromColumn *string `json:"fromColumn"`
-	// The data store that the flow leads to.
+	// The data store that the edge leads to.
 	To *ReportedName `json:"to"`
-	// Its column, if any.
+	// The column in that data store, if any.
 	ToColumn *string `json:"toColumn"`
 	// The reader's reason, if one was given.
 	Why *string `json:"why"`
-	// Who has flagged it.
+	// Who flagged the edge.
 	Who string `json:"who"`
-	// When that was.
+	// When the edge was flagged.
 	At string `json:"at"`
-	// What has become of it.
+	// The review status.
 	State FlowFlagState `json:"state"`
-	// The editor who has resolved it, if any.
+	// The editor who resolved the flag, if any.
 	ResolvedBy *string `json:"resolvedBy"`
-	// When that was.
+	// When the flag was resolved.
 	ResolvedAt *string `json:"resolvedAt"`
 	// The editor's reason, if one was given.
 	Note *string `json:"note"`
@@ -450,9 +455,9 @@ type FlowFlag struct {
 
 // The result of adding or removing a gateway.
 type GatewaysChange struct {
-	// The version of the catalog after the change, or a later one.
+	// The version of the Headwater catalog after the change, or a later one.
 	Version int `json:"version"`
-	// Whether anything has changed. It is false if this gateway knew the gateways to be as requested.
+	// Whether anything changed. False if, according to this gateway, the cluster was already in the requested state.
 	Changed bool `json:"changed"`
 }
 
@@ -475,25 +480,25 @@ type GlobalTableMember struct {
 type GraphChange struct {
 	// What happens to the node.
 	Effect GraphEffect `json:"effect"`
-	// Its kind.
+	// The node type.
 	Kind NodeKind `json:"kind"`
-	// Its region.
+	// The region.
 	Region string `json:"region"`
-	// Its namespace.
+	// The namespace.
 	Namespace string `json:"namespace"`
-	// Its name.
+	// The name.
 	Name string `json:"name"`
 	// The inputs, outputs and columns that differ, such as `+ reads shop.orders`.
 	Details []string `json:"details"`
 }
 
-// Flows between two groups, or between a group and a node.
+// Edges between two groups, or between a group and a node.
 type GroupFlow struct {
 	// The ID of the group or node that the data comes from.
 	From string `json:"from"`
 	// The ID of the group or node that the data goes to. It can be the same group.
 	To string `json:"to"`
-	// The number of flows. In the overview each task counts for itself.
+	// The number of edges. In the overview, each job is counted separately.
 	Count int `json:"count"`
 }
 
@@ -501,19 +506,19 @@ type GroupFlow struct {
 type GroupedGraph struct {
 	// The groups, sorted by ID.
 	Groups []*NodeGroup `json:"groups"`
-	// The flows between groups, and between groups and the members of open groups.
+	// The edges between groups, and between groups and the members of open groups.
 	Flows []*GroupFlow `json:"flows"`
 }
 
-// The problems of some nodes.
+// The problems found on the requested nodes.
 type Health struct {
-	// The nodes that have any, in the order in which they were asked for.
+	// The nodes that have problems, in the order requested.
 	Unhealthy []*NodeHealth `json:"unhealthy"`
 	// Whether all regions responded.
 	Complete bool `json:"complete"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []*Doubt `json:"doubts"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
 	// The regions that did not respond.
 	Gaps []*view.Gap `json:"gaps"`
@@ -521,11 +526,11 @@ type Health struct {
 
 // The number of nodes that were left out of an answer on purpose.
 type Hidden struct {
-	// Data stores that were deleted, mostly staging tables that a job dropped after use. Edges between their neighbours
-	// replace them.
+	// Deleted data stores, mostly staging tables that a job dropped after use. Their neighbors are connected directly
+	// instead.
 	Temporary int `json:"temporary"`
-	// Data stores, or at PROCESS granularity processes, that filters of the catalog hide. Lineage passes through them without
-	// a hop, and edges between their neighbours replace them. In a truncated answer, some may belong to other pages.
+	// Data stores hidden by filters in the Headwater catalog, or hidden jobs at PROCESS granularity. They do not count as
+	// hops, and their neighbors are connected directly instead. In a truncated answer, some may belong to other pages.
 	Unimportant int `json:"unimportant"`
 	// Nodes that do not match the filter in the query.
 	Filtered int `json:"filtered"`
@@ -533,29 +538,30 @@ type Hidden struct {
 
 // A job that is dormant or one-off.
 type IdleJob struct {
-	// Its region.
+	// The region.
 	Region string `json:"region"`
-	// Its namespace.
+	// The namespace.
 	Namespace string `json:"namespace"`
-	// Its name.
+	// The name.
 	Name string `json:"name"`
-	// Its environment, or null for production.
+	// The job's environment, or null for production.
 	Environment *string `json:"environment"`
-	// Its activity before the retirement.
+	// The job's activity before it was retired.
 	Activity Activity `json:"activity"`
-	// When its last run began.
+	// When the job's last run started.
 	LastRunAt *string `json:"lastRunAt"`
 }
 
-// A problem that no other explains.
+// A problem that is not explained by any other problem.
 type Incident struct {
-	// The problem. Its node has the owners to tell.
+	// The underlying problem. Its node lists the owners to notify.
 	Cause *Finding `json:"cause"`
-	// The first 100 of the problems that follow from it.
+	// The first 100 problems that result from the cause.
 	Consequences []*Finding `json:"consequences"`
-	// The number of all of these.
+	// The total number of consequences.
 	ConsequenceCount int `json:"consequenceCount"`
-	// The deadlines that need its node, and are missed or at risk. A failed test and a drop in rows delay none.
+	// The missed or at-risk deadlines that depend on the incident's node. Failed tests and drops in row count never delay a
+	// deadline.
 	Deadlines []*Deadline `json:"deadlines"`
 }
 
@@ -563,7 +569,7 @@ type Incident struct {
 type Layer struct {
 	// The name of the layer.
 	Name string `json:"name"`
-	// The patterns for the names of its data stores.
+	// Name patterns for the layer's data stores.
 	Patterns []string `json:"patterns"`
 	// Whether data may skip the layer.
 	Optional bool `json:"optional"`
@@ -573,36 +579,36 @@ type Layer struct {
 type LayerInput struct {
 	// The name of the layer.
 	Name string `json:"name"`
-	// Patterns for the names of its data stores, in which * matches any text and case is ignored. A pattern matches the whole
-	// name, or the rest after any dot or slash: `stg_*` and `staging.*` both match `shop.staging.stg_orders`.
+	// Case-insensitive name patterns for the layer's data stores, where * matches any text. A pattern can match the whole
+	// name, or the part after any dot or slash. For example, `stg_*` and `staging.*` both match `shop.staging.stg_orders`.
 	Patterns []string `json:"patterns"`
 	// Whether data may skip the layer.
 	Optional bool `json:"optional"`
 }
 
-// The layers of the warehouse, for the report `layers`. It has either a preset or layers.
+// The warehouse layers used by the `layers` report: either a preset or a list of layers.
 type Layering struct {
 	// The name of the preset, or null.
 	Preset *string `json:"preset"`
-	// The layers, in the direction of the data.
+	// The layers, from upstream to downstream.
 	Layers []*Layer `json:"layers"`
 }
 
-// How the lineage of tables compares with the files that queries have read and written.
+// A comparison of table-level lineage with the files that queries read and wrote.
 type LineageCheck struct {
-	// The beginning of the first day that is compared. It is later than asked for if the retention ends before.
+	// The start of the first day compared. This is later than you requested if the range exceeds the retention period.
 	From string `json:"from"`
 	// The number of jobs that have read and written files of known tables. If it is 0, nothing was compared.
 	Jobs int `json:"jobs"`
-	// The number of folders that belong to no known table.
+	// The number of directories that do not belong to a known table.
 	UnknownFolders int `json:"unknownFolders"`
-	// The flows that only one side has, those with the most jobs first.
+	// The edges found only in the lineage graph or only in the audit log, highest job count first.
 	Disagreements []*Disagreement `json:"disagreements"`
-	// Whether all regions responded, and `disagreements` was not cut at 10,000.
+	// Whether all regions responded, and `disagreements` was not truncated at 10,000.
 	Complete bool `json:"complete"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []*Doubt `json:"doubts"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
 	// The regions that did not respond.
 	Gaps []*view.Gap `json:"gaps"`
@@ -613,85 +619,88 @@ type LineageCheck struct {
 type LineageFilter struct {
 	// Include only nodes in these namespaces.
 	Namespaces []string `json:"namespaces"`
-	// Include only nodes of these regions.
+	// Include only nodes in these regions.
 	Regions []string `json:"regions"`
-	// Include only data stores of these kinds. This does not affect processes.
+	// Include only data stores of these kinds. This does not affect jobs.
 	DataStoreKinds []string `json:"dataStoreKinds"`
-	// Include only processes of these kinds. This does not affect data stores.
+	// Include only jobs of these kinds. This does not affect data stores.
 	ProcessKinds []string `json:"processKinds"`
-	// Include only data stores on these platforms. This does not affect processes.
+	// Include only data stores on these platforms. This does not affect jobs.
 	Platforms []string `json:"platforms"`
 	// Include only nodes with one of these owners.
 	Owners []string `json:"owners"`
 	// Include only nodes with one of these tags, each written as `name` or `name=value`. Propagated tags count.
 	Tags []string `json:"tags"`
-	// Follow only flows that pass one of these operators: SCAN (all flows), JOIN, FILTER, AGGREGATE, WINDOW, SORT or
-	// PROJECT. Flows without known kinds of dependency are always followed, such as those between a process that writes a
-	// data store and one that reads it.
+	// Follow only edges that pass through one of these operators: SCAN (all edges), JOIN, FILTER, AGGREGATE, WINDOW, SORT or
+	// PROJECT. Edges with unknown dependency kinds are always followed. An example is the edge from a job that writes a data
+	// store to a job that reads it.
 	Operators []string `json:"operators"`
-	// Follow only flows that one of these origins reports, for example `openlineage` or `declared`. Case matters.
+	// Follow only edges that one of these origins reports, for example `openlineage` or `declared`. Case matters.
 	Origins []string `json:"origins"`
-	// Whether to continue behind nodes that do not match. If false, nodes that are reachable only through them are left out,
-	// too.
+	// Whether to continue past nodes that do not match. If false, nodes that are reachable only through them are also
+	// omitted.
 	PassThrough *bool `json:"passThrough"`
-	// Whether to include the nodes that filters of the catalog hide; see `hidden.unimportant`.
+	// Whether to include nodes that are hidden by filters in the Headwater catalog. See `hidden.unimportant`.
 	ShowUnimportant *bool `json:"showUnimportant"`
-	// If false, lineage ends before deleted data stores. If true, they are nodes that do not match: each takes a hop, and is
-	// counted in `hidden.filtered`. Default: lineage passes through them without a hop; see `hidden.temporary`.
+	// If false, lineage stops before deleted data stores. If true, they are treated as nodes that do not match: each counts
+	// as a hop and is counted in `hidden.filtered`. By default, lineage passes through them without counting a hop. See
+	// `hidden.temporary`.
 	ThroughDeleted *bool `json:"throughDeleted"`
-	// Leave out dormant and one-off flows, and what only they lead to. Default: false.
+	// Omit dormant and one-off edges, and nodes that are reachable only through them. Default: false.
 	ActiveOnly *bool `json:"activeOnly"`
-	// Only nodes of these environments. `production` selects those that have none.
+	// Include only nodes in these environments. `production` selects nodes that have no environment.
 	Environments []string `json:"environments"`
 }
 
-// A run with the data stores that it has used. For a failed or open run, these are the ones that it set out to use.
+// A run and the data stores that it used. For a failed or unfinished run, these are the data stores that it intended to
+// use.
 type LineageRun struct {
-	// Its process.
+	// The run's job.
 	Process *process `json:"process"`
 	// The ID that the producer gave the run.
 	RunID string `json:"runId"`
 	// START, COMPLETE, FAIL or ABORT.
 	State string `json:"state"`
-	// The time of its earliest event.
+	// The time of the run's earliest event.
 	StartedAt string `json:"startedAt"`
-	// When it ended, or null if it has not.
+	// When the run ended, or null if it has not ended.
 	EndedAt *string `json:"endedAt"`
-	// What it has read.
+	// What the run read.
 	Inputs []*RunData `json:"inputs"`
-	// What it has written.
+	// What the run wrote.
 	Outputs []*RunData `json:"outputs"`
 }
 
-// Why one of many look-ups has failed.
+// Why one lookup in a batch failed.
 type LookupFailure struct {
 	// BAD_INPUT, NOT_FOUND, AMBIGUOUS or UNAVAILABLE, with the same meanings as in the errors of a request.
 	Code string `json:"code"`
-	// The reason, in words.
+	// A human-readable explanation.
 	Message string `json:"message"`
-	// The IDs of the nodes that an ambiguous name matches, or of those that are similar to an unknown short name.
+	// The IDs of the nodes that match an ambiguous name, or that resemble an unknown short name.
 	Candidates []string `json:"candidates"`
 }
 
 // Which materialized views serve queries.
 type MaterializedViewUsage struct {
-	// The beginning of the first day that is counted. It is later than asked for if the retention ends before.
+	// The start of the first day counted. This is later than you requested if the range exceeds the retention period.
 	From string `json:"from"`
-	// The views that were chosen, the most chosen first, and the other materialized views of their namespaces.
+	// The materialized views that databases used to answer queries, most used first, and the other materialized views in the
+	// same namespaces.
 	Views []*ServingView `json:"views"`
-	// Whether all regions responded, and `views` was not cut at 10,000.
+	// Whether all regions responded, and `views` was not truncated at 10,000.
 	Complete bool `json:"complete"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []*Doubt `json:"doubts"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
 	// The regions that did not respond.
 	Gaps []*view.Gap `json:"gaps"`
 }
 
-// A group of data stores, columns or processes.
+// A group of data stores, columns or jobs.
 type NodeGroup struct {
-	// Identifies the group in `open` and in flows. It stays the same as long as the names do.
+	// Identifies the group in `open` and `flows`. The ID is stable as long as the names stay the same.
 	ID string `json:"id"`
 	// What the members have in common, for example the name of a database. It is empty for nodes without owners, tags or application.
 	Name string `json:"name"`
@@ -703,41 +712,51 @@ type NodeGroup struct {
 	Namespace *string `json:"namespace"`
 	// The parts of the name that the members have in common, such as database and schema.
 	Path []string `json:"path"`
-	// The number of members. In the overview only data stores with flows count. If several regions report some of them, it is
-	// the number of the region that reports most.
+	// The number of members. The overview counts only data stores that have edges. If several regions report members, this
+	// is the highest count from any one region.
 	Count int `json:"count"`
-	// Whether the group is open. Its other members are then shown, and `count` has only those that exceed the limit.
+	// Whether the group is open. An open group's members are shown individually, and `count` includes only the members
+	// beyond the limit.
 	Open bool `json:"open"`
 }
 
-// The problems of one node.
+// The problems found on one node.
 type NodeHealth struct {
-	// The ID as it was asked for.
+	// The node ID, as given in the request.
 	ID string `json:"id"`
-	// The problems, the oldest first. A data store also has those of the processes that write it, and a column those of its data store.
+	// The problems, oldest first. A data store inherits the problems of the jobs that write it, and a column inherits the
+	// problems of its data store.
 	Problems []*Finding `json:"problems"`
 }
 
-// Two nodes for `reaches`. If one is a column, flows are followed by column, and a flow that is only known between data
-// stores connects all their columns. A process can only be paired with another process.
+// A pair of nodes for `reaches`. If either node is a column, the search follows column-level lineage, and treats a
+// table-level edge as connecting all columns of its two data stores. A job can only be paired with another job.
 type NodePair struct {
-	// Where the data would come from.
+	// The candidate upstream node.
 	From *NodeRef `json:"from"`
-	// Where it would arrive.
+	// The candidate downstream node.
 	To *NodeRef `json:"to"`
 }
 
-// Identifies a node, either by `id` alone, or by `namespace` and `name`. Set `column`, `region` or `kind` if the name
-// would otherwise match several nodes, which is an AMBIGUOUS error. Aliases are resolved. If a data store has no such
-// column, the NOT_FOUND error suggests similar column names.
+// Identifies a node, either by `id` alone or by `namespace` and `name`. A name that matches several nodes causes an
+// AMBIGUOUS error; set `column`, `region` or `kind` to narrow it down. Aliases are resolved. If the column does not exist,
+// the NOT_FOUND error suggests similar column names.
 //
-// In a query, `name` without `namespace` is a short name: the last parts of a name (`users`), with a column
-// (`crm.users.email`, `users#email`), a column alone, or a namespace, a space and a name. Case is ignored. It finds only
-// nodes that exist today. The extension `candidates` of the error lists the choices if there are several, and similar names
-// if there is none. Mutations take no short names.
+// In a query, a `name` without a `namespace` is a short name. A short name can be:
+//
+// - The end of a name (`users`).
+//
+// - The end of a name, followed by a column (`crm.users.email`, `users#email`).
+//
+// - A column name alone.
+//
+// - A namespace and a name, separated by a space.
+//
+// Short names are case-insensitive and only match nodes that currently exist. If several nodes match, the error's
+// `candidates` extension lists them. If no node matches, it lists similar names. Mutations do not accept short names.
 type NodeRef struct {
-	// The ID that another answer returned. No other field may be set with it. The ID of a node of the past means the node as
-	// it was then, unless `asOf` is set.
+	// A node ID from an earlier answer. It cannot be combined with other fields. An ID from a historical answer refers to
+	// the node as it was at that time, unless you set `asOf`.
 	ID *string `json:"id"`
 	// The region that reported the name. Default: any region.
 	Region *string `json:"region"`
@@ -751,61 +770,62 @@ type NodeRef struct {
 	Kind *NodeKind `json:"kind"`
 }
 
-// What one source reports about a node.
+// What one system or person reports about a node.
 type NodeSource struct {
 	// The system, as in FlowSource.
 	Origin string `json:"origin"`
-	// What kind of source it is.
+	// The kind of evidence.
 	Authority Authority `json:"authority"`
-	// Its own name for the node, or that of the process whose output the data store is.
+	// The system's own name for the node, or the name of the job that writes the data store.
 	Name *ReportedName `json:"name"`
-	// Why `name` is a name of this job, or null if it is the job's own.
+	// Why Headwater treats `name` as referring to this job, or null if it is the job's own name.
 	Evidence *string `json:"evidence"`
-	// What it reports now. That is nothing once it has deleted the node, or other reports have overtaken it.
+	// The facts that the system currently reports. Empty once the system has deleted the node, or other information has
+	// superseded its own.
 	Facts []Fact `json:"facts"`
-	// Those of `facts` for which the node has another source's value.
+	// The entries in `facts` for which Headwater uses another system's value.
 	Overruled []Fact `json:"overruled"`
-	// Since when it has reported what it does now.
+	// When the system started reporting its current information.
 	Since *string `json:"since"`
-	// Since when it has been history, or null.
+	// When this information stopped being current, or null if it is still current.
 	Until *string `json:"until"`
 }
 
-// A message for one receiver. Its texts are plain, without markup.
+// A message for one receiver, in plain text without markup.
 type Notification struct {
-	// Identifies the message, and stays the same if it is repeated.
+	// Identifies the message. The key stays the same if the message is resent.
 	Key string `json:"key"`
-	// The same for all messages of one incident.
+	// An identifier shared by all messages about the same incident.
 	Incident string `json:"incident"`
 	// What the message is about.
 	Status NotificationStatus `json:"status"`
-	// The event of the cause.
+	// The type of event that caused the message.
 	Event NotificationEvent `json:"event"`
-	// The node of the cause. Names are cut after 200 bytes.
+	// The node where the cause occurred. Names are truncated to 200 bytes.
 	Node *ReportedName `json:"node"`
-	// When that happened which the message reports.
+	// When the event happened.
 	Time string `json:"time"`
 	// The headline.
 	Title string `json:"title"`
 	// The evidence for the cause, and the first consequences.
 	Lines []string `json:"lines"`
-	// The URL of the picture of the cause.
+	// The URL that opens the lineage graph around the cause.
 	Link string `json:"link"`
 	// The name of the receiver.
 	Receiver string `json:"receiver"`
-	// The names of the first 20 rules that ask for it.
+	// The names of the first 20 rules that triggered the message.
 	Rules []string `json:"rules"`
 }
 
-// A message with the state of its delivery.
+// A message and its delivery status.
 type NotificationDelivery struct {
 	// The message.
 	Message *Notification `json:"message"`
-	// How far its delivery is.
+	// The delivery status.
 	State NotificationDeliveryState `json:"state"`
-	// When it was made.
+	// When the message was created.
 	QueuedAt string `json:"queuedAt"`
-	// How often sending it was begun.
+	// The number of delivery attempts started.
 	Attempts int `json:"attempts"`
 	// Why the last attempt failed, or null.
 	Error *string `json:"error"`
@@ -813,31 +833,31 @@ type NotificationDelivery struct {
 
 // What a rule would have sent.
 type NotificationDryRun struct {
-	// When the time begins that was examined.
+	// The start of the examined time range.
 	From string `json:"from"`
-	// The last messages, the oldest first.
+	// The most recent messages, oldest first.
 	Messages []*Notification `json:"messages"`
-	// The number of all messages.
+	// The total number of messages.
 	TotalCount int `json:"totalCount"`
-	// Whether all regions have answered, and the rule covers no more nodes than are examined.
+	// Whether all regions responded and all nodes covered by the rule were examined.
 	Complete bool `json:"complete"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []*Doubt `json:"doubts"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
-	// The regions that have not answered.
+	// The regions that did not respond.
 	Gaps []*view.Gap `json:"gaps"`
 }
 
 // A receiver of notifications.
 type NotificationReceiver struct {
-	// The name by which rules refer to it.
+	// The name that rules use to refer to the receiver.
 	Name string `json:"name"`
-	// Its protocol.
+	// The receiver's protocol.
 	Kind NotificationReceiverKind `json:"kind"`
-	// The number of messages that wait.
+	// The number of messages waiting to be sent.
 	Pending int `json:"pending"`
-	// When it last accepted a message, or null if it never has.
+	// When the receiver last accepted a message, or null if it never has.
 	LastSuccess *string `json:"lastSuccess"`
 	// When a request last failed, or null if none has.
 	LastFailure *string `json:"lastFailure"`
@@ -845,7 +865,7 @@ type NotificationReceiver struct {
 	LastError *string `json:"lastError"`
 }
 
-// A rule that sends events of nodes to a receiver.
+// A rule that notifies a receiver of events on selected nodes.
 type NotificationRule struct {
 	// The name of the rule.
 	Name string `json:"name"`
@@ -855,7 +875,7 @@ type NotificationRule struct {
 	Match *catalog.Pattern `json:"match"`
 	// The owner of the nodes, or null for any.
 	Owner *string `json:"owner"`
-	// Whether the events of everything upstream count too.
+	// Whether to include events from all upstream nodes.
 	Upstream bool `json:"upstream"`
 	// The events.
 	Events []NotificationEvent `json:"events"`
@@ -863,19 +883,19 @@ type NotificationRule struct {
 	Receiver string `json:"receiver"`
 	// Who changed the rule last.
 	Who string `json:"who"`
-	// When that was. The rule ignores what began earlier.
+	// When the rule was last changed. The rule ignores anything that began earlier.
 	Since string `json:"since"`
 }
 
-// A rule for notifications. Set either `of`, or `match` and `owner`, of which one is enough.
+// A notification rule. Set either `of`, or at least one of `match` and `owner`.
 type NotificationRuleInput struct {
-	// One data store or process. The processes that write a data store count as a part of it.
+	// A single data store or job to watch. Watching a data store includes the jobs that write it.
 	Of *NodeRef `json:"of"`
-	// The data stores and processes that match. A data store has the tags of its columns.
+	// Watch the data stores and jobs that match this pattern. Column tags count as tags of their data store.
 	Match *catalog.Pattern `json:"match"`
-	// The data stores and processes of this owner.
+	// Watch the data stores and jobs with this owner.
 	Owner *string `json:"owner"`
-	// Whether the events of everything upstream count too.
+	// Whether to include events from all upstream nodes.
 	Upstream bool `json:"upstream"`
 	// The events. Default: all.
 	Events []NotificationEvent `json:"events"`
@@ -883,7 +903,7 @@ type NotificationRuleInput struct {
 	Receiver string `json:"receiver"`
 }
 
-// An operator that a flow passes.
+// An operator that the data passes through along an edge.
 type Operator struct {
 	// The type of the operator, as in PlanNode.operator.
 	Kind string `json:"kind"`
@@ -891,30 +911,30 @@ type Operator struct {
 	Snippet *string `json:"snippet"`
 }
 
-// A flow that a producer reported, but that does not count. Its ends are named as it was reported: the namespace, the name
-// and, after #, the column. They may not exist.
+// An edge that a producer reported but Headwater ignores. Each end is named as reported: the namespace, the name, and then
+// # and the column. These nodes may not exist.
 type OverruledFlow struct {
 	// The input.
 	From string `json:"from"`
 	// The output.
 	To string `json:"to"`
-	// The kinds of dependency.
+	// The dependency kinds.
 	Kinds []graph.Kinds `json:"kinds"`
 }
 
-// The whole graph in groups.
+// The whole graph, combined into groups.
 type Overview struct {
 	// The groups, sorted by ID.
 	Groups []*NodeGroup `json:"groups"`
 	// The members of open groups, sorted by name.
 	DataStores []*dataStore `json:"dataStores"`
-	// The flows between them.
+	// The edges between the groups and data stores.
 	Flows []*GroupFlow `json:"flows"`
 	// Whether all regions responded.
 	Complete bool `json:"complete"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []*Doubt `json:"doubts"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
 	// The regions that did not respond.
 	Gaps []*view.Gap `json:"gaps"`
@@ -922,13 +942,13 @@ type Overview struct {
 
 // Where a page is in its list.
 type PageInfo struct {
-	// Whether there are elements after this page.
+	// Whether there are items after this page.
 	HasNextPage bool `json:"hasNextPage"`
-	// Whether there are elements before this page.
+	// Whether there are items before this page.
 	HasPreviousPage bool `json:"hasPreviousPage"`
-	// The cursor of the first element, or null on an empty page.
+	// The cursor of the first item, or null on an empty page.
 	StartCursor *string `json:"startCursor"`
-	// The cursor of the last element, which is the value of `after` for the next page. It is null on an empty page.
+	// The cursor of the last item, which is the value of `after` for the next page. It is null on an empty page.
 	EndCursor *string `json:"endCursor"`
 }
 
@@ -938,15 +958,16 @@ type Partition struct {
 	Name string `json:"name"`
 	// When a run first wrote the partition.
 	CreatedAt *string `json:"createdAt"`
-	// When it was last written, or first listed by a catalog. It is null if that was before the retention of runs.
+	// When the partition was last written, or first listed by a database catalog. Null if that time is outside the run
+	// retention period.
 	WrittenAt *string `json:"writtenAt"`
-	// The ID of the process behind that write, if known.
+	// The ID of the job that last wrote the partition, if known.
 	WrittenBy *string `json:"writtenBy"`
-	// The ID of its run.
+	// The ID of the run that last wrote the partition.
 	RunID *string `json:"runId"`
-	// When its first write was due, if known.
+	// When the partition's first write was due, if known.
 	ExpectedBy *string `json:"expectedBy"`
-	// How `expectedBy` is known.
+	// What `expectedBy` is based on.
 	ExpectedBasis *DueBasis `json:"expectedBasis"`
 }
 
@@ -964,37 +985,39 @@ type PlanNode struct {
 	Snippet *string `json:"snippet"`
 }
 
-// A policy restricts a tag: only admins and those that it names see the nodes that have the tag. See `Node.restricted`.
+// A policy restricts a tag. Only admins and the groups and identities in the policy can see nodes with that tag. See
+// `Node.restricted`.
 type Policy struct {
-	// The name of the tag, in lower case.
+	// The name of the tag, in lowercase.
 	Tag string `json:"tag"`
 	// The groups whose members may see the tag.
 	Groups []string `json:"groups"`
-	// Who else may, by their names in the audit trail, such as `ann@example.com` or `token airflow`, or as `id ID` with their ID at the OpenID provider.
+	// Other identities that may see the tag. Each is a name as it appears in the audit trail, such as `ann@example.com` or
+	// `token airflow`, or `id ID` with the ID from the OpenID provider.
 	Identities []string `json:"identities"`
 	// The reason for the policy, or an empty string.
 	Why string `json:"why"`
 }
 
-// Two data stores of a region that are probably one. `setAlias` with `from` and `to` confirms it.
+// Two data stores in the same region that are probably duplicates. To merge them, call `setAlias` with `from` and `to`.
 type ProbableDuplicate struct {
 	// The name that would become an alias.
 	From *ReportedName `json:"from"`
 	// The name that would remain.
 	To *ReportedName `json:"to"`
-	// What they have in common, for people.
+	// An explanation of what the two data stores have in common.
 	Reason string `json:"reason"`
 }
 
-// Pairs of data stores that are probably one.
+// Pairs of data stores that are probably duplicates.
 type ProbableDuplicates struct {
 	// The pairs, sorted by `from`.
 	Pairs []*ProbableDuplicate `json:"pairs"`
 	// False if there are more pairs than `first`, more than 50,000 data stores to compare, or a region did not respond.
 	Complete bool `json:"complete"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []*Doubt `json:"doubts"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
 }
 
@@ -1018,63 +1041,66 @@ type Reachability struct {
 	Answer Reach `json:"answer"`
 	// The number of hops on the shortest path that was found, or null unless the answer is YES.
 	Distance *int `json:"distance"`
-	// Up to 10 reasons why a path may be missing downstream of `from` or upstream of `to`. Only UNKNOWN has any.
+	// Up to 10 reasons why a path may be missing downstream of `from` or upstream of `to`. Empty unless the answer is
+	// UNKNOWN.
 	Doubts []*Doubt `json:"doubts"`
 	// Why the pair could not be examined, for example because one of its nodes was not found.
 	Error *LookupFailure `json:"error"`
 }
 
-// What one query has read of one data store.
+// What one query read from one data store.
 type Read struct {
 	// When the query ran.
 	Time string `json:"time"`
-	// The user of the database. It is empty if the log has none.
+	// The database user. Empty if the log does not name a user.
 	User string `json:"user"`
 	// The data store.
 	DataStore *ReportedName `json:"dataStore"`
-	// The view that the query names instead of the data store, if any, or `a guessed schema` if it names no schema that has it.
+	// The view through which the query read the data store, if any. The value is `a guessed schema` if the query does not
+	// name a database schema that contains the data store.
 	Through *string `json:"through"`
-	// The tags for which the read was kept, each written as `name` or `name=value`.
+	// The tags that caused the read to be recorded, each as `name` or `name=value`.
 	Tags []string `json:"tags"`
-	// The columns that it is known to have read, in lower case.
+	// The columns that the query is known to have read, in lowercase.
 	Columns []string `json:"columns"`
-	// Whether it has read no others.
+	// Whether `columns` lists every column that the query read.
 	AllColumnsKnown bool `json:"allColumnsKnown"`
-	// The first 2,000 bytes of its SQL, with '?' for strings and 0 for numbers.
+	// The first 2,000 bytes of the SQL, with strings replaced by '?' and numbers by 0.
 	Statement string `json:"statement"`
 }
 
-// The reads of one user of one data store.
+// A summary of one user's reads from one data store.
 type Reader struct {
-	// The user of the database. It is empty if the log has none.
+	// The database user. Empty if the log does not name a user.
 	User string `json:"user"`
 	// The data store.
 	DataStore *ReportedName `json:"dataStore"`
-	// The tags for which the last read was kept.
+	// The tags that caused the last read to be recorded.
 	Tags []string `json:"tags"`
 	// The number of queries.
 	Reads int `json:"reads"`
-	// The time of the last one.
+	// The time of the last read.
 	LastRead string `json:"lastRead"`
 }
 
 // Who has read tagged data stores.
 type Reads struct {
-	// The beginning of the time range. It is later than asked for if the retention ends before.
+	// The start of the time range. This is later than you requested if the range exceeds the retention period.
 	From string `json:"from"`
-	// Whether the data store in `of` has an audited tag now. If not, its reads are not being kept. It is null without `of`.
+	// Whether the data store in `of` currently has an audited tag. If not, its reads are not being recorded. Null if you
+	// omit `of`.
 	Audited *bool `json:"audited"`
-	// The sums by user and data store for the whole time range, the most reads first.
+	// Totals per user and data store for the whole time range, highest read count first.
 	Readers []*Reader `json:"readers"`
-	// A page of the single reads, the newest first.
+	// A page of individual reads, newest first.
 	Reads []*Read `json:"reads"`
-	// The value of `after` for the next page, or null on the last.
+	// The value to pass as `after` to get the next page. Null on the last page.
 	Next *string `json:"next"`
-	// Whether all regions responded, and `readers` was not cut at 10,000.
+	// Whether all regions responded, and `readers` was not truncated at 10,000.
 	Complete bool `json:"complete"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []*Doubt `json:"doubts"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
 	// The regions that did not respond.
 	Gaps []*view.Gap `json:"gaps"`
@@ -1086,28 +1112,28 @@ type Receipt struct {
 	Position string `json:"position"`
 }
 
-// What changed last.
+// The most recent changes to the lineage graph.
 type RecentChanges struct {
-	// The changes, the latest first.
+	// The changes, latest first.
 	Changes []*recentChange `json:"changes"`
 	// Whether all regions responded.
 	Complete bool `json:"complete"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []*Doubt `json:"doubts"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
 	// The regions that did not respond.
 	Gaps []*view.Gap `json:"gaps"`
 }
 
-// A table about the whole graph.
+// An analysis of the whole graph, in table form.
 type Report struct {
-	// Whether there is a result. If not, the first one is being computed: all lists are empty, `complete` is false, and the
-	// client should ask again.
+	// Whether a result is available. If false, the first result is still being computed: all lists are empty, `complete` is
+	// false, and you should retry later.
 	Ready bool `json:"ready"`
 	// Whether a newer result is being computed.
 	Computing bool `json:"computing"`
-	// The time of the state of the graph that the result describes. It is null unless `ready`.
+	// The point in time that the result describes. Null unless `ready` is true.
 	Time *string `json:"time"`
 	// The seconds since `time`.
 	AgeSeconds *float64 `json:"ageSeconds"`
@@ -1115,7 +1141,7 @@ type Report struct {
 	Summary []*ReportFigure `json:"summary"`
 	// The label of the one figure of `summary` that answers the report's question, if there is one.
 	Headline *string `json:"headline"`
-	// What could not be known, in sentences.
+	// Notes on anything that the report could not determine.
 	Notes []string `json:"notes"`
 	// The kinds of rows that the report can have.
 	Kinds []*ReportKind `json:"kinds"`
@@ -1123,19 +1149,19 @@ type Report struct {
 	Columns []*ReportColumn `json:"columns"`
 	// A page of the rows that the filters select.
 	Rows []*ReportRow `json:"rows"`
-	// The value of `after` for the next page, or null on the last.
+	// The value to pass as `after` to get the next page. Null on the last page.
 	Next *string `json:"next"`
 	// The number of rows on all pages.
 	TotalCount int `json:"totalCount"`
-	// The number of further rows of the selected kinds that were found, but are too many to be listed.
+	// The number of additional rows of the selected kinds that were omitted because there are too many to list.
 	OmittedCount int `json:"omittedCount"`
-	// The number of selected rows that are findings. Omitted ones count unless a namespace or an owner is selected.
+	// The number of selected rows that are findings. This includes omitted rows, unless you filter by namespace or owner.
 	FindingCount int `json:"findingCount"`
 	// Whether everything was examined, no row is omitted, and all regions responded.
 	Complete bool `json:"complete"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []*Doubt `json:"doubts"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
 	// The regions that did not respond.
 	Gaps []*view.Gap `json:"gaps"`
@@ -1145,15 +1171,15 @@ type Report struct {
 type ReportColumn struct {
 	// The value for `sort`.
 	Key string `json:"key"`
-	// The title, for people.
+	// The display title.
 	Title string `json:"title"`
 	// The type of its values.
 	Type ReportValueType `json:"type"`
 }
 
-// A figure about a whole report.
+// A summary figure for a whole report.
 type ReportFigure struct {
-	// What it measures.
+	// What the figure measures.
 	Label string `json:"label"`
 	// The type of the value.
 	Type ReportValueType `json:"type"`
@@ -1161,21 +1187,21 @@ type ReportFigure struct {
 	Value *ReportValue `json:"value"`
 }
 
-// A report that can be asked for.
+// An available report.
 type ReportInfo struct {
 	// The name for `Query.report`.
 	Name string `json:"name"`
-	// The title, for people.
+	// The display title.
 	Title string `json:"title"`
-	// What it shows.
+	// What the report shows.
 	Description string `json:"description"`
-	// Its options.
+	// The report's options.
 	Options []*ReportOption `json:"options"`
 }
 
 // A kind of row, such as the rule that found it.
 type ReportKind struct {
-	// The name, in lower case.
+	// The name, in lowercase.
 	Name string `json:"name"`
 	// What such a row means.
 	Description string `json:"description"`
@@ -1183,19 +1209,19 @@ type ReportKind struct {
 	Finding bool `json:"finding"`
 }
 
-// A setting of a report.
+// A report option.
 type ReportOption struct {
 	// The name of the option.
 	Name string `json:"name"`
-	// What it does.
+	// What the option does.
 	Description string `json:"description"`
-	// The value that it has unless it is set.
+	// The default value.
 	Default string `json:"default"`
-	// The values that it can have. If the list is empty, it is a whole number.
+	// The allowed values. If the list is empty, the option takes a whole number.
 	Choices []string `json:"choices"`
 }
 
-// A value for an option of a report.
+// A value for a report option.
 type ReportOptionInput struct {
 	// The name of the option.
 	Name string `json:"name"`
@@ -1209,45 +1235,45 @@ type ReportRow struct {
 	Kind string `json:"kind"`
 	// The node that the row is about, or null if it is about a group, such as the nodes of one owner.
 	Node node `json:"node"`
-	// The name of the node, followed by # and the path for a column, or the name of the group.
+	// The name of the node or group. For a column, the name is followed by # and the column path.
 	Name string `json:"name"`
 	// The namespace of the node or the group, if it has one.
 	Namespace *string `json:"namespace"`
 	// Why the row is in the report, as a sentence.
 	Reason string `json:"reason"`
-	// The nodes that lead to the finding, in the direction of the data. It may be empty.
+	// The nodes that lead to the finding, from upstream to downstream. The list may be empty.
 	Path []node `json:"path"`
 	// A value for each of `Report.columns`.
 	Cells []*ReportValue `json:"cells"`
 }
 
-// The selected reports of one client and source in one region.
+// The selected records from one client and one `source` in one region.
 type ReportSender struct {
 	// The region.
 	Region string `json:"region"`
-	// The identity, such as `token airflow`. It is null for what the server has read itself.
+	// The client's identity, such as `token airflow`. Null for data that the server read itself.
 	Client *string `json:"client"`
-	// The source, as `retract` takes it.
+	// Where the records came from, in the format of the `source` argument of `retract`.
 	Source string `json:"source"`
-	// The number of reports.
+	// The number of records.
 	Reports int `json:"reports"`
-	// When the first one arrived.
+	// When the first record arrived.
 	FirstArrival string `json:"firstArrival"`
-	// When the last one arrived.
+	// When the last record arrived.
 	LastArrival string `json:"lastArrival"`
 }
 
-// A value in a report. If it is not known, it has neither a text nor a number.
+// A value in a report. If the value is unknown, both `text` and `number` are null.
 type ReportValue struct {
 	// The value, if its type is TEXT.
 	Text *string `json:"text"`
-	// The value, if it has another type.
+	// The value, if its type is not TEXT.
 	Number *float64 `json:"number"`
 	// Whether the value is an estimate.
 	Estimated bool `json:"estimated"`
 }
 
-// A name of a node in the form in which a producer reported it.
+// A node name, exactly as a producer reported it.
 type ReportedName struct {
 	// The ID of the name.
 	ID string `json:"id"`
@@ -1265,55 +1291,55 @@ type Retirement struct {
 	Applied bool `json:"applied"`
 	// The number of jobs.
 	Count int `json:"count"`
-	// The first of them, those that have not run for longest first.
+	// Up to `first` of the jobs, longest idle first.
 	Jobs []*IdleJob `json:"jobs"`
-	// The number of selected jobs that stay because they have created a view.
+	// The number of selected jobs that are kept because they created a view.
 	Spared int `json:"spared"`
-	// The regions that have not responded. After `apply`, repeat the change for them.
+	// The regions that did not respond. If you used `apply`, repeat the change for these regions.
 	Gaps []*view.Gap `json:"gaps"`
 }
 
-// What a retraction has done, or would do.
+// The result or preview of a retraction.
 type Retraction struct {
 	// False for a preview.
 	Applied bool `json:"applied"`
-	// The number of selected reports. A report is what one message says about one job or data store.
+	// The number of selected records. A record is what one message says about one job or data store.
 	Reports int `json:"reports"`
-	// How many of the reports were selected by their event time, because their arrival is not on record.
+	// The number of records that were selected by event time because their arrival time is unknown.
 	Estimated int `json:"estimated"`
-	// Who sent the other reports.
+	// Who sent the records that have a known arrival time.
 	Senders []*ReportSender `json:"senders"`
-	// The number of jobs and data stores that return.
+	// The number of jobs and data stores that are restored.
 	Added int `json:"added"`
-	// The number of jobs and data stores whose own current report changes.
+	// The number of jobs and data stores whose own current record changes.
 	Changed int `json:"changed"`
 	// The number of jobs and data stores that disappear.
 	Deleted int `json:"deleted"`
-	// The first of these changes, deletions first. Changes of past lineage and of runs are not listed.
+	// Up to `first` of the changes, starting with deletions. Changes to historical lineage and to runs are not listed.
 	Changes []*GraphChange `json:"changes"`
-	// What can't be restored exactly, in words.
+	// Notes on anything that cannot be restored exactly.
 	Caveats []string `json:"caveats"`
-	// The regions that have not responded. After `apply`, repeat the retraction for them.
+	// The regions that did not respond. If you used `apply`, repeat the retraction for these regions.
 	Gaps []*view.Gap `json:"gaps"`
 }
 
 // Why a node is late or wrong.
 type RootCause struct {
-	// The node that was asked about.
+	// The requested node.
 	Root node `json:"root"`
-	// The findings upstream that no other finding explains, the most likely first.
+	// The findings upstream that no other finding explains, most likely first.
 	Suspects []*RootCauseSuspect `json:"suspects"`
 	// The number of suspects, including those beyond `first`.
 	SuspectCount int `json:"suspectCount"`
-	// The number of data stores and processes that were examined.
+	// The number of data stores and jobs that were examined.
 	Examined int `json:"examined"`
 	// Whether the limit was not reached, and all regions responded.
 	Complete bool `json:"complete"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []*Doubt `json:"doubts"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
-	// Why not everything upstream was examined, or null if it was.
+	// Why some upstream nodes were not examined, or null if all were.
 	Truncated *Truncation `json:"truncated"`
 	// The regions that did not respond.
 	Gaps []*view.Gap `json:"gaps"`
@@ -1323,37 +1349,38 @@ type RootCause struct {
 type RootCauseSuspect struct {
 	// What is wrong.
 	Cause *Finding `json:"cause"`
-	// A number from 0 to 1 that orders the suspects. It is no probability.
+	// A score from 0 to 1 that ranks the suspects. It is not a probability.
 	Score float64 `json:"score"`
-	// What has raised or lowered the score, in words.
+	// The factors that raised or lowered the score.
 	Why []string `json:"why"`
-	// `why` for translation.
+	// `why` in a translatable form.
 	WhyPhrases []JSON `json:"whyPhrases"`
-	// The data stores and processes from the suspect to the root, on a shortest way.
+	// The data stores and jobs on a shortest path from the suspect to the root.
 	Path []node `json:"path"`
-	// The number of steps on the path. A process and what it writes are one.
+	// The number of steps in the path. A job and its output count as one step.
 	Hops int `json:"hops"`
-	// The first 100 of the findings between it and the root that it explains, the oldest first.
+	// The first 100 findings that this suspect explains between itself and the root, oldest first.
 	Consequences []*Finding `json:"consequences"`
-	// The number of all of these.
+	// The total number of consequences.
 	ConsequenceCount int `json:"consequenceCount"`
 }
 
-// A condition that all changed rows satisfy, before and after the change. It has either values, or one or both ends of a range.
+// A condition that all changed rows satisfy, both before and after the change. Specify either a list of values, or one or
+// both ends of a range.
 type RowCondition struct {
 	// A column of the data store that changes.
 	Column string `json:"column"`
 	// The values that the column can have.
 	Values []string `json:"values"`
-	// Its lowest value: a number, or a day such as 2026-03-01.
+	// The column's lowest value: a number, or a date such as 2026-03-01.
 	From *string `json:"from"`
-	// Its highest value.
+	// The column's highest value.
 	To *string `json:"to"`
 }
 
-// A run of a process.
+// A run of a job.
 type Run struct {
-	// The ID that the producer gave the run. Runs of other processes can have the same.
+	// The ID that the producer gave the run. Runs of different jobs can have the same ID.
 	RunID string `json:"runId"`
 	// The same as `runId`.
 	ID string `json:"id"`
@@ -1365,7 +1392,7 @@ type Run struct {
 	EndedAt *string `json:"endedAt"`
 }
 
-// A data store as one run has read or written it.
+// One input or output of a run.
 type RunData struct {
 	// The ID of the data store, or null if it is not in the graph, for example because only failed runs name it.
 	NodeID *string `json:"nodeId"`
@@ -1373,35 +1400,37 @@ type RunData struct {
 	Namespace string `json:"namespace"`
 	// The name of the data store.
 	Name string `json:"name"`
-	// The partitions, or none if they are not known. A read can have a range of days, with open ends: `dt=2026-03-01..2026-03-07`.
+	// The partitions, or an empty list if unknown. For a read, an entry can be a date range such as
+	// `dt=2026-03-01..2026-03-07`. Either end of a range can be open.
 	Partitions []string `json:"partitions"`
-	// How it is known that the run has used the data store.
+	// How Headwater knows that the run used the data store.
 	Basis RunDataBasis `json:"basis"`
-	// When all of an output had been written again, or null if it has not. Only set for the run itself and its completed consumers.
+	// When the output was completely overwritten, or null if it has not been. Set only for the requested run and its
+	// completed consumers.
 	ReplacedAt *string `json:"replacedAt"`
 }
 
-// What has happened to a data store or a process, within the retention of runs.
+// The history of a data store or job within the run retention period.
 type RunHistory struct {
 	// The node.
 	Node node `json:"node"`
-	// When it is due next, or null if that is not known.
+	// When the next run or write is due, or null if unknown.
 	Due *Due `json:"due"`
-	// The runs of a process, the newest first.
+	// The runs of a job, newest first.
 	Runs []*RunRecord `json:"runs"`
-	// The writes of a data store, the newest first.
+	// The writes to a data store, newest first.
 	Writes []*WriteRecord `json:"writes"`
-	// The last result of each test of the node, the failed ones first.
+	// The latest result of each test on the node, with failed tests first.
 	Tests []*TestResult `json:"tests"`
-	// Its problems, the newest first, including those that are over.
+	// The node's problems, including resolved ones, newest first.
 	Problems []*Finding `json:"problems"`
-	// The value of `at` for the next page of runs or writes, or null on the last.
+	// The value to pass as `at` to get the next page of runs or writes. Null on the last page.
 	Next *string `json:"next"`
 	// Whether all regions responded.
 	Complete bool `json:"complete"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []*Doubt `json:"doubts"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
 	// The regions that did not respond.
 	Gaps []*view.Gap `json:"gaps"`
@@ -1411,61 +1440,62 @@ type RunHistory struct {
 type RunLineage struct {
 	// The run.
 	Run *LineageRun `json:"run"`
-	// The links from the runs whose writes were in its inputs when it read them, the newest first.
+	// Links from the runs that wrote the data that this run read, newest first.
 	Producers []*RunLink `json:"producers"`
-	// One link to each run that has read its outputs before they were written again, directly or through other runs; the nearest first.
+	// One link to each run that read this run's outputs before they were overwritten, either directly or through other runs.
+	// The nearest runs come first.
 	Consumers []*RunLink `json:"consumers"`
 	// Runs before this time have expired, and are not among the producers.
 	RetainedSince string `json:"retainedSince"`
 	// Whether no limit was reached and all regions responded.
 	Complete bool `json:"complete"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []*Doubt `json:"doubts"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
-	// Why the answer was cut, or null. It cannot be continued.
+	// Why the answer was truncated, or null if it was not. You cannot fetch the remainder with a cursor.
 	Truncated *Truncation `json:"truncated"`
 	// The regions that did not respond.
 	Gaps []*view.Gap `json:"gaps"`
 }
 
-// Data that one run has written and another has read.
+// Data that one run wrote and another run read.
 type RunLink struct {
-	// The run that has written them.
+	// The run that wrote the data.
 	Writer *LineageRun `json:"writer"`
-	// The run that has read them, directly or through views.
+	// The run that read the data, directly or through views.
 	Reader *LineageRun `json:"reader"`
-	// The output of the writer, with those of its partitions that the reader may have read.
+	// The writer's output, with the partitions that the reader may have read.
 	Through *RunData `json:"through"`
 	// What the link is inferred from.
 	Evidence RunEvidence `json:"evidence"`
-	// The number of links from the run that was asked about, including this one.
+	// The number of links from the requested run, including this link.
 	Distance int `json:"distance"`
 }
 
-// A run in the history of a process.
+// A run in the history of a job.
 type RunRecord struct {
 	// The ID that the producer gave the run.
 	RunID string `json:"runId"`
 	// START, COMPLETE, FAIL or ABORT.
 	State string `json:"state"`
-	// The time of its first event.
+	// The time of the run's first event.
 	StartedAt string `json:"startedAt"`
-	// When it ended, or null if it has not.
+	// When the run ended, or null if it has not ended.
 	EndedAt *string `json:"endedAt"`
-	// The time that it ran for, if reported.
+	// The run's logical (scheduled) time, if reported.
 	NominalTime *string `json:"nominalTime"`
-	// The first 1,000 bytes of its error, if reported.
+	// The first 1,000 bytes of the error message, if reported.
 	Error *string `json:"error"`
-	// The number of rows that it wrote, if reported.
+	// The number of rows written, if reported.
 	Rows *float64 `json:"rows"`
-	// Its cost, or else that in the definition of its task, if any.
+	// The run's cost, falling back to the cost in the task definition, if any.
 	Cost *float64 `json:"cost"`
-	// The results of the tests that it reported.
+	// The test results that the run reported.
 	Tests []*TestResult `json:"tests"`
 }
 
-// What services do, as their traces show it.
+// Services and their dependencies, based on traces.
 type ServiceMap struct {
 	// The services, sorted by name.
 	Services []*ServiceTraffic `json:"services"`
@@ -1475,23 +1505,23 @@ type ServiceMap struct {
 	Edges []*ServiceMapEdge `json:"edges"`
 	// Whether all regions responded.
 	Complete bool `json:"complete"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []*Doubt `json:"doubts"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
 	// The regions that did not respond.
 	Gaps []*view.Gap `json:"gaps"`
 }
 
-// The use of another service, or of a data store, by a service.
+// A service's dependency on another service or on a data store.
 type ServiceMapEdge struct {
-	// The ID of the service that uses the other.
+	// The ID of the calling service.
 	From string `json:"from"`
-	// The ID of what it uses.
+	// The ID of the service or data store being used.
 	To string `json:"to"`
-	// How it uses that.
+	// The type of use.
 	Use ServiceUse `json:"use"`
-	// How often, and with which result.
+	// Call statistics for this dependency.
 	Traffic *Traffic `json:"traffic"`
 }
 
@@ -1499,61 +1529,63 @@ type ServiceMapEdge struct {
 type ServiceTraffic struct {
 	// The service. Its `parent` is the application.
 	Service *process `json:"service"`
-	// What it has handled.
+	// The traffic that the service handled.
 	Handled *Traffic `json:"handled"`
 }
 
-// A materialized view, and how often a database has chosen it.
+// A materialized view, and how often a database used it to answer a query.
 type ServingView struct {
 	// The view.
 	View *ReportedName `json:"view"`
 	// The number of queries.
 	Queries int `json:"queries"`
-	// The time of the last one, if there is any.
+	// When the view was last used to answer a query, if ever.
 	LastChosen *string `json:"lastChosen"`
 }
 
-// A place that a region gets tasks and data stores from, such as a folder or a database.
+// A connected source, such as a directory or database, from which a region gets jobs and data stores.
 type Source struct {
-	// The name of the source.
+	// The name of the connected source.
 	Name string `json:"name"`
-	// folder, database, tasks, schema-registry, dbt or log, among others.
+	// The type of connected source, such as `folder`, `database`, `tasks`, `schema-registry`, `dbt` or `log`.
 	Kind string `json:"kind"`
-	// Whether the region pulls it periodically. Otherwise a client sends it.
+	// True if the region polls the connected source, false if a client sends its contents.
 	Pulled bool `json:"pulled"`
-	// When the last pull or scan ended, or null if none has.
+	// When the last poll or scan ended, or null if none has.
 	LastAttempt *string `json:"lastAttempt"`
-	// When the last one without an error ended, or null if none has.
+	// When the last successful poll or scan ended, or null if none has succeeded.
 	LastSuccess *string `json:"lastSuccess"`
-	// Why the last one failed, was partial or was suddenly empty, or null. Such a pull deletes nothing.
+	// Why the last poll or scan failed, was partial or was unexpectedly empty. Otherwise null. Nothing is deleted in these
+	// cases.
 	Error *string `json:"error"`
-	// The number of tasks and data stores that the source has in the graph.
+	// The number of jobs and data stores in the graph that come from this connected source.
 	Items int `json:"items"`
-	// The first of the things that the last one did not understand.
+	// The first problems from the last poll or scan. Each is something that could not be analyzed.
 	Problems []*SourceProblem `json:"problems"`
-	// The number of all of these.
+	// The total number of problems.
 	ProblemCount int `json:"problemCount"`
-	// What the source says about itself, in Markdown: the docs block `__overview__` of a dbt project. It is null if there is none.
+	// The connected source's own description in Markdown, taken from a dbt project's `__overview__` docs block. Null if
+	// there is none.
 	Description *string `json:"description"`
 }
 
-// Code as its authors have written it.
+// Source code in its original form.
 type SourceCode struct {
-	// The code, without secrets. A policy withholds it like `Process.sql`.
+	// The code, with secrets removed. Tag policies withhold it in the same way as `Process.sql`.
 	Text string `json:"text"`
 	// Its language, such as `jinja` or `python`.
 	Language string `json:"language"`
 }
 
-// Something in a source that was not understood.
+// Something in a connected source that could not be analyzed.
 type SourceProblem struct {
-	// The file, table or routine, or null if it concerns the source as a whole.
+	// The file, table or routine, or null if the problem affects the whole connected source.
 	Where *string `json:"where"`
 	// The line, starting at 1, if known.
 	Line *int `json:"line"`
-	// What was not understood.
+	// What could not be analyzed.
 	Reason string `json:"reason"`
-	// Whether it could not be read at all. What it had in earlier pulls then stays in the graph.
+	// True if the item could not be read at all. Its results from earlier polls then stay in the graph.
 	Unread bool `json:"unread"`
 }
 
@@ -1564,11 +1596,11 @@ type SQLAnalysis struct {
 	Dialect string `json:"dialect"`
 	// Why that dialect was used.
 	Why string `json:"why"`
-	// How much of the script was understood and resolved, from 0 (nothing) to 1 (everything). It is the lowest value of all
-	// statements.
+	// How much of the script was parsed and resolved, from 0 (nothing) to 1 (everything). This is the lowest confidence of
+	// any statement.
 	Confidence float64 `json:"confidence"`
-	// Whether the analysis ran out of time: all scripts of a request have one second together. Statements, tables and sources
-	// are then missing, `confidence` is 0, and `unresolved` tells where it stopped.
+	// Whether the analysis timed out. All scripts in a request share a one-second limit. After a timeout, statements, tables
+	// and upstream columns are missing, `confidence` is 0, and `unresolved` shows where the analysis stopped.
 	TimedOut bool `json:"timedOut"`
 	// The statements in their order in the script. The statements in a block follow the block.
 	Statements []*SQLStatement `json:"statements"`
@@ -1577,11 +1609,11 @@ type SQLAnalysis struct {
 	Targets []*SQLTarget `json:"targets"`
 	// The tables that the script creates, drops, renames or otherwise changes, in their order in the script.
 	Changes []*SQLChange `json:"changes"`
-	// Names that could not be resolved, and parts that were not understood.
+	// Names that could not be resolved, and parts that could not be parsed.
 	Unresolved []*SQLProblem `json:"unresolved"`
 }
 
-// A restriction of the values of a column.
+// A constraint on a column's values.
 type SQLBound struct {
 	// The column.
 	Column string `json:"column"`
@@ -1597,7 +1629,7 @@ type SQLBound struct {
 	Partition bool `json:"partition"`
 }
 
-// A change of a table itself, rather than of its rows.
+// A change to a table itself, rather than to its rows.
 type SQLChange struct {
 	// CREATE, DROP, RENAME, SWAP, TRUNCATE, CLONE, LIKE, LOCATION, ADD COLUMN and so on.
 	Verb string `json:"verb"`
@@ -1609,11 +1641,11 @@ type SQLChange struct {
 
 // A column that a SQL script writes.
 type SQLColumn struct {
-	// The name of the column. It is `*` if a star could not be expanded, and empty if the column has no name.
+	// The column name. It is `*` if a `SELECT *` could not be expanded, and empty if the column has no name.
 	Name string `json:"name"`
-	// The expression that computes the column, or null if a star copies it.
+	// The expression that computes the column, or null if `SELECT *` copies it.
 	Expression *string `json:"expression"`
-	// The columns that its values are made from, or that otherwise affect only this column.
+	// The upstream columns that this column is computed from, or that otherwise affect only this column.
 	Sources []*SQLSource `json:"sources"`
 	// The function that masks the values, for example `sha2`, if any.
 	Masked *string `json:"masked"`
@@ -1621,22 +1653,23 @@ type SQLColumn struct {
 
 // A clause that selects or groups rows.
 type SQLCondition struct {
-	// What it does.
+	// Whether the clause filters or groups rows.
 	Kind SQLConditionKind `json:"kind"`
 	// The whole clause in one line, without its keyword and comments. Positions in a GROUP BY are replaced by names.
 	Text string `json:"text"`
-	// The name of the CTE or the alias of the subquery that it is in. It is empty for the outermost query, and `(subquery)` without any name.
+	// The name of the CTE or the alias of the subquery that contains the clause. Empty for the outermost query, and
+	// `(subquery)` for an unnamed subquery.
 	Query string `json:"query"`
-	// A number that the conditions of one SELECT share, and no others of the same SQL.
+	// Identifies the SELECT that contains the condition. Each SELECT in the SQL has a different number.
 	Block int `json:"block"`
-	// The line of `process.sql` at which it begins, or null if that is not known.
+	// The line in `process.sql` where the clause begins, or null if unknown.
 	Line *int `json:"line"`
-	// False if it can neither change the values of the column nor remove its rows, as in a left-joined subquery that the column does
-	// not come from.
+	// False if the clause cannot change the column's values or remove its rows. An example is a filter in a left-joined
+	// subquery that the column does not come from.
 	OnPath bool `json:"onPath"`
 }
 
-// A part of a SQL script that was not understood, or a name that could not be resolved.
+// A part of a SQL script that could not be parsed, or a name that could not be resolved.
 type SQLProblem struct {
 	// The position of the first byte.
 	Start int `json:"start"`
@@ -1646,7 +1679,7 @@ type SQLProblem struct {
 	Text string `json:"text"`
 	// A description of the problem.
 	Reason string `json:"reason"`
-	// The table whose schema would solve the problem, if any.
+	// The table whose column list is needed to resolve the problem, if any.
 	Table *string `json:"table"`
 }
 
@@ -1664,7 +1697,8 @@ type SQLRead struct {
 type SQLSource struct {
 	// The table of the column, or null if it could not be determined.
 	Table *string `json:"table"`
-	// The name of the column, or a dotted path into it. It is `*` if the schema that would tell is unknown.
+	// The column name, or a dotted path to a nested field. It is `*` if the column cannot be determined because the table
+	// schema is unknown.
 	Column string `json:"column"`
 	// How the output depends on the column.
 	Kinds []graph.Kinds `json:"kinds"`
@@ -1678,11 +1712,11 @@ type SQLStatement struct {
 	Start int `json:"start"`
 	// The position after its last byte.
 	End int `json:"end"`
-	// The tables that it reads, including those in EXISTS and IN.
+	// The tables that the statement reads, including those in EXISTS and IN.
 	Reads []*SQLTable `json:"reads"`
-	// The tables that it writes.
+	// The tables that the statement writes.
 	Writes []*SQLTable `json:"writes"`
-	// The parts that were not understood and therefore skipped.
+	// The parts that were skipped because they could not be parsed.
 	Warnings []*SQLProblem `json:"warnings"`
 	// See SqlAnalysis.
 	Confidence float64 `json:"confidence"`
@@ -1694,10 +1728,10 @@ type SQLTable struct {
 	Name string `json:"name"`
 	// TABLE, VIEW, MATERIALIZED_VIEW, PATH, STAGE, FUNCTION or QUERY.
 	Kind string `json:"kind"`
-	// Whether it is a temporary table or view of the script.
+	// Whether this is a temporary table or view in the script.
 	Temporary bool `json:"temporary"`
-	// The ID of the data store with this name, which need not exist. It is null if the table is not a data store. Over several
-	// regions, it is also null unless exactly one data store has the name.
+	// The ID for a data store with this name, even if no such data store exists. Null if the table is not a data store. In a
+	// query across several regions, the ID is also null unless exactly one data store has the name.
 	Node *string `json:"node"`
 }
 
@@ -1709,13 +1743,13 @@ type SQLTarget struct {
 	Mode string `json:"mode"`
 	// The columns that are written, in order.
 	Columns []*SQLColumn `json:"columns"`
-	// The columns that determine which rows are written: keys of joins, groups and sorts, and filters.
+	// The columns that determine which rows are written: join, grouping and sort keys, and columns used in filters.
 	Dependencies []*SQLSource `json:"dependencies"`
-	// The scans of source tables.
+	// The scans of upstream tables.
 	Reads []*SQLRead `json:"reads"`
 	// The partitions that are written, if the statement names them.
 	Partitions []*SQLBound `json:"partitions"`
-	// The temporary tables between the sources and this table.
+	// The temporary tables between the upstream tables and this table.
 	Via []string `json:"via"`
 	// The logical plan as a list of operators, each after its inputs.
 	Plan []*PlanNode `json:"plan"`
@@ -1727,25 +1761,26 @@ type Tag struct {
 	Name string `json:"name"`
 	// The value of the tag, if it has one.
 	Value *string `json:"value"`
-	// The nearest node upstream that has it as a first tag, if it was propagated. `Query.tagged` has the path.
+	// For a propagated tag, the nearest upstream node where the tag originates. `Query.tagged` returns the path.
 	From *string `json:"from"`
-	// Whether every path from there has a flow that is not known by column, so that the tagged values may not arrive.
+	// True if every path from the tag's origin includes a table-level edge, so the tagged values may not actually reach this
+	// node.
 	Possible bool `json:"possible"`
 	// The security level of data with the tag, if it has one.
 	Level *string `json:"level"`
-	// Why the node has the tag, in words. It is null if the tag is not defined.
+	// An explanation of why the node has the tag. Null if the tag is not defined.
 	Why *string `json:"why"`
 }
 
-// A tag that headwater follows. Other tags stay where producers have put them.
+// A tag that Headwater tracks. Tags without a definition stay on the nodes where producers set them.
 type TagDefinition struct {
-	// The name, in lower case.
+	// The name, in lowercase.
 	Name string `json:"name"`
 	// The security level of data with the tag, if it has one.
 	Level *string `json:"level"`
-	// Whether it propagates along flows of values.
+	// Whether the tag propagates downstream with the tagged values.
 	Propagates bool `json:"propagates"`
-	// What it means, if that was given.
+	// What the tag means, if specified.
 	Why *string `json:"why"`
 }
 
@@ -1769,29 +1804,29 @@ type TagRule struct {
 	Description *string `json:"description"`
 }
 
-// What some rules would tag first, before propagation and exceptions.
+// The nodes that the rules would tag directly, before propagation and exceptions are applied.
 type TagRuleDryRun struct {
 	// Up to `first` of the matches, in no particular order.
 	Matches []*TagRuleMatch `json:"matches"`
-	// The number of all matches.
+	// The total number of matches.
 	TotalCount int `json:"totalCount"`
 	// The number of data stores that were compared.
 	Examined int `json:"examined"`
 	// Whether all regions responded, and all data stores were compared within the time limit.
 	Complete bool `json:"complete"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []*Doubt `json:"doubts"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
 	// The regions that did not respond.
 	Gaps []*view.Gap `json:"gaps"`
 }
 
-// A rule that tags what matches all of its conditions. With `column` or `type` it tags columns, with `description` alone both
-// columns and data stores, and with none of the three data stores. Regular expressions have the syntax of RE2, ignore case, and
-// may match any part of a text.
+// A rule that tags every node that matches all of its conditions. A rule with `column` or `type` tags columns. A rule with
+// only `description` tags both columns and data stores. A rule with none of these three fields tags data stores. Regular
+// expressions use RE2 syntax, are case-insensitive, and can match anywhere in the text.
 type TagRuleInput struct {
-	// The name of the rule. It has the same form as the name of a region.
+	// The name of the rule, in the same format as a region name.
 	Name string `json:"name"`
 	// The name of the tag.
 	Tag string `json:"tag"`
@@ -1801,7 +1836,7 @@ type TagRuleInput struct {
 	Match *catalog.Pattern `json:"match"`
 	// A regular expression for the path of a column. `firstName` and `First Name` are also tried as `first_name`.
 	Column *string `json:"column"`
-	// A regular expression for the paths of columns that are left out.
+	// A regular expression for column paths to exclude.
 	Except *string `json:"except"`
 	// A regular expression for the type of a column.
 	Type *string `json:"type"`
@@ -1817,9 +1852,9 @@ type TagRuleMatch struct {
 	Rule string `json:"rule"`
 }
 
-// What the catalog says about tags.
+// The tag settings in the Headwater catalog.
 type TagSettings struct {
-	// The scale of security levels, the lowest first. A node gets a level by a tag with its name.
+	// The security levels, lowest first. To give a node a level, tag it with the level's name.
 	Levels []string `json:"levels"`
 	// The defined tags, sorted by name.
 	Definitions []*TagDefinition `json:"definitions"`
@@ -1827,24 +1862,26 @@ type TagSettings struct {
 	Rules []*TagRule `json:"rules"`
 	// Rules that find personal data, ready for `setTagRules`.
 	StarterRules []*TagRule `json:"starterRules"`
-	// Rules that find what may be personal data, such as `owner_name`, also by descriptions. They are wrong too often to be
-	// set: pass them to `tagRuleDryRun`, and `declare` the tag for the columns that a person accepts.
+	// Rules that find possible personal data, such as `owner_name`, including by description. They produce too many false
+	// matches to be applied automatically. Pass them to `tagRuleDryRun`, review the matches, and use `declare` to tag the
+	// correct ones.
 	SuggestionRules []*TagRule `json:"suggestionRules"`
 }
 
 // Nodes with defined tags.
 type Tagged struct {
-	// A page of them: first those that certainly have their tag, each the nearest to its source first.
+	// A page of tagged nodes. Nodes that definitely have the tag come first. Within each group, the nodes nearest to the
+	// tag's origin come first.
 	Places []*TaggedNode `json:"places"`
 	// The number of places on all pages.
 	TotalCount int `json:"totalCount"`
-	// The value of `after` for the next page, or null on the last.
+	// The value to pass as `after` to get the next page. Null on the last page.
 	Next *string `json:"next"`
-	// Whether all regions responded, and tags have followed all changes.
+	// Whether all regions responded and tag propagation is up to date.
 	Complete bool `json:"complete"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []*Doubt `json:"doubts"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
 	// The regions that did not respond.
 	Gaps []*view.Gap `json:"gaps"`
@@ -1852,37 +1889,37 @@ type Tagged struct {
 
 // One tag on one node.
 type TaggedNode struct {
-	// A column, or a data store or process as a whole. It may be deleted.
+	// A column, or a data store or job as a whole. It may be deleted.
 	Node node `json:"node"`
 	// The tag.
 	Tag *Tag `json:"tag"`
-	// The nodes by which the tag has arrived, from its source to `node`, on a shortest way.
+	// A shortest path along which the tag propagated, from its origin to `node`.
 	Path []node `json:"path"`
 }
 
 // An argument or a setting of a test.
 type TestArgument struct {
-	// Its name.
+	// The name.
 	Name string `json:"name"`
-	// Its value. A text is given as it is, and anything else as JSON.
+	// The value. Strings are returned unchanged, and other values as JSON.
 	Value string `json:"value"`
 }
 
-// The result of a test of quality.
+// The result of a data quality test.
 type TestResult struct {
 	// The name of the test.
 	Name string `json:"name"`
-	// The column that it tests, if any.
+	// The tested column, if any.
 	Column *string `json:"column"`
-	// Whether it passed.
+	// Whether the test passed.
 	Passed bool `json:"passed"`
 	// Whether a failure is only a warning.
 	Warning bool `json:"warning"`
-	// When it was reported.
+	// When the result was reported.
 	Time string `json:"time"`
 }
 
-// Numbers about calls. They are estimates if the traces were sampled.
+// Call statistics. They are estimates if the traces were sampled.
 type Traffic struct {
 	// When the first call was seen, regardless of the time range.
 	FirstSeen string `json:"firstSeen"`
@@ -1892,76 +1929,78 @@ type Traffic struct {
 	Calls float64 `json:"calls"`
 	// The number of calls per day, since the first one in the time range.
 	CallsPerDay float64 `json:"callsPerDay"`
-	// The part of the calls that failed, from 0 to 1.
+	// The fraction of calls that failed, from 0 to 1.
 	ErrorRate float64 `json:"errorRate"`
 	// The median latency in milliseconds.
 	P50 float64 `json:"p50"`
-	// The latency in milliseconds that 99% of the calls do not exceed.
+	// The 99th percentile latency in milliseconds.
 	P99 float64 `json:"p99"`
 }
 
 // Why an answer was truncated.
 type Truncation struct {
-	// LIMIT: the limit of nodes was reached. DEADLINE: the time limit was reached. EDGES: there are more edges than the
-	// server can hold.
+	// LIMIT: the node limit was reached. DEADLINE: the time limit was reached. EDGES: there are more edges than the server
+	// can hold.
 	Reason string `json:"reason"`
 	// The value of `after` that continues the answer, or null if it cannot be continued.
 	After *string `json:"after"`
 }
 
-// How often a data store was read. A query counts once for each data store that it reads, also through a view.
+// How often a data store was read. A query counts once for each data store that it reads, whether directly or through a
+// view.
 type Usage struct {
-	// The beginning of the first day that is counted. It is later than asked for if the retention ends before.
+	// The start of the first day counted. This is later than you requested if the range exceeds the retention period.
 	From string `json:"from"`
 	// Whether a query log covers the data store on any of the days. If not, nothing is known about its reads.
 	Logged bool `json:"logged"`
 	// The number of queries.
 	Reads int `json:"reads"`
-	// The number of queries of which not all columns are known, so that `columns` may lack them.
+	// The number of queries whose columns are not fully known. These reads may be missing from `columns`.
 	ReadsOfUnknownColumns int `json:"readsOfUnknownColumns"`
-	// The number of different users. From 64 on it is an estimate, with a standard error of 13%.
+	// The number of distinct users. Values of 64 or more are estimates, with a standard error of 13%.
 	Users int `json:"users"`
-	// The time of the last query, if there is any.
+	// The time of the last query, if any.
 	LastRead *string `json:"lastRead"`
-	// The days that a query log covers, the oldest first.
+	// The days that a query log covers, oldest first.
 	Days []*DayUsage `json:"days"`
-	// The columns that were read, the most read first.
+	// The columns that were read, most read first.
 	Columns []*ColumnUsage `json:"columns"`
 	// Whether all regions responded.
 	Complete bool `json:"complete"`
-	// Why the answer may be short or wrong. See Doubt.
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []*Doubt `json:"doubts"`
-	// Whether there is no doubt.
+	// True if the answer has no doubts.
 	Certain bool `json:"certain"`
 	// The regions that did not respond.
 	Gaps []*view.Gap `json:"gaps"`
 }
 
-// What one run has written to a data store, or a list of its partitions from a catalog.
+// One run's write to a data store, or a partition list from a database catalog.
 type WriteRecord struct {
-	// When the run completed, or the list arrived.
+	// When the run completed or the partition list arrived.
 	Time string `json:"time"`
-	// The process, or null for a list.
+	// The job, or null for a partition list.
 	Process *process `json:"process"`
 	// The ID of the run.
 	RunID *string `json:"runId"`
-	// The partitions, as far as they were reported.
+	// The partitions, if reported.
 	Partitions []string `json:"partitions"`
 	// The number of rows, if reported.
 	Rows *float64 `json:"rows"`
 }
 
-// Whether a job or a flow still runs. It is judged by the times of events, and only by the days on which its reporter has sent any.
+// Whether a job or edge is still in use. Activity is based on event times, and counts only the days on which the producer
+// sent events.
 type Activity string
 
 const (
-	// It has a definition, or recurs at its own rhythm.
+	// The job has a definition, or keeps running at its usual interval.
 	ActivityActive Activity = "ACTIVE"
-	// It has missed several of its turns while other jobs of its reporter ran.
+	// The job has missed several expected runs, while other jobs from the same producer kept running.
 	ActivityDormant Activity = "DORMANT"
-	// It ran on one occasion, some time ago, and has no definition.
+	// The job ran on a single occasion some time ago, and has no definition.
 	ActivityOneOff Activity = "ONE_OFF"
-	// The job was deleted, retired or replaced by another. Its flows are only shown with `asOf`.
+	// The job was deleted, retired or replaced by another. Its edges are only shown with `asOf`.
 	ActivityEnded Activity = "ENDED"
 )
 
@@ -2001,19 +2040,20 @@ func (e Activity) MarshalGQL(w io.Writer) {
 	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
 }
 
-// A kind of source. Where sources disagree, each fact is taken from the kind that knows it best.
+// A kind of evidence. When systems disagree, Headwater takes each fact from the kind that is most reliable for that fact.
 type Authority string
 
 const (
-	// A person.
+	// A manual declaration.
 	AuthorityDeclaration Authority = "DECLARATION"
-	// The catalog of a database, or a schema registry. It knows what exists, with its columns and types.
+	// A database catalog or schema registry. Authoritative for what exists, including columns and types.
 	AuthorityState Authority = "STATE"
-	// A file, a task, a dashboard or dbt's manifest. It knows the text, the owners and the description, and that a job is gone.
+	// A file, task definition, dashboard or dbt manifest. Authoritative for source code, owners, descriptions, and whether a
+	// job has been removed.
 	AuthorityDefinition Authority = "DEFINITION"
-	// Events. They know that and when a job ran, and what it read and wrote.
+	// Run events. Authoritative for whether and when a job ran, and what it read and wrote.
 	AuthorityRun Authority = "RUN"
-	// A query log or traces. They know that a statement ran.
+	// Query logs or traces, which show that a statement ran.
 	AuthorityObservation Authority = "OBSERVATION"
 )
 
@@ -2054,19 +2094,19 @@ func (e Authority) MarshalGQL(w io.Writer) {
 	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
 }
 
-// How far a task is for one deadline.
+// A job's progress toward one deadline.
 type ChainTaskState string
 
 const (
-	// It has not started.
+	// The job has not started.
 	ChainTaskStateWaiting ChainTaskState = "WAITING"
-	// It runs.
+	// The job is running.
 	ChainTaskStateRunning ChainTaskState = "RUNNING"
-	// It has completed.
+	// The job has completed.
 	ChainTaskStateDone ChainTaskState = "DONE"
-	// Its last run failed.
+	// The job's last run failed.
 	ChainTaskStateFailed ChainTaskState = "FAILED"
-	// It completed before something that it needs, and has to run again.
+	// The job completed before one of its dependencies did, and must be rerun.
 	ChainTaskStateStale ChainTaskState = "STALE"
 )
 
@@ -2111,11 +2151,11 @@ func (e ChainTaskState) MarshalGQL(w io.Writer) {
 type ChangeKind string
 
 const (
-	// Nothing was known about it before.
+	// The node is new.
 	ChangeKindAdded ChangeKind = "ADDED"
-	// Something else is reported by it or about it.
+	// The information reported by or about the node has changed.
 	ChangeKindModified ChangeKind = "MODIFIED"
-	// It was deleted.
+	// The node was deleted.
 	ChangeKindDeleted ChangeKind = "DELETED"
 )
 
@@ -2154,15 +2194,15 @@ func (e ChangeKind) MarshalGQL(w io.Writer) {
 	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
 }
 
-// Whether a deadline is kept.
+// Whether a deadline is met.
 type DeadlineState string
 
 const (
 	// The node was ready in time, or is expected to be.
 	DeadlineStateSafe DeadlineState = "SAFE"
-	// It is expected to be late, or a task has to be run again.
+	// The node is expected to be late, or a job must be rerun.
 	DeadlineStateAtRisk DeadlineState = "AT_RISK"
-	// It was not ready in time.
+	// The node was not ready in time.
 	DeadlineStateMissed DeadlineState = "MISSED"
 	// Nothing can be predicted; `reason` says why.
 	DeadlineStateUnknown DeadlineState = "UNKNOWN"
@@ -2204,13 +2244,13 @@ func (e DeadlineState) MarshalGQL(w io.Writer) {
 	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
 }
 
-// Which side lacks a flow.
+// Whether an edge is missing from the lineage graph or from the audit log.
 type DisagreementKind string
 
 const (
-	// Jobs have read one table and written the other, but the lineage has no such flow.
+	// Jobs have read one table and written the other, but the lineage has no such edge.
 	DisagreementKindNotInLineage DisagreementKind = "NOT_IN_LINEAGE"
-	// The lineage has the flow, but none of the jobs that wrote the table has read its source.
+	// The edge is in the lineage graph, but none of the jobs that wrote the downstream table read the upstream table.
 	DisagreementKindNotInAuditLog DisagreementKind = "NOT_IN_AUDIT_LOG"
 )
 
@@ -2343,35 +2383,38 @@ func (e DoubtCauseKind) MarshalGQL(w io.Writer) {
 	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
 }
 
-// Why an answer may be short or wrong.
+// Why an answer may be incomplete or wrong.
 type DoubtKind string
 
 const (
-	// A region did not respond. `gaps` has it, too.
+	// A region did not respond. It is also listed in `gaps`.
 	DoubtKindGap DoubtKind = "GAP"
-	// The answer was cut at a limit of its size or its time.
+	// The answer was truncated by a size or time limit.
 	DoubtKindCut DoubtKind = "CUT"
-	// A job on the way was only partly understood, what was not understood of a job mentions a node of the answer, or a job that has only failed has tried to write one.
+	// A job on the path was only partly analyzed, or the unanalyzed part of a job mentions a node in the answer. Also used
+	// if a job whose runs have all failed tried to write a node in the answer.
 	DoubtKindPartlyUnderstood DoubtKind = "PARTLY_UNDERSTOOD"
-	// A file or an object that was not understood mentions a table or a column of the answer.
+	// A file or object that could not be analyzed mentions a table or column in the answer.
 	DoubtKindUnread DoubtKind = "UNREAD"
-	// A data store of the answer is probably there under a second name, which has further flows.
+	// A data store in the answer probably has a duplicate under another name, with additional edges.
 	DoubtKindTwin DoubtKind = "TWIN"
-	// A scan has guessed the schema of a table, or the value of a variable in its name.
+	// A scan guessed a table's database schema, or the value of a variable in the table name.
 	DoubtKindGuessedName DoubtKind = "GUESSED_NAME"
-	// A source that may have more fails, or has not been read for long.
+	// A connected source that may contain more lineage is failing, or has not been read for a long time.
 	DoubtKindSource DoubtKind = "SOURCE"
-	// The question needs the runs of jobs that report none, or facts about a run that were not reported or have expired.
+	// The query needs run data, but some jobs report no runs, or the details of a run were never reported or have expired.
 	DoubtKindNoRuns DoubtKind = "NO_RUNS"
-	// The question needs a query log, and none covers the data store.
+	// The answer requires a query log, but no log covers the data store.
 	DoubtKindNoLog DoubtKind = "NO_LOG"
-	// The question needs a tag that no node has.
+	// The answer requires a tag that no node has.
 	DoubtKindNoTags DoubtKind = "NO_TAGS"
-	// The server has not finished working out what follows from recent reports about nodes of the answer, or looking for what it needs.
+	// The server is still processing recent events about nodes in the answer, or is still looking for information that the
+	// answer needs.
 	DoubtKindPending DoubtKind = "PENDING"
-	// The lineage goes on beyond the depth that was asked for.
+	// The lineage continues beyond the requested depth.
 	DoubtKindDepth DoubtKind = "DEPTH"
-	// A job read the data store until lately. Whether it was changed or reads it only in some runs is not known yet.
+	// A job read the data store until recently. It is not yet known whether the job has changed or reads the data store only
+	// in some runs.
 	DoubtKindLapsed DoubtKind = "LAPSED"
 )
 
@@ -2420,15 +2463,15 @@ func (e DoubtKind) MarshalGQL(w io.Writer) {
 	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
 }
 
-// How it is known when something is due.
+// What a due time is based on.
 type DueBasis string
 
 const (
-	// A deadline in the catalog, or in the definition of a task.
+	// A deadline in the Headwater catalog or in a task definition.
 	DueBasisDeclared DueBasis = "DECLARED"
-	// The schedule of the task, and how long its runs usually take.
+	// The task's schedule and typical run duration.
 	DueBasisSchedule DueBasis = "SCHEDULE"
-	// The times at which it has arrived before.
+	// Past arrival times.
 	DueBasisLearnt DueBasis = "LEARNT"
 )
 
@@ -2467,11 +2510,11 @@ func (e DueBasis) MarshalGQL(w io.Writer) {
 	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
 }
 
-// Something that a source can report about a node.
+// A type of information that a system can report about a node.
 type Fact string
 
 const (
-	// The kind of a data store or process.
+	// The kind of a data store or job.
 	FactKind Fact = "KIND"
 	// The columns of a data store.
 	FactColumns Fact = "COLUMNS"
@@ -2481,11 +2524,11 @@ const (
 	FactOwners Fact = "OWNERS"
 	// Tags.
 	FactTags Fact = "TAGS"
-	// The text of a process.
+	// A job's source code.
 	FactSQL Fact = "SQL"
-	// What a process reads and writes.
+	// What a job reads and writes.
 	FactLineage Fact = "LINEAGE"
-	// The runs of a process.
+	// The runs of a job.
 	FactRuns Fact = "RUNS"
 )
 
@@ -2529,7 +2572,7 @@ func (e Fact) MarshalGQL(w io.Writer) {
 	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
 }
 
-// What is wrong with a node, or has changed.
+// The type of problem or change found on a node.
 type FindingKind string
 
 const (
@@ -2537,15 +2580,15 @@ const (
 	FindingKindFailedRun FindingKind = "FAILED_RUN"
 	// No run had completed when one was due.
 	FindingKindMissingRun FindingKind = "MISSING_RUN"
-	// A data store had not been written, or had no new partition, when that was due.
+	// A data store was not written, or did not get a new partition, by its due time.
 	FindingKindLatePartition FindingKind = "LATE_PARTITION"
-	// A test of quality failed.
+	// A data quality test failed.
 	FindingKindFailedTest FindingKind = "FAILED_TEST"
-	// A run wrote less than half of the usual rows.
+	// A run wrote fewer than half the usual number of rows.
 	FindingKindRowDrop FindingKind = "ROW_DROP"
-	// The SQL of a process computes something else.
+	// A job's SQL changed in a way that affects what it computes.
 	FindingKindChangedSQL FindingKind = "CHANGED_SQL"
-	// A data store has lost a column, or one has another type.
+	// A column was removed from a data store, or its type changed.
 	FindingKindChangedSchema FindingKind = "CHANGED_SCHEMA"
 )
 
@@ -2588,13 +2631,13 @@ func (e FindingKind) MarshalGQL(w io.Writer) {
 	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
 }
 
-// What a reader claims about a flow.
+// What a reader claims about an edge.
 type FlowFlagKind string
 
 const (
-	// The lineage has it, but it does not exist.
+	// The edge is in the lineage graph, but does not exist in reality.
 	FlowFlagKindWrong FlowFlagKind = "WRONG"
-	// It exists, but the lineage lacks it.
+	// The edge exists in reality, but is missing from the lineage graph.
 	FlowFlagKindMissing FlowFlagKind = "MISSING"
 )
 
@@ -2632,15 +2675,15 @@ func (e FlowFlagKind) MarshalGQL(w io.Writer) {
 	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
 }
 
-// What has become of a flag.
+// The review status of a flag.
 type FlowFlagState string
 
 const (
-	// No editor has decided yet. It lowers the accuracy of the data store that the flow leads to.
+	// No editor has reviewed the flag yet. An open flag lowers the downstream data store's accuracy score.
 	FlowFlagStateOpen FlowFlagState = "OPEN"
-	// An editor has agreed.
+	// An editor accepted the flag.
 	FlowFlagStateAccepted FlowFlagState = "ACCEPTED"
-	// An editor has disagreed.
+	// An editor rejected the flag.
 	FlowFlagStateRejected FlowFlagState = "REJECTED"
 )
 
@@ -2683,11 +2726,11 @@ func (e FlowFlagState) MarshalGQL(w io.Writer) {
 type GraphEffect string
 
 const (
-	// It appears.
+	// The node is added.
 	GraphEffectAdded GraphEffect = "ADDED"
-	// It is reported differently.
+	// The information reported about the node changes.
 	GraphEffectChanged GraphEffect = "CHANGED"
-	// It disappears.
+	// The node is deleted.
 	GraphEffectDeleted GraphEffect = "DELETED"
 )
 
@@ -2736,15 +2779,15 @@ const (
 	GroupByPlatform GroupBy = "PLATFORM"
 	// The namespace: one Hive metastore, database server or bucket, for example.
 	GroupByNamespace GroupBy = "NAMESPACE"
-	// The first part of the name: a database, or a folder.
+	// The first part of the name: a database or directory.
 	GroupByDatabase GroupBy = "DATABASE"
-	// The first two parts of the name: a schema in a database, or a folder in a folder.
+	// The first two parts of the name: a database schema or subdirectory.
 	GroupBySchema GroupBy = "SCHEMA"
-	// The owners. Only for lineage.
+	// The owners. Available only in lineage results.
 	GroupByOwner GroupBy = "OWNER"
-	// The tags. Only for lineage.
+	// The tags. Available only in lineage results.
 	GroupByTag GroupBy = "TAG"
-	// The application of services and their endpoints. Only for lineage.
+	// The application that services and their endpoints belong to. Available only in lineage results.
 	GroupByApplication GroupBy = "APPLICATION"
 )
 
@@ -2792,23 +2835,23 @@ func (e GroupBy) MarshalGQL(w io.Writer) {
 type ImpactCause string
 
 const (
-	// Its task names a column that is gone, if only in a filter.
+	// The node's job refers to a column that no longer exists, even if only in a filter.
 	ImpactCauseNamesColumn ImpactCause = "NAMES_COLUMN"
-	// A star gives its task other columns than an INSERT or a set operation needs.
+	// A `SELECT *` in the node's job no longer returns the columns that an INSERT or set operation expects.
 	ImpactCauseColumnCount ImpactCause = "COLUMN_COUNT"
-	// Its task does with a column what the new type does not allow.
+	// The node's job uses a column in a way that the new type does not allow.
 	ImpactCauseWrongType ImpactCause = "WRONG_TYPE"
-	// It reads a data store that is retired or renamed.
+	// The node reads a data store that is retired or renamed.
 	ImpactCauseInputGone ImpactCause = "INPUT_GONE"
-	// It reads something that breaks and has no rows of its own, such as a view or a model that is rebuilt.
+	// The node reads an input that breaks and keeps no rows of its own, such as a view or a model that is rebuilt.
 	ImpactCauseInputBreaks ImpactCause = "INPUT_BREAKS"
-	// It takes over the change of a column: the column disappears, or has the new name or type.
+	// The node inherits the column change: its own column disappears or gets the new name or type.
 	ImpactCauseSchema ImpactCause = "SCHEMA"
-	// It, or something upstream, is no longer written.
+	// The node, or a node upstream of it, is no longer written.
 	ImpactCauseStale ImpactCause = "STALE"
-	// Some of its columns are computed from changed data.
+	// Some of the node's columns are computed from changed data.
 	ImpactCauseValues ImpactCause = "VALUES"
-	// Changed data decide which rows it has.
+	// The changed data determines which rows the node contains.
 	ImpactCauseRows ImpactCause = "ROWS"
 )
 
@@ -2857,9 +2900,9 @@ func (e ImpactCause) MarshalGQL(w io.Writer) {
 type ImpactEffect string
 
 const (
-	// Its task still runs, but its data or its columns differ.
+	// The node's job still runs, but the node's data or columns change.
 	ImpactEffectChanges ImpactEffect = "CHANGES"
-	// Its task fails, or it cannot be read.
+	// The node's job fails, or the node can no longer be read.
 	ImpactEffectBreaks ImpactEffect = "BREAKS"
 )
 
@@ -2905,7 +2948,7 @@ const (
 	NodeKindDatastore NodeKind = "DATASTORE"
 	// A column of a data store.
 	NodeKindColumn NodeKind = "COLUMN"
-	// A process: anything that moves data.
+	// A job: anything that moves data.
 	NodeKindProcess NodeKind = "PROCESS"
 )
 
@@ -2944,15 +2987,15 @@ func (e NodeKind) MarshalGQL(w io.Writer) {
 	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
 }
 
-// How far the delivery of a message is.
+// A message's delivery status.
 type NotificationDeliveryState string
 
 const (
-	// It waits, or is being sent.
+	// The message is queued or being sent.
 	NotificationDeliveryStatePending NotificationDeliveryState = "PENDING"
-	// The receiver has accepted it.
+	// The receiver accepted the message.
 	NotificationDeliveryStateSent NotificationDeliveryState = "SENT"
-	// The receiver has rejected it, or has not accepted it within 24 hours.
+	// The receiver rejected the message, or did not accept it within 24 hours.
 	NotificationDeliveryStateFailed NotificationDeliveryState = "FAILED"
 )
 
@@ -2991,7 +3034,7 @@ func (e NotificationDeliveryState) MarshalGQL(w io.Writer) {
 	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
 }
 
-// What a rule for notifications can ask for.
+// An event that a notification rule can subscribe to.
 type NotificationEvent string
 
 const (
@@ -3007,17 +3050,19 @@ const (
 	NotificationEventRowDrop NotificationEvent = "ROW_DROP"
 	// A deadline is at risk, or was missed.
 	NotificationEventDeadlineAtRisk NotificationEvent = "DEADLINE_AT_RISK"
-	// A column was added or removed, or has another type.
+	// A column was added or removed, or its type changed.
 	NotificationEventSchemaChange NotificationEvent = "SCHEMA_CHANGE"
 	// A tag was added or removed.
 	NotificationEventTagChange NotificationEvent = "TAG_CHANGE"
 	// The description of a node or of one of its columns has changed.
 	NotificationEventDescriptionChange NotificationEvent = "DESCRIPTION_CHANGE"
-	// A process has other SQL.
+	// A job's SQL has changed.
 	NotificationEventSQLChange NotificationEvent = "SQL_CHANGE"
-	// An editor has announced a change of the node or of anything upstream, whether the rule includes that or not.
+	// An editor announced a change to the node or to anything upstream of it, even if the rule does not include upstream
+	// nodes.
 	NotificationEventPlannedChange NotificationEvent = "PLANNED_CHANGE"
-	// A tag has been propagated to a new place. A rule with a tag watches all places of that tag, any other rule its own nodes.
+	// A tag propagated to a new node. A rule that selects by tag watches every node with that tag. Other rules watch only
+	// the nodes that they select.
 	NotificationEventTagSpread NotificationEvent = "TAG_SPREAD"
 )
 
@@ -3069,13 +3114,13 @@ func (e NotificationEvent) MarshalGQL(w io.Writer) {
 type NotificationReceiverKind string
 
 const (
-	// An incoming webhook of Slack.
+	// A Slack incoming webhook.
 	NotificationReceiverKindSLACk NotificationReceiverKind = "SLACK"
-	// A custom bot of Lark or Feishu.
+	// A Lark or Feishu custom bot.
 	NotificationReceiverKindLark NotificationReceiverKind = "LARK"
-	// A webhook with a signature.
+	// A signed webhook.
 	NotificationReceiverKindWebhook NotificationReceiverKind = "WEBHOOK"
-	// Prometheus' Alertmanager.
+	// Prometheus Alertmanager.
 	NotificationReceiverKindAlertmanager NotificationReceiverKind = "ALERTMANAGER"
 )
 
@@ -3119,7 +3164,7 @@ func (e NotificationReceiverKind) MarshalGQL(w io.Writer) {
 type NotificationStatus string
 
 const (
-	// An incident has begun, or has begun to endanger a deadline.
+	// An incident has started, or now puts a deadline at risk.
 	NotificationStatusFiring NotificationStatus = "FIRING"
 	// The incident is over.
 	NotificationStatusResolved NotificationStatus = "RESOLVED"
@@ -3213,7 +3258,7 @@ func (e Reach) MarshalGQL(w io.Writer) {
 type ReportValueType string
 
 const (
-	// A text.
+	// Text.
 	ReportValueTypeText ReportValueType = "TEXT"
 	// A number.
 	ReportValueTypeNumber ReportValueType = "NUMBER"
@@ -3262,17 +3307,17 @@ func (e ReportValueType) MarshalGQL(w io.Writer) {
 	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
 }
 
-// What a role allows.
+// A permission that a role grants.
 type Right string
 
 const (
-	// To query the graph and the catalog.
+	// Query the lineage graph and the Headwater catalog.
 	RightRead Right = "READ"
-	// To change the catalog, declare facts and delete nodes.
+	// Edit the Headwater catalog, make declarations and delete nodes.
 	RightEdit Right = "EDIT"
-	// To see who has read tagged tables.
+	// See who has read tagged tables.
 	RightAudit Right = "AUDIT"
-	// To change policies, and to add and remove gateways.
+	// Change policies, and add or remove gateways.
 	RightAdminister Right = "ADMINISTER"
 )
 
@@ -3312,15 +3357,15 @@ func (e Right) MarshalGQL(w io.Writer) {
 	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
 }
 
-// How it is known that a run has used a data store.
+// How Headwater knows that a run used a data store.
 type RunDataBasis string
 
 const (
-	// An event of the run lists it.
+	// One of the run's events lists the data store.
 	RunDataBasisReported RunDataBasis = "REPORTED"
-	// The SQL of the run names it.
+	// The run's SQL refers to the data store.
 	RunDataBasisSQL RunDataBasis = "SQL"
-	// It is in the lineage of the job. The run has not reported its own, or was stored by an earlier release.
+	// The data store is in the job's lineage. The run did not report its own lineage, or was stored by an earlier release.
 	RunDataBasisJob RunDataBasis = "JOB"
 )
 
@@ -3363,13 +3408,13 @@ func (e RunDataBasis) MarshalGQL(w io.Writer) {
 type RunEvidence string
 
 const (
-	// Both name the same partition, and the reader started after it was written and before it was written again.
+	// Both runs name the same partition. The reader started after the partition was written and before it was overwritten.
 	RunEvidencePartition RunEvidence = "PARTITION"
-	// Times alone: the reader started after the data store was written and before it was written again.
+	// Timing only. The reader started after the data store was written and before it was written again.
 	RunEvidenceTime RunEvidence = "TIME"
 	// The writer had not completed when the reader started, so the reader may not have seen its data.
 	RunEvidenceOverlap RunEvidence = "OVERLAP"
-	// The times fit, but for one of the runs only its job is known to use the data store.
+	// The timing matches, but one run's use of the data store is only inferred from its job's lineage.
 	RunEvidenceJob RunEvidence = "JOB"
 )
 
@@ -3409,18 +3454,29 @@ func (e RunEvidence) MarshalGQL(w io.Writer) {
 	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
 }
 
-// The order of the results of a search.
+// The order of search results.
 type SearchOrder string
 
 const (
-	// By how the full name matches, whatever the kind of the node. See `search`.
+	// By how well the full name matches, regardless of node kind. See `search`.
 	SearchOrderName SearchOrder = "NAME"
-	// What people most likely mean comes first: data stores whose own name, without database and schema, is the text; other data
-	// stores with a word that begins with it; columns and processes of that name; other data stores that match a single word, also
-	// by description; other names that contain it; matches by words.
-	// Columns of one name are one result, unless `kinds` is just COLUMN. The job of a model is left out if its table is found.
-	// At most 10,000 matches of each kind are ranked and counted as namesakes; if there are more, `totalCount` is null. An empty
-	// text is searched by NAME.
+	// Most relevant first, in this order:
+	//
+	// - Data stores whose name, without database and schema, equals the search text.
+	//
+	// - Other data stores with a word that starts with the text.
+	//
+	// - Columns and jobs whose name equals the text.
+	//
+	// - Other data stores that match a single word, including in their description.
+	//
+	// - Other names that contain the text.
+	//
+	// - Word matches.
+	//
+	// Columns with the same name are combined into one result, unless `kinds` contains only COLUMN. A model's job is omitted
+	// if its table is found. At most 10,000 matches of each kind are ranked and counted in `namesakes`. If there are more,
+	// `totalCount` is null. An empty search text uses NAME order.
 	SearchOrderRelevance SearchOrder = "RELEVANCE"
 )
 
@@ -3462,11 +3518,11 @@ func (e SearchOrder) MarshalGQL(w io.Writer) {
 type ServiceUse string
 
 const (
-	// It calls an endpoint.
+	// The service calls an endpoint.
 	ServiceUseCalls ServiceUse = "CALLS"
-	// It reads from a data store.
+	// The service reads from a data store.
 	ServiceUseReads ServiceUse = "READS"
-	// It writes to a data store.
+	// The service writes to a data store.
 	ServiceUseWrites ServiceUse = "WRITES"
 )
 
@@ -3553,9 +3609,9 @@ func (e SQLConditionKind) MarshalGQL(w io.Writer) {
 type Symptom string
 
 const (
-	// Its data has not arrived.
+	// The data has not arrived.
 	SymptomLate Symptom = "LATE"
-	// Its data is not right.
+	// The data is incorrect.
 	SymptomWrong Symptom = "WRONG"
 )
 

@@ -154,9 +154,8 @@ class Queries(Caller):
         limit: int | None = None,
         after: str | None = None,
     ) -> t.Lineage:
-        """Returns the lineage of a node: what flows into it and out of it. Each node is listed once, the
-        nearest first. If the server's time limit is reached, the answer has the nodes found until then, and
-        `truncated` is set.
+        """Returns a node's upstream and downstream lineage. Each node is listed once, nearest first. If the
+        query reaches the server's time limit, it returns the nodes found so far and sets `truncated`.
 
         :param of: The root. If the granularity is DATASTORE, a column is replaced by its data store.
 
@@ -164,31 +163,31 @@ class Queries(Caller):
 
         :param granularity: The type of the nodes in the answer. Default: DATASTORE.
 
-        :param depth: The maximum number of hops from the root. A hop is one flow between nodes of the chosen
+        :param depth: The maximum number of hops from the root. A hop is one edge between nodes of the chosen
         granularity. 0 returns the root alone. There is no upper limit. Default: 3.
 
-        :param dependencies: The kinds of dependency to follow. Default: all but CONTROL. Use IDENTITY,
-        TRANSFORMATION and AGGREGATION to see only where values come from. At PROCESS granularity, a process
-        that reads what another writes matches every kind but CONTROL.
+        :param dependencies: The dependency kinds to follow. Default: all except CONTROL. Use IDENTITY,
+        TRANSFORMATION and AGGREGATION to see only where values come from. At PROCESS granularity, a job that
+        reads what another writes matches every kind but CONTROL.
 
         :param filter: Which nodes to include. Default: all.
 
-        :param as_of: Return the graph as it was at this time, with today's aliases. Default: the time in the ID
-        of `of`, or now if it has none.
+        :param as_of: Return the graph as it was at this time, using the current aliases. Default: the time in
+        the ID passed as `of`, or now if the ID has no time.
 
         :param at_least: Wait until the graph includes these receipts or log positions, for example
-        `eu@1042.5f3a9c01,us@77`. Regions that do not reach them in half of the time limit are listed as gaps,
-        and so are unknown regions.
+        `eu@1042.5f3a9c01,us@77`. Unknown regions, and regions that do not catch up within half the time limit,
+        are listed as gaps.
 
-        :param settled: Wait until the graph includes all events that have been acknowledged, and all that
-        follows from them, such as joined jobs. Regions that do not get there in half of the time limit are
-        listed as gaps. Default: false.
+        :param settled: Wait until all acknowledged events are applied and their background work, such as
+        merging jobs, has finished. Regions that do not settle within half the time limit are listed as gaps.
+        Default: false.
 
-        :param limit: The maximum number of nodes, 1 to 100000 (the server can be configured to another
-        maximum). Default: 1000.
+        :param limit: The maximum number of nodes, 1 to 100000. The server can be configured with a different
+        upper bound. Default: 1000.
 
-        :param after: The `truncated.after` of the previous answer, to continue it. All other arguments but
-        `limit` must be the same."""
+        :param after: To get the next page, pass `truncated.after` from the previous answer. All other arguments
+        except `limit` must stay the same."""
         return self._call(
             LINEAGE,
             of=of,
@@ -251,7 +250,7 @@ class Queries(Caller):
         after: str | None = None,
     ) -> t.Lineage:
         """Returns the lineage of several nodes as one graph. Each node is listed once, with its distance from
-        the nearest root. A root that is not found is an error of the whole field; `nodes` checks many names at
+        the nearest root. If any root is not found, the whole field fails. Use `nodes` to check many names at
         once.
 
         :param of: The roots, 1 to 100. They may be of different kinds.
@@ -272,7 +271,7 @@ class Queries(Caller):
 
         :param settled: See `lineage`. Default: false.
 
-        :param limit: The maximum number of nodes for all roots together. It has the same range as the limit of
+        :param limit: The maximum number of nodes for all roots together. Accepts the same range as `limit` in
         `lineage`. Default: 1000.
 
         :param after: See `lineage`."""
@@ -333,24 +332,24 @@ class Queries(Caller):
         as_of: datetime | None = None,
         limit: int | None = None,
     ) -> t.Impact:
-        """Returns what a change of a column, a data store or a task breaks, and what it merely changes.
+        """Returns the nodes that would break or change if you changed a column, data store or job.
 
         :param of: The node that changes.
 
-        :param change: What is done to it. Default: DATA.
+        :param change: The type of change. Default: DATA.
 
-        :param to: The new name or type of a column. Without a type, nothing is found to break by RETYPE.
+        :param to: The column's new name or type. Without a type, RETYPE does not find any nodes that break.
 
-        :param dependencies: The kinds of dependency along which changed data are followed. Default: all. What
-        breaks does so whatever they are.
+        :param dependencies: The dependency kinds along which to follow changed data. Default: all. This
+        argument does not affect which nodes break.
 
-        :param scope: For DATA: which rows change. Flows whose predicates contradict one of the conditions are
-        left out. At most 20.
+        :param scope: For DATA changes, up to 20 conditions that describe the changed rows. Edges whose
+        predicates contradict any condition are excluded.
 
         :param as_of: See `lineage`.
 
-        :param limit: The maximum number of affected nodes, the nearest first. It has the same range as the
-        limit of `lineage`. Default: 1000."""
+        :param limit: The maximum number of affected nodes, nearest first. Accepts the same range as `limit` in
+        `lineage`. Default: 1000."""
         return self._call(
             IMPACT,
             of=of,
@@ -371,8 +370,8 @@ class Queries(Caller):
     ) -> t.NodeResults:
         """Looks up many nodes at once. Each has its own result or error.
 
-        :param of: Up to 5000 nodes. At most 100 different ones may have short names, since each of these takes
-        a search.
+        :param of: Up to 5000 nodes. At most 100 distinct nodes can use short names, because each short name
+        requires a search.
 
         :param as_of: See `lineage`.
 
@@ -393,20 +392,20 @@ class Queries(Caller):
         at_least: str | None = None,
         limit: int | None = None,
     ) -> list[t.Reachability]:
-        """Returns for each of many pairs, in their order, whether data flows from one node to the other over
-        any number of hops. Pairs that begin at the same node share one search.
+        """Checks, for each pair of nodes, whether data flows from the first to the second over any number of
+        hops. Results are in request order. Pairs that start at the same node share one search.
 
-        :param pairs: Up to 1000 pairs. At most 100 different nodes may have short names.
+        :param pairs: Up to 1000 pairs. At most 100 distinct nodes can use short names.
 
-        :param dependencies: The kinds of dependency to follow. Default: all but CONTROL.
+        :param dependencies: The dependency kinds to follow. Default: all except CONTROL.
 
         :param as_of: See `lineage`.
 
         :param at_least: See `lineage`.
 
-        :param limit: A search takes no further hop once it has visited more nodes than this, or once the
-        searches in one direction and at one granularity have visited two million together. It has the same
-        range as the limit of `lineage`. Default: 20000."""
+        :param limit: A search stops before the next hop once it has visited more than this number of nodes. It
+        also stops once all searches with the same direction and granularity have visited two million nodes in
+        total. Accepts the same range as `limit` in `lineage`. Default: 20000."""
         return self._call(
             REACHES,
             pairs=pairs,
@@ -430,18 +429,19 @@ class Queries(Caller):
         after: str | None = None,
         order: t.SearchOrder | None = None,
     ) -> t.SearchPage:
-        """Searches data stores, columns and processes. Deleted nodes are not found.
+        """Searches data stores, columns and jobs. Deleted nodes are excluded.
 
-        Names and paths of columns that contain the text come first: exact matches, then names that begin with
-        it, then names that end in it as a word, then names with a word that begins with it, then the others.
+        Names and column paths that contain the search text come first, in this order: exact matches, names that
+        start with the text, names that end with it as a word, names with a word that starts with it, and all
+        others.
 
-        Within each of these classes the hottest data stores come first (see the report `heat`), up to 32 in
-        all, and the other nodes follow by name. A search does not wait for heat: the first one after the
-        server's start has it computed.
+        Within each of these groups, the data stores that rank highest in the `heat` report come first, up to 32
+        in total. The other nodes are sorted by name. The first search after a server start triggers the heat
+        calculation, but searches never wait for it.
 
-        Then come the nodes that have all words of the text, in any order: in their name, in the name of a
-        column's data store, in their description, or in their namespace, kind, platform and owners. This
-        applies to texts of up to 16 words. A text in double quotes finds only the names that contain it.
+        Next come nodes that match every search word, in any order. A word can match the name, the name of a
+        column's data store, the description, namespace, kind, platform or owners. Word matching applies to
+        searches of up to 16 words. Put the text in double quotes to find only names that contain it.
 
         :param query: The text to search for. Case is ignored. An empty text matches all nodes.
 
@@ -449,17 +449,17 @@ class Queries(Caller):
 
         :param namespace: Search only in this namespace, which must match exactly.
 
-        :param tag: Search only nodes with a tag of this name, propagated ones included. A data store has the
-        tags of its columns.
+        :param tag: Search only nodes with this tag name, including propagated tags. A data store also matches
+        if one of its columns has the tag.
 
         :param owner: Search only nodes with this owner. Case is ignored.
 
         :param type: Search only nodes of this type, which is `DataStore.kind` or `Process.kind`, such as
         DASHBOARD. Case is ignored.
 
-        :param region: Search only nodes of this region.
+        :param region: Search only nodes in this region.
 
-        :param first: The length of the page, 1 to 10000. Default: 20.
+        :param first: The page size, 1 to 10000. Default: 20.
 
         :param after: The `pageInfo.endCursor` of the previous page.
 

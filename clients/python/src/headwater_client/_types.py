@@ -60,111 +60,111 @@ DependencyKind = Literal[
     "WINDOW",
     # The input decides between several values.
     "CONDITIONAL",
-    # One process starts another or waits for it. No data is involved.
+    # One job starts another or waits for it. No data is involved.
     "CONTROL",
-    # A kind that only the producer defines.
+    # A custom kind defined by the producer.
     "OTHER",
 ]
 """How an output depends on an input. IDENTITY, TRANSFORMATION and AGGREGATION are direct: the output's values
 are made from the input. The other kinds are indirect. Newer servers may have more values."""
 
 Activity = Literal[
-    # It has a definition, or recurs at its own rhythm.
+    # The job has a definition, or keeps running at its usual interval.
     "ACTIVE",
-    # It has missed several of its turns while other jobs of its reporter ran.
+    # The job has missed several expected runs, while other jobs from the same producer kept running.
     "DORMANT",
-    # It ran on one occasion, some time ago, and has no definition.
+    # The job ran on a single occasion some time ago, and has no definition.
     "ONE_OFF",
-    # The job was deleted, retired or replaced by another. Its flows are only shown with `asOf`.
+    # The job was deleted, retired or replaced by another. Its edges are only shown with `asOf`.
     "ENDED",
 ]
-"""Whether a job or a flow still runs. It is judged by the times of events, and only by the days on which its
-reporter has sent any. Newer servers may have more values."""
+"""Whether a job or edge is still in use. Activity is based on event times, and counts only the days on which
+the producer sent events. Newer servers may have more values."""
 
 DoubtKind = Literal[
-    # A region did not respond. `gaps` has it, too.
+    # A region did not respond. It is also listed in `gaps`.
     "GAP",
-    # The answer was cut at a limit of its size or its time.
+    # The answer was truncated by a size or time limit.
     "CUT",
-    # A job on the way was only partly understood, what was not understood of a job mentions a node of the
-    # answer, or a job that has only failed has tried to write one.
+    # A job on the path was only partly analyzed, or the unanalyzed part of a job mentions a node in the answer.
+    # Also used if a job whose runs have all failed tried to write a node in the answer.
     "PARTLY_UNDERSTOOD",
-    # A file or an object that was not understood mentions a table or a column of the answer.
+    # A file or object that could not be analyzed mentions a table or column in the answer.
     "UNREAD",
-    # A data store of the answer is probably there under a second name, which has further flows.
+    # A data store in the answer probably has a duplicate under another name, with additional edges.
     "TWIN",
-    # A scan has guessed the schema of a table, or the value of a variable in its name.
+    # A scan guessed a table's database schema, or the value of a variable in the table name.
     "GUESSED_NAME",
-    # A source that may have more fails, or has not been read for long.
+    # A connected source that may contain more lineage is failing, or has not been read for a long time.
     "SOURCE",
-    # The question needs the runs of jobs that report none, or facts about a run that were not reported or have
-    # expired.
+    # The query needs run data, but some jobs report no runs, or the details of a run were never reported or
+    # have expired.
     "NO_RUNS",
-    # The question needs a query log, and none covers the data store.
+    # The answer requires a query log, but no log covers the data store.
     "NO_LOG",
-    # The question needs a tag that no node has.
+    # The answer requires a tag that no node has.
     "NO_TAGS",
-    # The server has not finished working out what follows from recent reports about nodes of the answer, or
-    # looking for what it needs.
+    # The server is still processing recent events about nodes in the answer, or is still looking for
+    # information that the answer needs.
     "PENDING",
-    # The lineage goes on beyond the depth that was asked for.
+    # The lineage continues beyond the requested depth.
     "DEPTH",
-    # A job read the data store until lately. Whether it was changed or reads it only in some runs is not known
-    # yet.
+    # A job read the data store until recently. It is not yet known whether the job has changed or reads the
+    # data store only in some runs.
     "LAPSED",
 ]
-"""Why an answer may be short or wrong. Newer servers may have more values."""
+"""Why an answer may be incomplete or wrong. Newer servers may have more values."""
 
 NodeKind = Literal[
     # A data store: anything that holds or shows data.
     "DATASTORE",
     # A column of a data store.
     "COLUMN",
-    # A process: anything that moves data.
+    # A job: anything that moves data.
     "PROCESS",
 ]
 """The type of a node. Newer servers may have more values."""
 
 Direction = Literal[
-    # Towards the sources of the data.
+    # Toward where the data comes from.
     "UPSTREAM",
-    # Towards the consumers of the data.
+    # Toward where the data goes.
     "DOWNSTREAM",
     # Both directions, each starting at the root.
     "BOTH",
 ]
-"""The direction in which to follow the flow of data. Newer servers may have more values."""
+"""The direction in which to follow lineage. Newer servers may have more values."""
 
 Granularity = Literal[
     # Tables, topics, files, endpoints and other data stores.
     "DATASTORE",
-    # Columns. A data store appears among them if a flow is known only for the data store as a whole.
+    # Columns. Where only a table-level edge is known, the data store itself appears instead.
     "COLUMN",
-    # Jobs, tasks and services. Each is connected to the processes that read what it writes, and to those that
-    # it controls.
+    # Jobs, including tasks and services. Each job is connected to the jobs that read its output and to the jobs
+    # that it controls.
     "PROCESS",
 ]
 """The type of the nodes in an answer. Newer servers may have more values."""
 
 ImpactEffect = Literal[
-    # Its task still runs, but its data or its columns differ.
+    # The node's job still runs, but the node's data or columns change.
     "CHANGES",
-    # Its task fails, or it cannot be read.
+    # The node's job fails, or the node can no longer be read.
     "BREAKS",
 ]
 """What a change does to a node. Newer servers may have more values."""
 
 ImpactChange = Literal[
-    # The values of a column or the rows of a data store change. For a process: all that it writes.
+    # A column's values or a data store's rows change. For a job, everything that it writes changes.
     "DATA",
-    # A column is dropped, or a data store or a process is retired.
+    # A column is dropped, or a data store or a job is retired.
     "DROP",
     # A column or a data store is renamed.
     "RENAME",
-    # A column gets another type.
+    # A column's data type changes.
     "RETYPE",
 ]
-"""What is done to a node. Newer servers may have more values."""
+"""The type of change to analyze. Newer servers may have more values."""
 
 Reach = Literal[
     # There is a path.
@@ -177,31 +177,42 @@ Reach = Literal[
 """Whether one node reaches another. Newer servers may have more values."""
 
 SearchOrder = Literal[
-    # By how the full name matches, whatever the kind of the node. See `search`.
+    # By how well the full name matches, regardless of node kind. See `search`.
     "NAME",
-    # What people most likely mean comes first: data stores whose own name, without database and schema, is the
-    # text; other data stores with a word that begins with it; columns and processes of that name; other data
-    # stores that match a single word, also by description; other names that contain it; matches by words.
-    # Columns of one name are one result, unless `kinds` is just COLUMN. The job of a model is left out if its
-    # table is found. At most 10,000 matches of each kind are ranked and counted as namesakes; if there are
-    # more, `totalCount` is null. An empty text is searched by NAME.
+    # Most relevant first, in this order:
+    #
+    # - Data stores whose name, without database and schema, equals the search text.
+    #
+    # - Other data stores with a word that starts with the text.
+    #
+    # - Columns and jobs whose name equals the text.
+    #
+    # - Other data stores that match a single word, including in their description.
+    #
+    # - Other names that contain the text.
+    #
+    # - Word matches.
+    #
+    # Columns with the same name are combined into one result, unless `kinds` contains only COLUMN. A model's
+    # job is omitted if its table is found. At most 10,000 matches of each kind are ranked and counted in
+    # `namesakes`. If there are more, `totalCount` is null. An empty search text uses NAME order.
     "RELEVANCE",
 ]
-"""The order of the results of a search. Newer servers may have more values."""
+"""The order of search results. Newer servers may have more values."""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class Node:
-    """The fields that data stores, columns and processes have in common."""
+    """The fields that data stores, columns and jobs have in common."""
 
     typename: str
     """DataStore, Column or Process."""
     id: str
-    """The ID of the node: 22 characters, or 32 for a column. It does not change as long as the name stays the
-    same. IDs of aliases identify the node, too.
+    """The node's ID: 22 characters, or 32 for a column. It is stable as long as the name stays the same. The ID
+    of an alias also identifies the node.
 
-    In an answer with `asOf`, `@` and the time follow. So a client that caches nodes by their IDs keeps the node
-    of the past apart from the present one."""
+    If the query uses `asOf`, the ID is followed by `@` and the time. This keeps historical and current nodes
+    separate in clients that cache by ID."""
     region: str | None = None
     """The region that reported the name, or null if regions are not used."""
     namespace: str
@@ -209,30 +220,31 @@ class Node:
     name: str
     """The name within the namespace, as it was reported. It is the ID if the node's region does not respond."""
     restricted: bool
-    """Whether this is a placeholder for a node with a restricted tag that the client may not see. It has the
-    flows, the kind, the region and the times of that node, but an ID and a name of its own, and no other facts.
-    Texts of other nodes that may tell of such a node, like SQL, expressions, facets and the errors of runs, are
-    replaced by `[withheld]`."""
+    """Whether this is a placeholder for a node that a tag policy hides from you. A placeholder keeps only the
+    hidden node's edges, kind, region and timestamps, and has its own ID and name. On other nodes, text that
+    could reveal the hidden node is replaced by `[withheld]`. This includes SQL, expressions, facets and run
+    errors."""
     kind: str | None = None
     """For a DataStore: TABLE, VIEW, MATERIALIZED_VIEW, TOPIC, KEY_VALUE, FILE, STREAM, API, ENDPOINT, PAGE,
     EVENT, DASHBOARD, CHART, METRIC, MODEL, or a kind that a producer defines. If no producer reports the kind,
     it is guessed from the namespace.
 
-    For a Process: The type of the task: SQL, SPARK, FLINK, HIVE, TRINO, DBT, SYNC, SCRIPT, QUERY, SERVICE, or a
-    type that a task system defines. It is UNKNOWN if no producer reports it."""
+    For a Process: The job type: SQL, SPARK, FLINK, HIVE, TRINO, DBT, SYNC, SCRIPT, QUERY, SERVICE, or a custom
+    type from a task system. UNKNOWN if no producer reports a type."""
     path: str | None = None
     """For a Column: The path of the column within its data store, for example `address.city`."""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class LineageNode:
-    """A node in a lineage."""
+    """A node in a lineage result."""
 
     node: Node
     """The node."""
     distance: int
-    """The number of hops from the root: negative upstream, positive downstream, and 0 for the root itself. If
-    the node is in both directions, the nearer one counts, and downstream if they are equal."""
+    """The number of hops from the root: negative for upstream, positive for downstream, and 0 for the root
+    itself. If the node is both upstream and downstream, the shorter distance is used. In a tie, downstream is
+    used."""
     upstream: int | None = None
     """The number of hops upstream, or null if the node is not upstream. A truncated answer may have only one of
     `upstream` and `downstream` for a node in both directions."""
@@ -242,36 +254,36 @@ class LineageNode:
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class FlowSource:
-    """A source that reports a flow."""
+    """A system or person that reports an edge."""
 
     process: Node | None = None
-    """The process that makes the flow, or null if the data store itself reports it, such as a view."""
+    """The job that creates the edge, or null if the edge comes from the data store itself, as with a view."""
     origin: str
-    """The system that reports the flow, for example `openlineage` or `declared`."""
+    """The system that reports the edge, for example `openlineage` or `declared`."""
     expression: str | None = None
-    """The expression that computes the output, in the dialect of the source. It is known only at COLUMN
+    """The expression that computes the output, in its original dialect. Available only at COLUMN
     granularity."""
     provisional: bool
-    """Whether the process has not completed a run yet. The flow then comes from its newest unfinished run."""
+    """True if the job has not completed a run yet. The edge then comes from its newest unfinished run."""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class LineageEdge:
-    """A flow of data between two nodes."""
+    """An edge, which shows data moving from one node to another."""
 
     from_: str
     """The ID of the node that the data comes from."""
     to: str
     """The ID of the node that the data goes to."""
     kinds: list[DependencyKind]
-    """The kinds of dependency. They are known only at COLUMN granularity, and if a producer reports them."""
+    """The dependency kinds. Available only at COLUMN granularity, and only if a producer reports them."""
     coarse: bool
-    """Whether the flow is known only between the data stores, not between their columns."""
+    """Whether this is a table-level edge: the data stores are known, but the columns are not."""
     activity: Activity
-    """Whether any job still moves data along the edge. A flow into a view is active for as long as the view
+    """Whether any job still moves data along the edge. An edge into a view is active for as long as the view
     exists."""
     sources: list[FlowSource]
-    """The sources that report the flow, one for each process and origin."""
+    """Where the edge was reported from, with one entry per job and origin."""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -279,11 +291,11 @@ class Hidden:
     """The number of nodes that were left out of an answer on purpose."""
 
     temporary: int
-    """Data stores that were deleted, mostly staging tables that a job dropped after use. Edges between their
-    neighbours replace them."""
+    """Deleted data stores, mostly staging tables that a job dropped after use. Their neighbors are connected
+    directly instead."""
     unimportant: int
-    """Data stores, or at PROCESS granularity processes, that filters of the catalog hide. Lineage passes
-    through them without a hop, and edges between their neighbours replace them. In a truncated answer, some may
+    """Data stores hidden by filters in the Headwater catalog, or hidden jobs at PROCESS granularity. They do
+    not count as hops, and their neighbors are connected directly instead. In a truncated answer, some may
     belong to other pages."""
     filtered: int
     """Nodes that do not match the filter in the query."""
@@ -291,28 +303,29 @@ class Hidden:
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class Doubt:
-    """One reason why an answer may be short or wrong. A file or a job only counts for the answers whose nodes
-    it mentions, and only in the direction in which it may add a flow. Doubts are today's, regardless of `asOf`.
-    They are sorted by kind. Beyond 100 of one kind, a last one counts the others.
+    """A warning that an answer may be incomplete or wrong. A file or job raises a doubt only if it mentions a
+    node in the answer, and only in the direction in which it could add an edge. Doubts always reflect the
+    current state, regardless of `asOf`. They are sorted by kind. If there are more than 100 of one kind, a
+    final doubt gives the number of remaining ones.
 
-    Readers from whom a policy keeps a tag get the same kinds, without the names of files and jobs."""
+    Readers who are restricted by a tag policy get the same kinds of doubts, but without file and job names."""
 
     kind: DoubtKind
-    """Its kind."""
+    """The kind of doubt."""
     message: str
-    """What may be missing, as a sentence without a full stop."""
+    """What may be missing, as a sentence without a final period."""
     remedy: str
-    """What to do about it."""
+    """How to resolve the doubt."""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class Gap:
-    """A part of the graph that is missing in an answer."""
+    """A part of the graph that is missing from an answer."""
 
     region: str
     """The region."""
     reason: str
-    """The reason, in words."""
+    """A human-readable explanation."""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -320,53 +333,62 @@ class Truncation:
     """Why an answer was truncated."""
 
     reason: str
-    """LIMIT: the limit of nodes was reached. DEADLINE: the time limit was reached. EDGES: there are more edges
-    than the server can hold."""
+    """LIMIT: the node limit was reached. DEADLINE: the time limit was reached. EDGES: there are more edges than
+    the server can hold."""
     after: str | None = None
     """The value of `after` that continues the answer, or null if it cannot be continued."""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class Lineage:
-    """The lineage of a node: what flows into it and out of it."""
+    """A node's upstream and downstream lineage."""
 
     roots: list[Node]
-    """All nodes that were asked for, each once, in their order."""
+    """All requested nodes, in request order, each listed once."""
     nodes: list[LineageNode]
-    """The nodes of this page, the nearest first. The root is on the first page. If it is a process, the data
-    stores that it writes are 0 hops away."""
+    """The nodes on this page, nearest first. The root is on the first page. If it is a job, the data stores
+    that it writes are 0 hops away."""
     edges: list[LineageEdge]
-    """The flows between nodes of this page, and between this page and earlier ones."""
+    """The edges between nodes on this page, and between this page and earlier ones."""
     hidden: Hidden
     """The number of nodes that were left out on purpose."""
     complete: bool
     """Whether the answer has all nodes and edges: it was not truncated, and all regions responded."""
     certain: bool
-    """Whether there is no doubt."""
+    """True if the answer has no doubts."""
     doubts: list[Doubt]
-    """Why the answer may be short or wrong. See Doubt."""
+    """Warnings that the answer may be incomplete or wrong. See Doubt."""
     gaps: list[Gap]
     """The regions that did not respond, or have not reached `atLeast`."""
     truncated: Truncation | None = None
     """Why the answer was truncated and how to continue it, or null if it was not."""
     changed: bool
-    """Whether the graph, or the filters of the catalog, have changed since the previous page."""
+    """Whether the graph or the filters in the Headwater catalog have changed since the previous page."""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class NodeRef:
-    """Identifies a node, either by `id` alone, or by `namespace` and `name`. Set `column`, `region` or `kind`
-    if the name would otherwise match several nodes, which is an AMBIGUOUS error. Aliases are resolved. If a
-    data store has no such column, the NOT_FOUND error suggests similar column names.
+    """Identifies a node, either by `id` alone or by `namespace` and `name`. A name that matches several nodes
+    causes an AMBIGUOUS error; set `column`, `region` or `kind` to narrow it down. Aliases are resolved. If the
+    column does not exist, the NOT_FOUND error suggests similar column names.
 
-    In a query, `name` without `namespace` is a short name: the last parts of a name (`users`), with a column
-    (`crm.users.email`, `users#email`), a column alone, or a namespace, a space and a name. Case is ignored. It
-    finds only nodes that exist today. The extension `candidates` of the error lists the choices if there are
-    several, and similar names if there is none. Mutations take no short names."""
+    In a query, a `name` without a `namespace` is a short name. A short name can be:
+
+    - The end of a name (`users`).
+
+    - The end of a name, followed by a column (`crm.users.email`, `users#email`).
+
+    - A column name alone.
+
+    - A namespace and a name, separated by a space.
+
+    Short names are case-insensitive and only match nodes that currently exist. If several nodes match, the
+    error's `candidates` extension lists them. If no node matches, it lists similar names. Mutations do not
+    accept short names."""
 
     id: str | None = None
-    """The ID that another answer returned. No other field may be set with it. The ID of a node of the past
-    means the node as it was then, unless `asOf` is set."""
+    """A node ID from an earlier answer. It cannot be combined with other fields. An ID from a historical answer
+    refers to the node as it was at that time, unless you set `asOf`."""
     region: str | None = None
     """The region that reported the name. Default: any region."""
     namespace: str | None = None
@@ -387,35 +409,35 @@ class LineageFilter:
     namespaces: Sequence[str] | None = None
     """Include only nodes in these namespaces."""
     regions: Sequence[str] | None = None
-    """Include only nodes of these regions."""
+    """Include only nodes in these regions."""
     data_store_kinds: Sequence[str] | None = None
-    """Include only data stores of these kinds. This does not affect processes."""
+    """Include only data stores of these kinds. This does not affect jobs."""
     process_kinds: Sequence[str] | None = None
-    """Include only processes of these kinds. This does not affect data stores."""
+    """Include only jobs of these kinds. This does not affect data stores."""
     platforms: Sequence[str] | None = None
-    """Include only data stores on these platforms. This does not affect processes."""
+    """Include only data stores on these platforms. This does not affect jobs."""
     owners: Sequence[str] | None = None
     """Include only nodes with one of these owners."""
     tags: Sequence[str] | None = None
     """Include only nodes with one of these tags, each written as `name` or `name=value`. Propagated tags
     count."""
     operators: Sequence[str] | None = None
-    """Follow only flows that pass one of these operators: SCAN (all flows), JOIN, FILTER, AGGREGATE, WINDOW,
-    SORT or PROJECT. Flows without known kinds of dependency are always followed, such as those between a
-    process that writes a data store and one that reads it."""
+    """Follow only edges that pass through one of these operators: SCAN (all edges), JOIN, FILTER, AGGREGATE,
+    WINDOW, SORT or PROJECT. Edges with unknown dependency kinds are always followed. An example is the edge
+    from a job that writes a data store to a job that reads it."""
     origins: Sequence[str] | None = None
-    """Follow only flows that one of these origins reports, for example `openlineage` or `declared`. Case
+    """Follow only edges that one of these origins reports, for example `openlineage` or `declared`. Case
     matters."""
     pass_through: bool | None = None
-    """Whether to continue behind nodes that do not match. If false, nodes that are reachable only through them
-    are left out, too. Default: true."""
+    """Whether to continue past nodes that do not match. If false, nodes that are reachable only through them
+    are also omitted. Default: true."""
     show_unimportant: bool | None = None
-    """Whether to include the nodes that filters of the catalog hide; see `hidden.unimportant`. Default:
-    false."""
+    """Whether to include nodes that are hidden by filters in the Headwater catalog. See `hidden.unimportant`.
+    Default: false."""
     active_only: bool | None = None
-    """Leave out dormant and one-off flows, and what only they lead to. Default: false."""
+    """Omit dormant and one-off edges, and nodes that are reachable only through them. Default: false."""
     environments: Sequence[str] | None = None
-    """Only nodes of these environments. `production` selects those that have none."""
+    """Include only nodes in these environments. `production` selects nodes that have no environment."""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -423,62 +445,62 @@ class Affected:
     """A node that a change affects."""
 
     node: Node
-    """A data store. It is a process if that breaks and writes nothing, or if it fills the column that
-    changes."""
+    """The affected node, usually a data store. It is a job if that job breaks and has no outputs, or if the job
+    populates the changed column."""
     effect: ImpactEffect
-    """Whether it breaks."""
+    """Whether the node breaks or only changes."""
     reason: str
-    """The cause in words, with the line of the SQL if one is to blame."""
+    """An explanation of the cause, including the responsible SQL line if there is one."""
     doubt: str | None = None
-    """Why the effect is not certain, or null if it is."""
+    """Why the effect is uncertain, or null if it is certain."""
     process: Node | None = None
-    """The task through which the change arrives, if one is known."""
+    """The job through which the change reaches the node, if known."""
     columns: list[Node]
     """The columns that change or disappear. It is empty if the node breaks, or if any of its rows may
     change."""
     distance: int
-    """The number of hops of the path."""
+    """The number of hops in the path."""
     owners: list[str]
-    """The owners of the node, or else those of its task."""
+    """The node's owners or, if it has none, the owners of its job."""
     activity: Activity
-    """DORMANT or ONE_OFF if the change only arrives through a flow that no longer runs. The effect would then
-    need another run of it, so the node also has a `doubt`."""
+    """DORMANT or ONE_OFF if the change reaches the node only through an inactive edge. The node is then
+    affected only if that edge's job runs again, so `doubt` is also set."""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class Impact:
-    """What a change breaks, and what it merely changes."""
+    """The nodes that a change would break or otherwise affect."""
 
     root: Node
     """The node that changes."""
     affected: list[Affected]
-    """What is affected: first what breaks, then what changes, each the nearest first, and last what is not
-    active. It includes what filters of the catalog hide."""
+    """The affected nodes. Nodes that break come first, then nodes that change, each group sorted nearest first.
+    Inactive nodes come last. Nodes hidden by filters in the Headwater catalog are included."""
     complete: bool
     """Whether no limit was reached and all regions responded."""
     certain: bool
-    """Whether there is no doubt."""
+    """True if the answer has no doubts."""
     doubts: list[Doubt]
-    """Why the answer may be short or wrong. See Doubt."""
+    """Warnings that the answer may be incomplete or wrong. See Doubt."""
     gaps: list[Gap]
     """The regions that did not respond."""
     truncated: Truncation | None = None
-    """Why the answer was cut, or null. It cannot be continued."""
+    """Why the answer was truncated, or null if it was not. You cannot fetch the remainder with a cursor."""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class RowCondition:
-    """A condition that all changed rows satisfy, before and after the change. It has either values, or one or
-    both ends of a range."""
+    """A condition that all changed rows satisfy, both before and after the change. Specify either a list of
+    values, or one or both ends of a range."""
 
     column: str
     """A column of the data store that changes."""
     values: Sequence[str] | None = None
     """The values that the column can have."""
     from_: str | None = None
-    """Its lowest value: a number, or a day such as 2026-03-01."""
+    """The column's lowest value: a number, or a date such as 2026-03-01."""
     to: str | None = None
-    """Its highest value."""
+    """The column's highest value."""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -490,24 +512,24 @@ class Tag:
     value: str | None = None
     """The value of the tag, if it has one."""
     possible: bool
-    """Whether every path from there has a flow that is not known by column, so that the tagged values may not
-    arrive."""
+    """True if every path from the tag's origin includes a table-level edge, so the tagged values may not
+    actually reach this node."""
     level: str | None = None
     """The security level of data with the tag, if it has one."""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class NodeDetails:
-    """The fields that data stores, columns and processes have in common."""
+    """The fields that data stores, columns and jobs have in common."""
 
     typename: str
     """DataStore, Column or Process."""
     id: str
-    """The ID of the node: 22 characters, or 32 for a column. It does not change as long as the name stays the
-    same. IDs of aliases identify the node, too.
+    """The node's ID: 22 characters, or 32 for a column. It is stable as long as the name stays the same. The ID
+    of an alias also identifies the node.
 
-    In an answer with `asOf`, `@` and the time follow. So a client that caches nodes by their IDs keeps the node
-    of the past apart from the present one."""
+    If the query uses `asOf`, the ID is followed by `@` and the time. This keeps historical and current nodes
+    separate in clients that cache by ID."""
     region: str | None = None
     """The region that reported the name, or null if regions are not used."""
     namespace: str
@@ -515,17 +537,17 @@ class NodeDetails:
     name: str
     """The name within the namespace, as it was reported. It is the ID if the node's region does not respond."""
     restricted: bool
-    """Whether this is a placeholder for a node with a restricted tag that the client may not see. It has the
-    flows, the kind, the region and the times of that node, but an ID and a name of its own, and no other facts.
-    Texts of other nodes that may tell of such a node, like SQL, expressions, facets and the errors of runs, are
-    replaced by `[withheld]`."""
+    """Whether this is a placeholder for a node that a tag policy hides from you. A placeholder keeps only the
+    hidden node's edges, kind, region and timestamps, and has its own ID and name. On other nodes, text that
+    could reveal the hidden node is replaced by `[withheld]`. This includes SQL, expressions, facets and run
+    errors."""
     description: str | None = None
-    """The description that a person has declared, or else the one that producers report."""
+    """The manually declared description or, if there is none, the description from producers."""
     owners: list[str]
-    """The owners that people have declared, or else those that producers report, sorted."""
+    """The manually declared owners or, if there are none, the owners from producers. The list is sorted."""
     tags: list[Tag]
-    """The tags, sorted by name. Tags of columns are listed with the columns. Those that rules set or that have
-    been propagated are today's, regardless of `asOf`."""
+    """The tags, sorted by name. Column tags are listed on the columns. Tags that come from rules or propagation
+    always reflect the current state, regardless of `asOf`."""
     deleted_at: datetime | None = None
     """When the node was deleted, or null if it exists."""
     kind: str | None = None
@@ -533,12 +555,12 @@ class NodeDetails:
     EVENT, DASHBOARD, CHART, METRIC, MODEL, or a kind that a producer defines. If no producer reports the kind,
     it is guessed from the namespace.
 
-    For a Process: The type of the task: SQL, SPARK, FLINK, HIVE, TRINO, DBT, SYNC, SCRIPT, QUERY, SERVICE, or a
-    type that a task system defines. It is UNKNOWN if no producer reports it."""
+    For a Process: The job type: SQL, SPARK, FLINK, HIVE, TRINO, DBT, SYNC, SCRIPT, QUERY, SERVICE, or a custom
+    type from a task system. UNKNOWN if no producer reports a type."""
     platform: str | None = None
     """For a DataStore: The system that holds the data, for example `hive` or `kafka`, if known."""
     url: str | None = None
-    """For a DataStore: A page about the data store for people, if known."""
+    """For a DataStore: The URL of a web page about the data store, if known."""
     path: str | None = None
     """For a Column: The path of the column within its data store, for example `address.city`."""
     type: str | None = None
@@ -547,20 +569,19 @@ class NodeDetails:
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class LookupFailure:
-    """Why one of many look-ups has failed."""
+    """Why one lookup in a batch failed."""
 
     code: str
     """BAD_INPUT, NOT_FOUND, AMBIGUOUS or UNAVAILABLE, with the same meanings as in the errors of a request."""
     message: str
-    """The reason, in words."""
+    """A human-readable explanation."""
     candidates: list[str]
-    """The IDs of the nodes that an ambiguous name matches, or of those that are similar to an unknown short
-    name."""
+    """The IDs of the nodes that match an ambiguous name, or that resemble an unknown short name."""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class NodeResult:
-    """The result of one look-up. Exactly one of its fields is set."""
+    """The result of one lookup. Exactly one of its fields is set."""
 
     node: NodeDetails | None = None
     """The node. It may be deleted; see `deletedAt`."""
@@ -575,8 +596,8 @@ class NodeResults:
     results: list[NodeResult]
     """One result for each requested node, in the same order."""
     gaps: list[Gap]
-    """The regions that did not respond, or have not reached `atLeast`. If there are any, the nodes that were
-    found may lack facts, and the others have the error UNAVAILABLE."""
+    """The regions that did not respond or have not reached `atLeast`. If there are any, the nodes that were
+    found may be incomplete, and the other lookups fail with UNAVAILABLE."""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -588,21 +609,22 @@ class Reachability:
     distance: int | None = None
     """The number of hops on the shortest path that was found, or null unless the answer is YES."""
     doubts: list[Doubt]
-    """Up to 10 reasons why a path may be missing downstream of `from` or upstream of `to`. Only UNKNOWN has
-    any."""
+    """Up to 10 reasons why a path may be missing downstream of `from` or upstream of `to`. Empty unless the
+    answer is UNKNOWN."""
     error: LookupFailure | None = None
     """Why the pair could not be examined, for example because one of its nodes was not found."""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class NodePair:
-    """Two nodes for `reaches`. If one is a column, flows are followed by column, and a flow that is only known
-    between data stores connects all their columns. A process can only be paired with another process."""
+    """A pair of nodes for `reaches`. If either node is a column, the search follows column-level lineage, and
+    treats a table-level edge as connecting all columns of its two data stores. A job can only be paired with
+    another job."""
 
     from_: NodeRef
-    """Where the data would come from."""
+    """The candidate upstream node."""
     to: NodeRef
-    """Where it would arrive."""
+    """The candidate downstream node."""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -610,9 +632,9 @@ class PageInfo:
     """Where a page is in its list."""
 
     has_next_page: bool
-    """Whether there are elements after this page."""
+    """Whether there are items after this page."""
     end_cursor: str | None = None
-    """The cursor of the last element, which is the value of `after` for the next page. It is null on an empty
+    """The cursor of the last item, which is the value of `after` for the next page. It is null on an empty
     page."""
 
 
@@ -625,5 +647,5 @@ class SearchPage:
     page_info: PageInfo
     """Where this page is in the list."""
     indexing: bool
-    """True if matches by words may be missing, because their index is being built or is behind. Names that
-    contain the text as it is are always found."""
+    """True if word matches may be missing because the word index is being built or is out of date. Names that
+    contain the exact search text are always found."""
