@@ -216,6 +216,17 @@ paths:
                   description: "Hashes of the names found in code that could not be analyzed, as sent by `headwater scan`. Answers about these names include a doubt."
                   items: {type: object}
                 partial: {type: boolean, description: "If true, the list may be incomplete, so nothing is deleted."}
+                searchPaths:
+                  type: array
+                  description: The search paths that PostgreSQL gives to new sessions. They complete short names in query logs and spans.
+                  items:
+                    type: object
+                    required: [namespace, database, schemas]
+                    properties:
+                      namespace: {type: string}
+                      database: {type: string}
+                      role: {type: string, description: Omitted for the path of all roles that have none of their own.}
+                      schemas: {type: array, items: {type: string}}
       responses: &listingResponses
         "200":
           description: A summary of the accepted and deleted items.
