@@ -31,6 +31,11 @@ func (c *chartReader) addBookmarks(page, visual string) {
 		section := state.Get("sections").Get(page)
 		c.addSavedFilters(state)
 		c.addSavedFilters(section)
+		for _, other := range section.Get("visualContainers").Members() {
+			if other.Key != visual { // what is selected in one visual filters or highlights the others
+				c.visit(other.Get("highlight"), nil, graph.Filter)
+			}
+		}
 		if b.Text("options.applyOnlyToTargetVisuals") == "true" &&
 			!slices.Contains(b.Get("options.targetVisualNames").Strings(), visual) {
 			continue

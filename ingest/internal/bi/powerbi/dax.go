@@ -36,17 +36,40 @@ type use struct {
 var (
 	aggregating = regexp.MustCompile(`^(SUM|AVERAGE|MIN|MAX|MEDIAN|PRODUCT|CONCATENATE|GEOMEAN|COUNT|PERCENTILE|STDEV|VAR)[AX]?(\.\w+)?$|COUNT`)
 	// iterating matches the functions that evaluate their further arguments for each row of the first.
-	iterating = regexp.MustCompile(`^(\w{3,}X(\.\w+)?|FILTER|ADDCOLUMNS|SELECTCOLUMNS)$`)
+	iterating = regexp.MustCompile(`^(\w{3,}X(\.\w+)?|FILTER|ADDCOLUMNS|SELECTCOLUMNS|TOPN|SAMPLE)$`)
 	// takingRows are the functions that take a table and nothing else.
 	takingRows = []string{"COUNTROWS", "ALL", "ALLSELECTED", "VALUES", "DISTINCT", "RELATEDTABLE"}
 	// keepingColumns are the functions whose result has the columns of their first argument. Parentheses have no name.
-	keepingColumns = []string{"", "FILTER", "DISTINCT", "CALCULATETABLE", "ADDCOLUMNS"}
+	keepingColumns = []string{"", "FILTER", "DISTINCT", "CALCULATETABLE", "ADDCOLUMNS", "UNION", "EXCEPT", "INTERSECT",
+		"TOPN", "SAMPLE"}
+	// countingFirst are the functions whose table follows a number of rows. The table counts as their first argument.
+	countingFirst = []string{"TOPN", "SAMPLE"}
 	// filtering are the functions whose arguments after the first only select rows.
 	filtering = []string{"CALCULATE", "CALCULATETABLE", "FILTER", "TOTALYTD", "TOTALQTD", "TOTALMTD", "LOOKUPVALUE"}
 )
 
 // usesOf returns the references in a formula, and the names that it gives to columns of its own.
 func usesOf(formula string) (uses []use, own []string) {
+	uses, own, _ = scanFormula(formula)
+	return uses, own
+}
+
+// A unionBranch is an argument of UNION. columns is nil unless the formula names them. hasUses is set unless it has
+// only constants.
+type unionBranch struct {
+	columns []string
+	hasUses bool
+}
+
+// unionsIn returns the arguments of each UNION in a formula.
+func unionsIn(formula string) (unions [][]unionBranch) {
+	if unionCall.MatchString(formula) {
+		_, _, unions = scanFormula(formula)
+	}
+	return unions
+}
+
+func scanFormula(formula string) (uses []use, own []string, unions [][]unionBranch) {
 	type call struct {
 		use
 		// outer is how the arguments begin. name is that which the argument before has given.
@@ -57,11 +80,20 @@ func usesOf(formula string) (uses []use, own []string) {
 		// rows has the projected columns of its first argument. isPastFirst is set after that.
 		rows        []string
 		isPastFirst bool
+		// arguments are those that have ended. The current one has the columns last, and begins at uses[firstUse].
+		arguments []unionBranch
+		last      []string
+		firstUse  int
 	}
 	open := []call{{use: use{how: graph.Transformation}}}
 	defined, followsVar := map[string]bool{}, false
 	held := map[string][]string{} // the projected columns of variables
+	endArgument := func(c *call) {
+		c.arguments = append(c.arguments, unionBranch{c.last, len(uses) > c.firstUse})
+		c.last, c.firstUse = nil, len(uses)
+	}
 	yield := func(to *call, columns []string) {
+		to.last = columns
 		if len(to.variables) > len(to.outer.variables) {
 			held[to.variables[len(to.variables)-1]] = columns
 		} else if !to.isPastFirst {
@@ -96,16 +128,22 @@ func usesOf(formula string) (uses []use, own []string) {
 			if iterating.MatchString(u.function) {
 				u.projected = nil
 			}
-			open = append(open, call{use: u, outer: u})
+			open = append(open, call{use: u, outer: u, firstUse: len(uses)})
 		case token == ")" || token == "}":
+			if inner.function == "UNION" {
+				endArgument(inner)
+				unions = append(unions, inner.arguments)
+			}
 			open = open[:max(1, len(open)-1)]
-			if outer := &open[len(open)-1]; inner.function == "SELECTCOLUMNS" {
+			if outer := &open[len(open)-1]; inner.function == "SELECTCOLUMNS" || inner.function == "ROW" {
 				yield(outer, inner.names)
 			} else if slices.Contains(keepingColumns, inner.function) {
 				yield(outer, inner.rows)
 			}
 		case token == ",":
-			inner.within, inner.isPastFirst = inner.outer.within, true
+			endArgument(inner)
+			inner.within = inner.outer.within
+			inner.isPastFirst = len(inner.arguments) > 1 || !slices.Contains(countingFirst, inner.function)
 			if inner.name != "" {
 				inner.names = append(inner.names, strings.ToLower(inner.name))
 				inner.within, inner.name = append(slices.Clip(inner.within), strings.ToLower(inner.name)), ""
@@ -125,7 +163,7 @@ func usesOf(formula string) (uses []use, own []string) {
 			uses = append(uses, u)
 		}
 	}
-	return uses, own
+	return uses, own, unions
 }
 
 // usesIn returns the references in the part of a formula that has a name, and in the variables that this needs. Without a name it returns all.

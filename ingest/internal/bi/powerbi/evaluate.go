@@ -25,7 +25,35 @@ func (m *model) calculatedColumn(t *table, source string) bi.Value {
 	if _, own := usesOf(t.formula); !slices.Contains(own, name) {
 		name = ""
 	}
-	return m.evaluate(t.formula, nil, name).Value
+	v := m.evaluate(t.formula, nil, name).Value
+	if name != "" && !isAligned(t.formula, name) {
+		v.Doubt(unionByPosition, t.name)
+	}
+	return v
+}
+
+const unionByPosition = "UNION matches the columns of %s by position, which is not followed"
+
+// isAligned reports whether all branches of each UNION that read the model give a name to the same column, or none
+// does.
+func isAligned(formula, name string) bool {
+	for _, branches := range unionsIn(formula) {
+		first := slices.Index(branches[0].columns, name)
+		for _, b := range branches[1:] {
+			if b.hasUses && slices.Index(b.columns, name) != first {
+				return false
+			}
+		}
+	}
+	return true
+}
+
+// takesWholeTable reports whether a UNION puts the rows of a table under columns that the formula has named.
+func takesWholeTable(formula string) bool {
+	isWhole := func(b unionBranch) bool { return b.hasUses && b.columns == nil }
+	return slices.ContainsFunc(unionsIn(formula), func(branches []unionBranch) bool {
+		return branches[0].columns != nil && slices.ContainsFunc(branches[1:], isWhole)
+	})
 }
 
 var unionCall = regexp.MustCompile(`(?i)\bUNION\s*\(`)
@@ -51,7 +79,7 @@ func (m *model) inherited(t, from *table, column string) bi.Value {
 			if other != nil && other.definitions[strings.ToLower(column)] != nil {
 				v.Add(m.field(other, column).Value, graph.Identity)
 			}
-			v.Doubt("UNION matches the columns of %s by position, which is not followed", t.name)
+			v.Doubt(unionByPosition, t.name)
 		}
 	}
 	return v
@@ -105,6 +133,9 @@ func (m *model) evaluate(formula string, in *table, only string) *field {
 				used = m.generatorOf(uses)
 			}
 		case slices.Contains(own, key) && i < 0, slices.Contains(u.projected, key):
+			if only == "" && takesWholeTable(formula) {
+				f.Doubt(unionByPosition, "a table in the formula")
+			}
 			if only != "" && key != only && m.nesting < maxNesting { // it builds on another column of the same formula
 				m.nesting += maxNesting / 10
 				used = m.evaluate(formula, in, key)

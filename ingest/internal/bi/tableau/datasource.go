@@ -135,7 +135,7 @@ func (s *dataSource) resolve(parts []string) *field {
 	}
 	s.fields[name] = &field{Value: bi.Unknown("the field %s is computed from itself", s.caption(parts))}
 	s.nesting++
-	s.fields[name] = s.compute(name)
+	s.fields[name] = s.withUnknownAttributes(name, s.compute(name))
 	s.nesting--
 	return s.fields[name]
 }

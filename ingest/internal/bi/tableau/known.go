@@ -1,7 +1,9 @@
 package tableau
 
 import (
+	"maps"
 	"regexp"
+	"slices"
 	"strings"
 
 	"headwater/graph"
@@ -52,6 +54,38 @@ func (s *dataSource) unknownElements() (v bi.Value) {
 		}
 	}
 	return v
+}
+
+// knownAttributes are those in the definition of a field that are followed, and then those that only label or
+// format it, or name a parameter.
+var knownAttributes = bi.Words(`
+	name column formula level expression field
+	caption alias key value member default-format semantic-role aggregate-role-from size-parameter count`)
+
+// withUnknownAttributes returns a field with a problem for each other attribute of its definition that names another
+// field. An instance is left out, since its table calculation runs along fields that its sheet uses anyway.
+func (s *dataSource) withUnknownAttributes(name string, f *field) *field {
+	d := s.definitions[name]
+	if d == nil || d.name == "column-instance" {
+		return f
+	}
+	isOtherField := func(found string) bool {
+		parts := partsOf(found)
+		other := parts[len(parts)-1]
+		return parts[0] != parameters && other != name && (s.definitions[other] != nil || s.columns[other] != nil)
+	}
+	for _, e := range append([]*element{d}, d.children...) {
+		for _, key := range slices.Sorted(maps.Keys(e.attributes)) {
+			if knownAttributes[key] || !slices.ContainsFunc(reference.FindAllString(e.attributes[key], -1), isOtherField) {
+				continue
+			}
+			doubted := &field{}
+			doubted.add(f, graph.Identity)
+			doubted.Doubt("the attribute %s of %s names another field, and is not followed", key, name)
+			f = doubted
+		}
+	}
+	return f
 }
 
 // knownInWorkbook are the elements of a workbook that are followed, and then those that only format or describe it.
