@@ -43,6 +43,9 @@ func (m *Machine) withOption(f *Function, option Args) *Function {
 
 	// The function gets what the callback makes of the value.
 	callback := option.Get(-1, "callback")
+	if hasOtherOption(option.Keywords, parameterOptions) {
+		callback = Func(func(*Machine, Args) Value { return &Unknown{Name: name} })
+	}
 	if callback == nil || option.Get(-1, "expose_value") == false {
 		return f
 	}
@@ -102,7 +105,12 @@ func onlyValidates(pending []Value) bool {
 			if changesData(func(key string) Value { return x.Args.Get(-1, key) }) {
 				return false
 			}
-			hasSchema = hasSchema || x.Callee != nil && x.calledName() == "DataFrameSchema"
+			if x.Callee != nil && x.calledName() == "DataFrameSchema" {
+				if hasOtherOption(x.Args.Keywords, schemaOptions) {
+					return false
+				}
+				hasSchema = true
+			}
 			if x.Callee != nil && x.calledName() == "to_schema" {
 				pending = append(pending, x.Callee.Of)
 			}
@@ -174,6 +182,9 @@ func (m *Machine) typerParameter(f *Function, p syntax.Param, fallback Value) (V
 	a := markers[at].Args
 	if u, _ := fallback.(*Unknown); u == markers[at] {
 		fallback, a = a.Get(0, "default"), a.From(1)
+	}
+	if hasOtherOption(a.Keywords, parameterOptions) {
+		return &Unknown{Name: p.Name}, true
 	}
 	if factory := a.Get(-1, "default_factory"); factory != nil {
 		fallback = m.Call(factory, Args{})

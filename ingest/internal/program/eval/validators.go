@@ -128,6 +128,9 @@ func (m *Machine) fieldValue(i *Instance, at int, name string, markers []*Unknow
 	if v == nil {
 		v = m.fieldDefault(c.find(name, nil), name)
 	}
+	if _, isText := Known(v).(string); isText && c.hasOtherFieldOption(markers) {
+		return &Unknown{Name: name}
+	}
 
 	run := func(validators []*Function) {
 		for _, f := range validators {
