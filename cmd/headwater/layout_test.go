@@ -47,13 +47,13 @@ var layout = map[string][]string{
 	"ingest/source":      {"internal/accept", "internal/undo", "ingest/internal/otlp", "access", "broker", "graph", "ingest", "ingest/querylog", "ingest/redact", "internal/usertext", "internal/retry", "internal/budget", "ingest/internal/footprint"},
 	"ingest/trace":       {"ingest/internal/pgsession", "ingest/internal/scanned", "internal/mention", "internal/fieldpath", "internal/remote", "internal/tracelink", "internal/call", "ingest/internal/otlp", "broker", "graph", "graph/view", "ingest", "ingest/application", "ingest/derive", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "internal/retry", "internal/budget"},
 	"ingest/sql/syntax":  {"internal/budget"},
-	"ingest/sql":         {"ingest/internal/pgsession", "ingest/internal/jump", "internal/fieldpath", "ingest/internal/connector", "ingest/naming", "ingest/sql/syntax", "internal/usertext", "internal/budget", "internal/columntype"},
+	"ingest/sql":         {"ingest/internal/namescope", "ingest/internal/pgsession", "ingest/internal/jump", "internal/fieldpath", "ingest/internal/connector", "ingest/naming", "ingest/sql/syntax", "internal/usertext", "internal/budget", "internal/columntype"},
 	"ingest/derive":      {"ingest/internal/scanned", "internal/fieldpath", "internal/dated", "graph", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "internal/mention", "internal/runuse"},
 
 	// Tasks and metadata, as they are defined.
 	"ingest/metadata":               {"graph", "ingest", "ingest/naming", "internal/budget", "internal/columntype"},
-	"ingest/task":                   {"internal/fieldpath", "graph", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "internal/budget", "internal/mention"},
-	"ingest/task/parser":            {"ingest/internal/address", "ingest/internal/connector", "ingest/internal/program", "graph", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/task/parser/config", "ingest/task/shell", "internal/budget", "internal/usertext"},
+	"ingest/task":                   {"ingest/internal/namescope", "internal/fieldpath", "graph", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "internal/budget", "internal/mention"},
+	"ingest/task/parser":            {"ingest/internal/namescope", "ingest/internal/address", "ingest/internal/connector", "ingest/internal/program", "graph", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/task/parser/config", "ingest/task/shell", "internal/budget", "internal/usertext"},
 	"ingest/task/parser/config":     {"internal/budget", "internal/usertext"},
 	"ingest/task/shell":             {"ingest/redact", "internal/budget"},
 	"ingest/declared":               {"graph"},
@@ -71,6 +71,7 @@ var layout = map[string][]string{
 	"ingest/internal/httpsql":       {"internal/retry"},
 	"ingest/internal/clickhouse":    {"ingest/metadata", "ingest/naming"},
 	"ingest/internal/routines":      {"ingest", "ingest/sql", "ingest/sql/syntax", "internal/mention"},
+	"ingest/internal/namescope":     {"ingest/internal/pgsession"},
 	"ingest/internal/pgsession":     {"ingest/sql/syntax"},
 	"ingest/internal/jump":          {"ingest/sql/syntax"},
 	"ingest/internal/procedures":    {"ingest/internal/pgsession", "ingest/internal/jump", "ingest/naming", "ingest/sql/syntax", "ingest/task/shell", "internal/budget"},
@@ -78,7 +79,7 @@ var layout = map[string][]string{
 	"ingest/pull":                   {"internal/accept", "ingest/internal/scanned", "ingest/internal/address", "internal/undo", "internal/dated", "ingest/dbt", "graph", "graph/plan", "graph/view", "ingest", "ingest/dashboard", "ingest/dashboard/tool", "ingest/dbcatalog", "ingest/metadata", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/scan", "ingest/task", "internal/usertext", "internal/retry", "internal/budget", "ingest/internal/footprint", "internal/mention", "internal/doubt"},
 
 	// Programs in Python, Java and Scala. Only the package at the top knows data stores.
-	"ingest/internal/program":        {"ingest/internal/pgsession", "ingest", "ingest/internal/address", "ingest/internal/connector", "ingest/internal/jinja", "ingest/internal/program/bundle", "ingest/internal/program/eval", "ingest/internal/program/frame", "ingest/internal/program/syntax", "ingest/naming", "ingest/task", "ingest/task/shell", "internal/budget"},
+	"ingest/internal/program":        {"ingest/internal/namescope", "ingest/internal/pgsession", "ingest", "ingest/internal/address", "ingest/internal/connector", "ingest/internal/jinja", "ingest/internal/program/bundle", "ingest/internal/program/eval", "ingest/internal/program/frame", "ingest/internal/program/syntax", "ingest/naming", "ingest/task", "ingest/task/shell", "internal/budget"},
 	"ingest/internal/program/bundle": {"ingest/task/parser/config", "ingest/task/shell"},
 	"ingest/internal/program/eval":   {"ingest/internal/jinja", "ingest/internal/program/syntax", "ingest/task/parser/config", "internal/budget"},
 	"ingest/internal/program/frame":  {"internal/budget"},
@@ -95,7 +96,7 @@ var layout = map[string][]string{
 
 	// Query logs, and what is kept beside the graph.
 	"ingest/querylog":  {"ingest", "ingest/sql/syntax", "internal/usertext", "internal/budget"},
-	"ingest/audit":     {"ingest/internal/pgsession", "ingest/internal/scanned", "graph/plan", "internal/dated", "graph", "graph/view", "ingest", "ingest/derive", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/temporary", "ingest/usage"},
+	"ingest/audit":     {"ingest/internal/namescope", "ingest/internal/pgsession", "ingest/internal/scanned", "graph/plan", "internal/dated", "graph", "graph/view", "ingest", "ingest/derive", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/temporary", "ingest/usage"},
 	"ingest/usage":     {"graph", "graph/codec", "graph/view", "ingest"},
 	"ingest/temporary": {"internal/fieldpath", "graph", "graph/codec", "graph/plan", "graph/view", "ingest", "ingest/derive", "ingest/naming", "ingest/task"},
 

@@ -190,7 +190,7 @@ func (d *Decoder) newExecution(q *querylog.Query) *execution {
 	if q.LegacySQL || e.Dialect == "bigquery" && strings.Contains(q.Statement, "[") && legacyFrom.MatchString(q.Statement) {
 		e.translateLegacySQL()
 	}
-	e.Statement = normalizeCatalogs(pgsession.AsSet(e.Statement), e.Dialect)
+	e.Statement = pgsession.AsSet(e.Statement)
 	e.Statement = syntax.FoldLiterals(strings.ToValidUTF8(e.Statement, "\ufffd"), syntax.Lookup(e.Dialect))
 	if q.Truncated != "" {
 		e.Statement = withoutCutName(e.Statement, q.Statement)

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"headwater/ingest/internal/namescope"
 	"headwater/ingest/internal/pgsession"
-	"headwater/ingest/sql/syntax"
 )
 
 // A control is what a statement does to its session, or to another statement.
@@ -54,28 +54,8 @@ var (
 	setSchema        = regexp.MustCompile(`(?i)^(set (?:local )?)schema '`)
 )
 
-// setCatalog matches USE CATALOG and SET CATALOG, with the name and the delimiters around the statement.
-var setCatalog = regexp.MustCompile(
-	"(?im)(^|;|\\*/)[ \\t]*(?:use|set)\\s+catalog\\s+('[\\w-]+'|`[\\w-]+`|\\w+)\\s*?(;|--|$)")
-
-// normalizeCatalogs rewrites each choice of a catalog in Spark as a USE of its default schema, which that implies.
-func normalizeCatalogs(text, dialect string) string {
-	if syntax.Lookup(dialect).Name != "spark" || !strings.Contains(strings.ToLower(text), "catalog") {
-		return text
-	}
-	return setCatalog.ReplaceAllStringFunc(text, func(statement string) string {
-		m := setCatalog.FindStringSubmatch(statement)
-		return m[1] + "USE `" + strings.Trim(m[2], "'`") + "`.`default`" + m[3]
-	})
-}
-
 // choosesCatalog matches the statements whose effect outlasts the choice of another schema.
-var choosesCatalog = regexp.MustCompile(`(?i)^use\s+(?:catalog\s|database\s|.*\.)|@@dataset_project_id`)
-
-// createsContainer matches the statements after which Snowflake uses the new database or schema.
-var createsContainer = regexp.MustCompile(
-	`(?i)^create\s+(?:or\s+replace\s+)?(?:transient\s+)?(database|schema)\s+(if\s+not\s|role\s+)?` +
-		`(identifier\s*\([^)]*\)|(?:"[^"]*"|[\w$.])+)`)
+var choosesCatalog = regexp.MustCompile(`(?i)^(?:use|set)\s+catalog\s|^use\s+(?:database\s|.*\.)|@@dataset_project_id`)
 
 // addContext makes a statement the last of the context.
 func (s *session) addContext(next string) {
@@ -84,7 +64,8 @@ func (s *session) addContext(next string) {
 	s.trimContext()
 }
 
-// trimContext drops the oldest statement of a full context, but keeps the only one that chooses a catalog.
+// trimContext drops a statement of a full context: one that changes no names, or else the oldest, unless that is the
+// only one to choose a catalog.
 func (s *session) trimContext() {
 	if len(s.Context) <= maxContext {
 		return
@@ -92,6 +73,10 @@ func (s *session) trimContext() {
 	drop := 0
 	if choosesCatalog.MatchString(s.Context[0]) && !slices.ContainsFunc(s.Context[1:], choosesCatalog.MatchString) {
 		drop = 1
+	}
+	isHarmless := func(text string) bool { return namescope.EffectOf("ansi", text).IsHarmless() }
+	if i := slices.IndexFunc(s.Context, isHarmless); i >= 0 {
+		drop = i
 	}
 	s.Context = slices.Delete(s.Context, drop, drop+1)
 }
@@ -104,9 +89,9 @@ func (s *session) run(c pgsession.Command, dialect string) {
 	}
 	switch c.Verb {
 	case pgsession.ResetAll:
-		s.Context = nil
+		s.Context, s.Doubts = nil, namescope.Doubts{}
 	case pgsession.DiscardAll:
-		s.Context, s.Prepared, s.Steps = nil, nil, nil
+		s.Context, s.Prepared, s.Steps, s.Doubts = nil, nil, nil, namescope.Doubts{}
 	case pgsession.Commit, pgsession.Rollback:
 		s.endLocalSettings()
 		var dropped []string
@@ -137,15 +122,14 @@ func (s *session) abort(statements []*statement, dialect string) {
 // obey applies the control of a statement. It returns the text of what runs in its place, which is empty if nothing does.
 func (s *session) obey(done *statement, dialect string) (runs string) {
 	s.run(done.command, dialect)
+	s.Doubts.Apply(done.effect)
 	switch done.control {
 	case noControl:
 		if done.command.Verb != pgsession.None {
 			return ""
 		}
-		if dialect == "snowflake" {
-			if m := createsContainer.FindStringSubmatch(done.text); m != nil && m[2] == "" {
-				s.addContext("USE " + strings.ToUpper(m[1]) + " " + m[3])
-			}
+		if done.effect.Use != "" && done.effect.Doubts == 0 {
+			s.addContext(done.effect.Use)
 		}
 		if len(s.Prepared) > 0 {
 			if m := createsAsExecute.FindStringSubmatch(done.text); m != nil && s.Prepared[strings.ToLower(m[2])] != "" {

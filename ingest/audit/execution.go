@@ -126,6 +126,7 @@ func (t *turn) execute(e *execution, statements []*statement, s *session) {
 	var reads []read
 	s.overruled = t.overruledContext(e, s)
 	for i, done := range statements {
+		doubts := s.Doubts
 		for range maxIndirections {
 			runs := s.obey(done, e.Dialect)
 			if runs == done.text {
@@ -146,6 +147,7 @@ func (t *turn) execute(e *execution, statements []*statement, s *session) {
 		if e.Truncated != "" && i == len(statements)-1 {
 			best.statement = t.truncated(e, best.statement)
 		}
+		best.statement = t.withGuess(e, best, doubts, c)
 		done = best.statement
 		if done.problem != "" && len(e.Flows) == 0 {
 			t.warn("statement", "was not understood completely: "+done.problem)

@@ -6,6 +6,7 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest"
+	"headwater/ingest/internal/namescope"
 	"headwater/ingest/internal/scanned"
 	"headwater/ingest/querylog"
 )
@@ -19,6 +20,10 @@ func TestOrderOfEvidence(t *testing.T) {
 	assumed := querylog.Query{Namespace: "mysql://db:3306", Database: "shop", AssumedDatabase: true}
 	postgres := querylog.Query{Namespace: "postgres://db:5432", Database: "shop", User: "ann"}
 	clerk := querylog.Query{Namespace: postgres.Namespace, Database: "shop", User: "clerk"}
+	redshift := querylog.Query{Namespace: "redshift://db:5439", Database: "shop"}
+	snowflake := querylog.Query{Namespace: "snowflake://o-a", Database: "D", Schema: "S"}
+	mssql := querylog.Query{Namespace: "mssql://db:1433", Database: "shop"}
+	const doubt = ": " + namescope.Reason
 	bigQuery := func(destination string, tables ...string) querylog.Query {
 		return querylog.Query{Namespace: "bigquery", Database: "p", Destination: destination, Tables: tables}
 	}
@@ -27,6 +32,20 @@ func TestOrderOfEvidence(t *testing.T) {
 		// statements has a query in each line. want is the SQL of the last run, followed by its unknown tables.
 		catalog, statements, want string
 	}{
+		"unscanned_path": {redshift, "", "SET search_path = a, b\n" + insert, "SET search_path = a, b;\n" + insert +
+			" shop.a.totals" + doubt + "a search path with several schemas, none of which is known to have it"},
+		"computed_path": {postgres, "", "SELECT set_config('search_path', $1, false)\n" + insert,
+			"SET search_path = '?';\n" + insert + " shop.public.totals" + doubt + "a computed search path"},
+		"other_user":    {mssql, "", "EXECUTE AS USER = 'x'\n" + insert, insert + " shop.dbo.totals" + doubt + "EXECUTE AS"},
+		"reverted":      {mssql, "", "EXECUTE AS USER = 'x'\nSET NOCOUNT ON\nREVERT\n" + insert, insert},
+		"no_namesakes":  {mssql, "shop.dbo.totals shop.dbo.orders", "EXECUTE AS USER = 'x'\n" + insert, insert},
+		"logged_schema": {snowflake, "", "CREATE SCHEMA IF NOT EXISTS n\n" + insert, insert},
+		"altered_session": {snowflake, "", "ALTER SESSION SET SEARCH_PATH = 'x'\n" + insert,
+			insert + " D.S.TOTALS" + doubt + "ALTER SESSION SET SEARCH_PATH"},
+		"catalog_in_a_string": {querylog.Query{Namespace: "databricks://w"}, "", "USE CATALOG 'c'\n" + insert,
+			"USE CATALOG 'c';\n" + insert},
+		"many_roles": {snowflake, "", "USE D.S\nUSE SCHEMA S\nUSE ROLE a\nUSE ROLE b\nUSE ROLE c\n" + insert,
+			"USE D.S;\nUSE SCHEMA S;\nUSE ROLE b;\nUSE ROLE c;\n" + insert},
 		"log_before_use":     {mysql, "", "USE staging\n" + insert, insert},
 		"use_that_agrees":    {mysql, "", "USE shop\n" + insert, "USE shop;\n" + insert},
 		"use_within_a_query": {mysql, "", "USE staging\nUSE staging; " + insert, "USE staging;\n" + insert},

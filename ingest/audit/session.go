@@ -10,6 +10,7 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest"
+	"headwater/ingest/internal/namescope"
 	"headwater/ingest/internal/pgsession"
 )
 
@@ -33,6 +34,8 @@ type settings struct {
 	Context []string `json:",omitempty"`
 	// Names has the search path and the role in PostgreSQL and Redshift.
 	Names pgsession.Settings `json:",omitzero"`
+	// Doubts has the statements that may have changed what names mean, and are not followed.
+	Doubts namescope.Doubts `json:",omitzero"`
 	// Steps are the statements that have made the temporary tables, in order.
 	Steps []step `json:",omitempty"`
 }
@@ -118,7 +121,7 @@ const maxSettled = 20_000
 
 // encode returns the value of a session, which is empty if there is nothing to remember.
 func (s *session) encode() (value []byte) {
-	if s.Running != nil || s.Before != nil || s.Names != (pgsession.Settings{}) ||
+	if s.Running != nil || s.Before != nil || s.Names != (pgsession.Settings{}) || s.Doubts != (namescope.Doubts{}) ||
 		len(s.Context)+len(s.Prepared)+len(s.Steps) > 0 {
 		value, _ = json.Marshal(s) // it has only strings, numbers and valid times
 	}

@@ -20,6 +20,9 @@ type shortName struct {
 	offset, written int
 	// table is what the analysis has resolved it to.
 	table graph.Name
+	// guess is why that is uncertain, if it is. isOffPath is set if it is enough to know that the table exists.
+	guess     string
+	isOffPath bool
 }
 
 // fullParts is the number of parts of a name that no database completes.
@@ -47,7 +50,7 @@ func (s *statement) takeShortNames(references []sql.Reference, at syntax.Span, n
 		if written := len(r.Name.Parts); written >= fullParts {
 			s.fullNames = append(s.fullNames, table)
 		} else if written > 0 {
-			s.shortNames = append(s.shortNames, shortName{start, written, table})
+			s.shortNames = append(s.shortNames, shortName{offset: start, written: written, table: table})
 		}
 	}
 	return references

@@ -8,6 +8,7 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest/derive"
+	"headwater/ingest/internal/namescope"
 	"headwater/ingest/internal/pgsession"
 	"headwater/ingest/naming"
 	"headwater/ingest/redact"
@@ -29,6 +30,7 @@ type statement struct {
 	control     control
 	name, inner string
 	command     pgsession.Command
+	effect      namescope.Effect
 
 	// shortNames and fullNames are those of its lasting tables.
 	shortNames []shortName
@@ -87,6 +89,7 @@ func (c *catalog) analyze(in database, text string) *analysis {
 			next := &statement{text: strings.TrimRight(s.In(a.Text), "; ")}
 			next.control, next.name, next.inner = controlOf(next.text)
 			next.command = pgsession.Parse(next.text)
+			next.effect = namescope.EffectOf(a.Dialect, next.text)
 			references = next.takeShortNames(references, s.Span, names)
 			result.statements, end = append(result.statements, next), s.End
 		}
@@ -154,6 +157,7 @@ func (t *translator) add(s *sql.Statement) {
 		}
 	}
 	t.noteForeign(s)
+	t.noteGuessedTables(s)
 	for i := range t.analysis.Changes {
 		if change := &t.analysis.Changes[i]; change.Statement == s {
 			t.addChange(change)

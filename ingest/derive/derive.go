@@ -185,6 +185,7 @@ func (m *contentBuilder) build() *graph.Content {
 		m.reconcile()
 	}
 	m.tagUnresolved()
+	m.tagGuessedTable()
 	return &m.result
 }
 

@@ -1,6 +1,7 @@
 package derive
 
 import (
+	"slices"
 	"strings"
 
 	"headwater/graph"
@@ -84,4 +85,27 @@ func (x *Names) isUnconfirmed(n graph.Name) bool {
 	}
 	_, known := x.columns(n)
 	return !known
+}
+
+// incompleteTag is task.IncompleteTag, whose package imports this one.
+const incompleteTag = "lineage-incomplete"
+
+// tagGuessedTable marks a process if its SQL has a short name that is uncertain, and the process does not report that
+// table itself. Tasks may have the tag already, and the reader of a query log decides with more evidence.
+func (m *contentBuilder) tagGuessedTable() {
+	x := m.names
+	if x.kind == "QUERY" && m.reported != nil && m.reported.Database.Namespace != "" ||
+		slices.ContainsFunc(x.tags, func(t graph.Tag) bool { return t.Name == incompleteTag }) {
+		return
+	}
+	for _, u := range m.analysis.Unresolved {
+		if !u.IsGuessedTable() || len(x.datasets.candidates(u.Candidates[0].Parts)) == 1 {
+			continue
+		}
+		if _, ok := x.dataStore(u.Candidates[0]); ok {
+			tag := graph.Tag{Name: incompleteTag, Value: u.Name + ": " + u.Reason}
+			m.result.Facts.Tags = append(m.result.Facts.Tags, tag)
+			return
+		}
+	}
 }

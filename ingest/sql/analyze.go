@@ -122,6 +122,8 @@ func (r *resolver) resolveRecovering(tree *syntax.Statement) {
 	r.checkDeadline()
 	r.resolveBody(tree.Body, nil)
 	r.resolveUnreadCTEs()
+	r.reportGuesses(tree)
+	r.followSession(tree)
 }
 
 // confidence returns the confidence of a statement. It falls with the text that the parser skipped

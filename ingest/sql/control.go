@@ -119,7 +119,9 @@ func (r *resolver) resolveBranches(branches [][]*syntax.Statement, exhaustive bo
 		if len(statements) > 0 && (handler != 0 || verb == "return" || verb == "throw") {
 			c.abortFrom = statements[0].Start
 		}
+		leave := r.nameScope.enterBranch()
 		r.resolveSequence(statements)
+		leave()
 		c.abortFrom = abortFrom
 		r.recordControl(eventJump, end)
 		r.recordControl(eventLabel, next)

@@ -22,9 +22,7 @@ func (r *resolver) setDefaultDataset(x *syntax.Set) {
 				current, initial = &r.currentCatalog, r.defaults.Catalog
 			}
 			switch v, isLiteral := a.Value.(*syntax.Literal); {
-			case !isLiteral:
-				const reason = "its value is computed, so short names after it may mean other tables"
-				r.addUnresolved(Unresolved{Span: to.Span, Name: name, Reason: reason})
+			case !isLiteral: // followSession casts the doubt
 			case strings.EqualFold(v.In(r.text), "NULL"):
 				*current = initial
 			default:

@@ -38,6 +38,7 @@ type resolver struct {
 	currentCatalog, currentDatabase string
 	defaultsQuoted                  bool
 	searchPath                      searchPath
+	nameScope                       nameScope
 	guards                          []guard
 	flink                           *flinkSession // nil unless connectors are followed
 
@@ -157,6 +158,7 @@ func (r *resolver) startScript(a *Analysis, o Options) {
 	r.partial, r.resolvedBytes, r.copiedDeps, r.flowBytes = o.PartialSchemas, 0, 0, 0
 	r.nestedFields, r.listsReferences = 0, o.References
 	r.currentCatalog, r.currentDatabase = o.Defaults.Catalog, o.Defaults.Database
+	r.nameScope = nameScope{}
 	if r.rules == nil || r.rules.name != a.Dialect {
 		r.rules = rulesOf(a.Dialect)
 	}

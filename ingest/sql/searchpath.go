@@ -16,8 +16,9 @@ type TableFinder interface {
 }
 
 // searchSchema returns the schema in which PostgreSQL's search path finds a table that is named without one: the first
-// that is known to have it, or else the first of all. It returns false if the script has set no path.
-func (r *resolver) searchSchema(t *syntax.Table) (syntax.Ident, bool) {
+// that is known to have it, or else the first of all. The schema is empty if the script has set no path. isGuess is
+// set if there are several, and none is known to have the table.
+func (r *resolver) searchSchema(t *syntax.Table) (_ syntax.Ident, isGuess bool) {
 	if len(t.Name.Parts) != 1 {
 		return syntax.Ident{}, false
 	}
@@ -29,11 +30,15 @@ func (r *resolver) searchSchema(t *syntax.Table) (syntax.Ident, bool) {
 	if len(path) > 1 && (r.current == nil || !creates(r.current.Tree.Body, t)) {
 		for _, schema := range path {
 			if r.schemaHas(schema.Text, t.Name.Parts[0].Text) {
-				return schema, true
+				return schema, false
 			}
 		}
+		if r.current != nil {
+			_, drops := r.current.Tree.Body.(*syntax.Drop) // scripts drop what they are about to create
+			return path[0], !drops
+		}
 	}
-	return path[0], true
+	return path[0], false
 }
 
 // A searchPath has the schemas that the statements of a script have set so far.
@@ -69,6 +74,9 @@ func creates(b syntax.Body, t *syntax.Table) bool {
 		return x.Name == t
 	case *syntax.CreateView:
 		return x.Name == t
+	case *syntax.QueryStatement:
+		into, _ := selectInto(x.Query)
+		return into == t
 	}
 	return false
 }

@@ -222,12 +222,11 @@ func (r *resolver) resolveBlock(x *syntax.Block, outer *scope) {
 		r.addUnresolved(Unresolved{Span: x.Span, Name: "EXECUTE", Reason: "the statement is only known when the script runs"})
 	}
 	r.bindPlaceholders(x, outer)
-	catalog, database := r.currentCatalog, r.currentDatabase
+	if x.Kind == "FUNCTION" || x.Kind == "PROCEDURE" || x.Kind == "EXECUTE IMMEDIATE" && r.rules.name == "tsql" {
+		defer r.enterOwnSession(x)()
+	}
 	r.carryValues(x)
 	r.resolveStatementsOf(x)
-	if x.Kind == "EXECUTE IMMEDIATE" && r.rules.name == "tsql" { // a USE ends with the text
-		r.currentCatalog, r.currentDatabase = catalog, database
-	}
 	if x.Kind == "FUNCTION" && len(x.Statements) == 1 {
 		if q, ok := x.Statements[0].Body.(*syntax.QueryStatement); ok { // a call returns the rows of the query
 			r.defineFunction(&syntax.CreateFunction{Span: x.Span, Name: x.Name, Params: x.Params, Query: q.Query})

@@ -123,10 +123,12 @@ func (r *resolver) internTableRef(t *syntax.Table) int32 {
 	}
 	parts := make([]string, 0, 4)
 	quoted := make([]bool, 0, 4)
-	if !t.Stage && !strings.Contains(strings.TrimLeft(lastPart(t.Name), "@"), "@") { // t@link is in another database
+	// t@link is in another database.
+	inSession := !t.Stage && !strings.Contains(strings.TrimLeft(lastPart(t.Name), "@"), "@")
+	schema, isOffPath := r.searchSchema(t)
+	if inSession {
 		n := len(t.Name.Parts)
-		schema, searched := r.searchSchema(t)
-		if !searched {
+		if schema.Text == "" {
 			schema = syntax.Ident{Text: r.currentDatabase, Quoted: r.defaultsQuoted}
 		}
 		if n == 1 && schema.Text != "" {
@@ -163,7 +165,11 @@ func (r *resolver) internTableRef(t *syntax.Table) int32 {
 			parts[0] = "@" + parts[0]
 		}
 	}
-	return r.internTable(parts, quoted, kind)
+	id := r.internTable(parts, quoted, kind)
+	if inSession {
+		r.noteGuess(t, r.tables[id], isOffPath)
+	}
+	return id
 }
 
 // loadSchema returns what is known about a table. The first call asks the Catalog.

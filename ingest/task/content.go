@@ -149,7 +149,7 @@ const maxSyntaxProblems = 100
 var variableInName = regexp.MustCompile(`\$\{[^}]*\}|\{\{[^}]*\}\}`)
 
 // SyntaxProblems returns the first problem of each statement that the analysis of the step's SQL could not parse completely, and
-// the variables without a value in the names of tables.
+// the names of tables that have a variable without a value, or depend on a setting that is not followed.
 func (s *Step) SyntaxProblems(a *sql.Analysis) (problems []ingest.Problem) {
 	variables := map[string]bool{}
 	for _, statement := range a.Statements {
@@ -168,6 +168,13 @@ func (s *Step) SyntaxProblems(a *sql.Analysis) (problems []ingest.Problem) {
 			at := strings.Index(strings.ToLower(s.SQL), strings.ToLower(v))
 			reason := fmt.Sprintf("%s has no value, so a table is called %s", v, t)
 			problems = append(problems, ingest.Problem{Where: s.File, Line: s.Line(max(0, at)), Reason: reason})
+		}
+	}
+	for _, u := range a.Unresolved {
+		// What a catalog may settle is left to the region, which has all schemas.
+		if u.IsGuessedTable() && u.Table == nil && len(problems) < maxSyntaxProblems {
+			reason := u.Name + ": " + u.Reason
+			problems = append(problems, ingest.Problem{Where: s.File, Line: s.Line(int(u.Start)), Reason: reason})
 		}
 	}
 	// A limit of the analysis has no name. Only the first is reported.

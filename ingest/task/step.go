@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"headwater/ingest"
+	"headwater/ingest/internal/namescope"
 	"headwater/ingest/sql/syntax"
 )
 
@@ -147,6 +148,16 @@ func hasStatements(script, part string) bool {
 	return found && (after == "" || after[0] == ';') && (leadingUse.MatchString(part) || !anyUse.MatchString(before))
 }
 
+// impliesUse reports whether SQL chooses a schema with another statement than USE.
+func impliesUse(dialect, sql string) bool {
+	for statement := range strings.SplitSeq(sql, ";") {
+		if namescope.EffectOf(dialect, strings.TrimSpace(statement)).Use != "" {
+			return true
+		}
+	}
+	return false
+}
+
 // A joinedScript is the first step of a database, and collects the SQL of all its steps.
 type joinedScript struct {
 	Step
@@ -167,7 +178,7 @@ func (j *joinedScript) add(next *Step) {
 		if last := strings.TrimSpace(j.last); !strings.HasSuffix(last, ";") || strings.Contains(last[strings.LastIndexByte(last, '\n')+1:], "--") {
 			addLine(";")
 		}
-		j.hasUse = j.hasUse || anyUse.MatchString(j.last)
+		j.hasUse = j.hasUse || anyUse.MatchString(j.last) || impliesUse(j.Dialect, j.last)
 		if j.hasUse && !leadingUse.MatchString(next.SQL) {
 			addLine("USE " + cmp.Or(j.Database.Schema, "default") + ";")
 		}

@@ -20,9 +20,16 @@ type placed struct {
 // routinePath matches the clause with which a routine sets its own path.
 var routinePath = regexp.MustCompile(`(?i)\bset\s+search_path\s*(?:to\b|=)\s*[^\s,;]+(?:\s*,\s*[^\s,;]+)*`)
 
-// TimelineOf returns that of a script.
+// Applies reports whether the engines of a dialect may have PostgreSQL's search path. KingbaseES is parsed as Oracle.
+func Applies(dialect string) bool {
+	return slices.Contains([]string{"postgres", "redshift", "duckdb", "vertica", "ansi", "oracle"}, dialect)
+}
+
+// TimelineOf returns that of a script. It is empty in a dialect without a search path.
 func TimelineOf(script *syntax.Script) (t Timeline) {
-	t.add(script.Statements, script.Text)
+	if Applies(script.Dialect.Name) {
+		t.add(script.Statements, script.Text)
+	}
 	return t
 }
 

@@ -121,6 +121,35 @@ type Session struct {
 	Transaction[Settings]
 	// outer is the session that defines the current routine.
 	outer *Session
+	// isUncommitted is set if the path was changed without a BEGIN, and mayBeUndone if a rollback has followed.
+	isUncommitted, mayBeUndone bool
+}
+
+// Doubt returns why the search path is uncertain, or an empty string.
+func (s *Session) Doubt() string {
+	switch {
+	case s.Path == Hidden:
+		return "a computed search path"
+	case s.mayBeUndone && s.Path != "":
+		return "a rollback that may undo SET search_path"
+	}
+	return ""
+}
+
+// noteUnseenTransaction tracks whether a transaction that a driver may have begun undoes a change of the path.
+func (s *Session) noteUnseenTransaction(c Command) {
+	switch c.Verb {
+	case SetPath, ResetAll, DiscardAll:
+		if !c.Local {
+			s.isUncommitted, s.mayBeUndone = s.Before == nil, false
+		}
+	case Begin, Commit:
+		s.isUncommitted = false
+	case Rollback:
+		s.mayBeUndone = s.mayBeUndone || s.isUncommitted
+	case RollbackTo:
+		s.mayBeUndone = s.mayBeUndone || len(s.Savepoints) == 0
+	}
 }
 
 // Run carries out a command that has succeeded.
@@ -131,6 +160,7 @@ func (s *Session) Run(c Command) {
 	case leaveRoutine:
 		*s = *s.outer
 	default:
+		s.noteUnseenTransaction(c)
 		s.Control(c, &s.Settings, func(s Settings) Settings { return s })
 		s.Apply(c)
 		if c.Chain {

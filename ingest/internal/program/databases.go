@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"headwater/ingest/internal/pgsession"
 	"headwater/ingest/internal/program/eval"
 	"headwater/ingest/task"
 )
@@ -59,8 +60,12 @@ func init() {
 		},
 	})
 	connectionMethods = eval.Methods[*connection]{
-		"cursor connect connection begin raw_connection getconn acquire createStatement execution_options get_conn get_cursor " +
-			"get_sqlalchemy_engine get_client get_uri": func(_ *eval.Machine, c *connection, _ eval.Args) eval.Value { return c.cursor() },
+		"cursor connect connection begin transaction raw_connection getconn acquire createStatement execution_options get_conn get_cursor " +
+			"get_sqlalchemy_engine get_client get_uri": func(_ *eval.Machine, c *connection, a eval.Args) eval.Value {
+			next := c.cursor()
+			next.isCursor = strings.HasSuffix(a.Name, "cursor") || a.Name == "createStatement"
+			return next
+		},
 		"execute executemany executescript execute_string exec_driver_sql executeQuery executeUpdate addBatch prepareStatement prepareCall " +
 			"run sql query command scalars": func(_ *eval.Machine, c *connection, a eval.Args) eval.Value {
 			if a.Name == "query" && c.r.hasMapped(a.List...) {
@@ -82,6 +87,10 @@ func init() {
 			return c.r.same(c.rows)
 		},
 		mappedWrites: func(_ *eval.Machine, c *connection, a eval.Args) eval.Value { return c.useMapped(a) },
+		"commit rollback": func(_ *eval.Machine, c *connection, a eval.Args) eval.Value {
+			c.r.session(c.target).endTransaction(pgsession.Parse(a.Name).Verb)
+			return nil
+		},
 		"callproc": func(m *eval.Machine, c *connection, a eval.Args) eval.Value {
 			return c.execute("CALL "+m.Text(a.Get(0))+"()", nil)
 		},
@@ -126,6 +135,8 @@ type connection struct {
 	filled []task.Ref
 	// id is its key in connectionIDs, or empty.
 	id string
+	// isCursor is set if the transaction goes on after it is closed.
+	isCursor bool
 }
 
 var connectionMethods eval.Methods[*connection]
@@ -145,6 +156,15 @@ func (c *connection) Attribute(m *eval.Machine, name string) (eval.Value, bool) 
 
 // Call implements eval.Callable, for a factory of sessions.
 func (c *connection) Call(*eval.Machine, eval.Args) eval.Value { return c.cursor() }
+
+// Enter implements eval.Context. The transaction ends with the block.
+func (c *connection) Enter(*eval.Machine) (eval.Value, func()) {
+	return c, func() {
+		if !c.isCursor {
+			c.r.session(c.target).endTransaction(pgsession.Commit)
+		}
+	}
+}
 
 // Carried implements eval.Carrier.
 func (c *connection) Carried(*eval.Machine) []eval.Rows { return c.rows.Rows }

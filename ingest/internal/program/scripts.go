@@ -26,6 +26,8 @@ func (t target) step(sql string) task.Step {
 type session struct {
 	// settings are the statements that choose a schema. definitions are those that make what ends with the session.
 	settings, definitions []string
+	// These are set if the current transaction has set the search path, with and without LOCAL.
+	hasLocalPath, hasUncommittedPath bool
 	// local has the rows of the program that SQL knows by a name, in lower case.
 	local map[string][]eval.Rows
 }
@@ -66,9 +68,6 @@ var (
 	queryStart = regexp.MustCompile(sqlLead + `(select|with|from|table|values)\b`)
 	// writingQuery matches a statement that begins like a query.
 	writingQuery = regexp.MustCompile(`(?i)\binsert\s+(into|overwrite)\b|\bmerge\s+into\b`)
-	// settingStart matches a statement that chooses where the following ones look for tables.
-	settingStart = regexp.MustCompile(sqlLead + `(use\s|(re)?set\s+(session\s+)?search_path\b|` +
-		`select\s+(pg_catalog\.)?set_config\s*\(\s*'search_path'|set\s+schema\s)[^;]*;?\s*$`)
 	// definitionStart matches one that defines something, with its name. temporary matches one of these that ends with the session.
 	definitionStart = regexp.MustCompile(sqlLead + "(?:create|drop|alter)\\s+(?:\\w+\\s+){0,4}?(?:table|view|catalog)\\s+(?:if\\s+(?:not\\s+)?exists\\s+)?([\\w.`\"$#{}]+)")
 	temporary       = regexp.MustCompile(`(?i)\bcreate\s+(\w+\s+){0,3}temp(orary)?\s|\binto\s+(#|temp)`)
@@ -192,9 +191,8 @@ func (r *reader) add(s statement) {
 	r.m.Budget.Write(len(s.text))
 	session := r.session(s.target)
 	switch {
-	case settingStart.MatchString(s.text):
-		plain, _ := frame.Unmark(s.text)
-		session.settings = append(slices.DeleteFunc(slices.Clone(session.settings), func(old string) bool { return old == plain }), plain)
+	case session.noteSetting(s.dialect, s.text):
+		r.m.ChangeSetting()
 		return
 	case idleStart.MatchString(s.text):
 		return
@@ -268,12 +266,13 @@ func (w *Work) endPath(program string) {
 		scripts[k] = append(scripts[k], s)
 	}
 	w.statements = nil
+	earlier := w.Scripts
 	for _, k := range order {
 		if text := w.script(scripts[k]); text != "" {
 			step := k.step("")
 			step.File = k.file
 			step.SQL, step.Lines = frame.Unmark(text)
-			w.Scripts = append(w.Scripts, step)
+			w.Scripts = append(w.Scripts, withOwnPath(step, earlier))
 		}
 	}
 }

@@ -25,6 +25,12 @@ func init() {
 		values: map[string]func(*reader) eval.Value{
 			"spark sqlContext SparkSession SQLContext HiveContext DatabricksSession delta.configure_spark_with_delta_pip": session,
 		},
+		methods: map[string]func(*reader, *eval.Unknown, eval.Args) eval.Value{
+			"set": func(r *reader, _ *eval.Unknown, a eval.Args) eval.Value { // of spark.conf or a SparkConf
+				r.configureSpark(a)
+				return nil
+			},
+		},
 		adopt: func(r *reader, u *eval.Unknown, attribute string) eval.Value {
 			isOfSession := u.Path == "" && slices.Contains([]string{"sql", "table", "read", "readStream", "createDataFrame", "range"}, attribute)
 			if isOfSession && (attribute == "createDataFrame" || u.Type == "SparkSession" || sessionName.MatchString(u.Name)) {
@@ -72,7 +78,7 @@ func (s sparkSession) Call(*eval.Machine, eval.Args) eval.Value { return s }
 func (s sparkSession) Attribute(_ *eval.Machine, name string) (eval.Value, bool) {
 	r := s.r
 	switch name {
-	case "builder", "appName", "master", "config", "remote", "serverless", "enableHiveSupport", "getOrCreate", "getActiveSession", "active",
+	case "builder", "appName", "master", "remote", "serverless", "enableHiveSupport", "getOrCreate", "getActiveSession", "active",
 		"newSession", "sqlContext", "catalog":
 		return s, true
 	case "read", "readStream":
@@ -88,6 +94,10 @@ func init() {
 	sessionMethods = split(map[string]func(r *reader, a eval.Args) eval.Value{
 		"sql":   (*reader).sparkSQL,
 		"table": func(r *reader, a eval.Args) eval.Value { return r.wrap(r.sparkTable(a.Get(0, "tableName"))) },
+		"config": func(r *reader, a eval.Args) eval.Value {
+			r.configureSpark(a)
+			return sparkSession{r}
+		},
 		"range": func(r *reader, _ eval.Args) eval.Value { return r.wrap(frame.Opaque(r.m.Line(), nil, []string{"id"})) },
 		"createDataFrame createDataset": func(r *reader, a eval.Args) eval.Value {
 			data := a.Get(0, "data")

@@ -109,9 +109,9 @@ func (l *lexer) isName(i int) bool {
 }
 
 var (
-	// nameSetting matches the beginning of a statement that sets the search path or the role.
-	nameSetting = regexp.MustCompile(`(?i)^set\s+(?:local\s+|session\s+)*` +
-		`(?:search_path|schema|role|authorization|@@dataset_(?:project_)?id)\b`)
+	// nameSetting matches the beginning of a statement that sets the catalog, the search path or the role.
+	nameSetting = regexp.MustCompile(`(?i)^use\s|^set\s+(?:local\s+|session\s+)*` +
+		`(?:search_path|schema|catalog|role|authorization|@@dataset_(?:project_)?id)\b`)
 	pathConfig = regexp.MustCompile(`(?i)^set_config\s*\(\s*'search_path'\s*,`)
 )
 
@@ -124,7 +124,7 @@ func (l *lexer) isInNameSetting(i int) bool {
 	}
 	const longest = 64 // tokens
 	for j := i - 1; j >= max(0, i-longest) && l.toks[j].kind != tSemi; j-- {
-		if l.isAnyWord(j, "SET") {
+		if l.isAnyWord(j, "SET", "USE") {
 			return (j == 0 || l.toks[j-1].kind == tSemi) && nameSetting.MatchString(l.text[l.toks[j].start:])
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"headwater/ingest/internal/namescope"
 	"headwater/ingest/task"
 	"headwater/ingest/task/shell"
 )
@@ -19,6 +20,10 @@ type session struct {
 	variables map[string]string
 	// searchPath is the last statement that has set PostgreSQL's, if any.
 	searchPath string
+	// choices are the statements that have chosen a schema in a way that db does not show, and those after them.
+	choices string
+	// branches is the number of psql's \if that are open.
+	branches int
 	// lead precedes the next query.
 	lead string
 	// client is nil unless the client has commands that take a line, other than those of psql.
@@ -39,6 +44,7 @@ func (s *session) include(r *reader, name string) {
 
 var (
 	leadingComments = regexp.MustCompile(`^(\s+|--.*|/\*(?s:.*?)\*/)*`)
+	lineComment     = regexp.MustCompile(`--.*`)
 	sourceCommand   = regexp.MustCompile(`(?i)^(?:source|!run|\\\.)\s+([^\s;]+)[ \t\r]*(;|\n|$)`)
 	setCommand      = regexp.MustCompile(`(?is)^set\s+(?:(?:hivevar|hiveconf|var):)?([\w.]+)\s*=(.*?);?$`)
 	useCommand      = regexp.MustCompile("(?i)^use\\s+`?([\\pL\\w${}.]+)`?\\s*;?$")
@@ -67,6 +73,7 @@ func (s *session) run(r *reader, text string) {
 	keep := func(statement, original string) {
 		if b.text.Len() == 0 {
 			b.db, b.lines = s.db, []int{r.fileLine(line)}
+			b.text.WriteString(s.choices)
 			if s.searchPath != "" {
 				b.text.WriteString(s.searchPath + " ")
 			}
@@ -130,6 +137,9 @@ func (s *session) run(r *reader, text string) {
 			if queryStart.MatchString(statement) {
 				b.line = cmp.Or(b.line, at.line)
 			}
+			if s.branches > 0 && !namescope.EffectOf("postgres", statement).IsHarmless() {
+				r.problem(line, `a setting depends on \if, so the tables after it may be in another schema`)
+			}
 			keep(statement, original)
 			if s.note(statement); s.once {
 				flush()
@@ -151,6 +161,13 @@ func (s *session) note(statement string) {
 	}
 	if match := temporaryTable.FindStringSubmatch(statement); match != nil {
 		s.temporary = append(s.temporary, strings.ToLower(match[1]))
+	}
+	if e := namescope.EffectOf(s.dialect, statement); e.Use != "" || s.choices != "" && e.Sets != 0 {
+		if e.Doubts != 0 || e.Use == "" {
+			e.Use = strings.Join(strings.Fields(lineComment.ReplaceAllString(statement, "")), " ")
+		}
+		next := strings.TrimSuffix(e.Use, ";") + "; "
+		s.choices = strings.Replace(s.choices, next, "", 1) + next
 	}
 	if pathCommand.MatchString(statement) {
 		s.searchPath = strings.TrimSuffix(strings.Join(strings.Fields(statement), " "), ";") + ";"
@@ -184,6 +201,13 @@ func (s *session) psqlCommand(r *reader, command string, flush func()) bool {
 		if s.searchPath = ""; !strings.ContainsAny(argument, "$=:") && argument != "-" && argument != "" {
 			s.db.Schema = strings.Trim(argument, `"`) + ".public"
 		}
+		if host := element(words, 3); strings.ContainsAny(argument, "$=:") || host != "" && host != "-" {
+			r.problem(0, `the target of \connect is not known, so the tables after it may be in another database`)
+		}
+	case `\if`:
+		s.branches++
+	case `\endif`:
+		s.branches = max(0, s.branches-1)
 	case `\set`:
 		if value := strings.Join(words[min(2, len(words)):], " "); strings.Contains(value, "`") || len(value) > maxValue {
 			delete(s.variables, argument)

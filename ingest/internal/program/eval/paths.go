@@ -25,6 +25,23 @@ type paths struct {
 	guide map[syntax.Node]int
 	// doubted counts the conditions that were not known.
 	doubted int
+	// settingChanges counts the calls of ChangeSetting.
+	settingChanges int
+}
+
+// ChangeSetting records that a call has changed what later calls mean. If it is in a branch, a path without it
+// matters too.
+func (m *Machine) ChangeSetting() { m.settingChanges++ }
+
+// addSkipping makes a path take the empty branch of an If, which was left out because the other only makes calls.
+func (p *paths) addSkipping(x *syntax.If, tookThen bool) {
+	s, other, branch := p.sites[x], x.Then, thenBranch
+	if tookThen {
+		other, branch = x.Else, elseBranch
+	}
+	if s != nil && !s.hasSkipping && effectOf(other) == doesNothing {
+		s.left, s.hasSkipping = append(s.left, branch), true
+	}
 }
 
 // A site is a node that decides between branches.
@@ -34,6 +51,8 @@ type site struct {
 	usual int
 	// choosesName is set if its branches are strings, or assign some.
 	choosesName bool
+	// hasSkipping is set once addSkipping has added a branch.
+	hasSkipping bool
 	// way has the decisions of a path that gets there.
 	way map[syntax.Node]int
 }
@@ -119,6 +138,11 @@ func (m *Machine) branch(x *syntax.If) Value {
 		}
 		holds = m.decide(x, implied, func() []int { return branchesOf(x, cond) }) == thenBranch
 		assume(cond, holds)
+		defer func(before int) {
+			if m.settingChanges != before {
+				m.addSkipping(x, holds)
+			}
+		}(m.settingChanges)
 	}
 	if holds {
 		return m.eval(x.Then)
