@@ -51,3 +51,32 @@ func TestLogFollowsTheScannedPathOfItsRole(t *testing.T) {
 	s.sendLog("queries", pg, fmt.Sprintf(record, anHourAgo.Unix()))
 	s.wantLineage(pg+" lib.desk.loans", "lib.desk.loans", "lib.public.top")
 }
+
+func TestEventKeepsTheCaseThatACatalogHas(t *testing.T) {
+	t.Parallel()
+	s := serveNames(t, regionConfigForTest(t))
+	s.sendCatalog("postgres://pg:5432", ingest.Listing{}, "d.eu.t", `d.eu."T"`, "d.eu.u")
+	s.send(runOf("upper", "SPARK", "", "postgres://pg d.eu.U", "postgres://pg d.eu.T"))
+	s.wantLineage("postgres://pg d.eu.u", "d.eu.u", `d.eu."T"`)
+	s.wantDoubt("postgres://pg d.eu.u", "BOTH", "")
+}
+
+func TestUncertainNamesInTheSQLOfEvents(t *testing.T) {
+	t.Parallel()
+	s := serveNames(t, regionConfigForTest(t))
+	const pg, set = "postgres://pg d.", "select set_config('search_path', f(), false); "
+	s.sendCatalog("postgres://pg:5432", ingest.Listing{}, "d.public.loans", "d.b.fines")
+	s.send(
+		runOf("unlisted", "", set+"insert into o.one select id from loans", pg+"o.one"),
+		runOf("listed", "", set+"insert into o.two select id from cards", pg+"o.two", pg+"b.cards"),
+		runOf("on_path", "", "set search_path = a, b; insert into o.three select id from fines", pg+"o.three"),
+		runOf("off_path", "", "set search_path = a, b; insert into o.four select id from dues", pg+"o.four"))
+	s.wantDoubt(pg+"o.one", "UPSTREAM", "a computed search path")
+	s.wantDoubt(pg+"o.four", "UPSTREAM", "several schemas")
+	s.wantDoubt(pg+"o.two", "UPSTREAM", "")
+	s.wantDoubt(pg+"o.three", "UPSTREAM", "")
+
+	s.sendCatalog("postgres://pg:5432", ingest.Listing{}, "d.public.loans", "d.b.fines", "d.b.dues")
+	s.wantLineage(pg+"o.four#id", "d.o.four#id", "d.b.dues#id")
+	s.wantDoubt(pg+"o.four", "UPSTREAM", "")
+}

@@ -22,7 +22,8 @@ func (s *Region) newDecoder() ingest.Decoder {
 	maps.Copy(formats, dashboard.Formats())
 	maps.Copy(formats, s.atlasFormats())
 	maps.Copy(formats, s.queries.Formats())
-	return formats.Decoder(application.NewDecoder(openlineage.NewDecoder()))
+	events := pull.KeepCase(openlineage.NewDecoder(), func() *pull.Tracker { return s.sources }, s.Node.ServerOf)
+	return formats.Decoder(application.NewDecoder(events))
 }
 
 // known returns the data stores of the graph, for jobs that copy all columns or match tables by a pattern.

@@ -15,6 +15,13 @@ func (t *Tracker) Scanned(serverOf func(namespace string) string) func(string) s
 	return func(namespace string) scanned.Tables { return t.scannedIn(namespace, serverOf) }
 }
 
+// KeepCase returns a decoder of events that keeps the case of a table's name if a catalog has exactly that spelling.
+// tracker is not called before a message is decoded, since a Tracker itself needs the decoder.
+func KeepCase(decode ingest.Decoder, tracker func() *Tracker, serverOf func(namespace string) string) ingest.Decoder {
+	tablesIn := func(namespace string) scanned.Tables { return tracker().scannedIn(namespace, serverOf) }
+	return scanned.KeepCase(decode, tablesIn)
+}
+
 // scannedIn returns the tables that the catalogs of databases have in a namespace, or else in another one for which
 // serverOf has the same result. The caller must not add any.
 func (t *Tracker) scannedIn(namespace string, serverOf func(string) string) scanned.Tables {
