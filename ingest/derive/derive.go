@@ -83,50 +83,6 @@ func (d *Deriver) analyze(ctx context.Context, subject graph.Name, c *graph.Cont
 	return a, names, o
 }
 
-// A catalog provides the schemas of the graph to the analysis.
-type catalog struct {
-	names   *Names
-	columns Columns
-}
-
-func (c catalog) Columns(table []string) ([]string, bool) {
-	if c.columns == nil {
-		return nil, false
-	}
-	n, ok := c.names.resolve(table)
-	if !ok {
-		return nil, false
-	}
-	return c.columns(n)
-}
-
-// ColumnsAt implements sql.ServerCatalog.
-func (c catalog) ColumnsAt(server string, table []string) ([]string, bool) {
-	if c.columns == nil {
-		return nil, false
-	}
-	return c.columns(c.names.atServer(server, table))
-}
-
-// Fields implements sql.FileCatalog.
-func (c catalog) Fields(location string) ([]string, bool) {
-	if c.columns == nil {
-		return nil, false
-	}
-	return c.columns(c.names.path(location))
-}
-
-// Has implements sql.TableFinder.
-func (c catalog) Has(table []string) bool {
-	known := len(c.names.datasets.candidates(table)) > 0
-	if !known && c.names.find != nil {
-		_, known = c.names.find(table)
-	} else if !known {
-		_, known = c.Columns(table)
-	}
-	return known
-}
-
 // A contentBuilder builds the content for an analysis.
 type contentBuilder struct {
 	analysis   *sql.Analysis

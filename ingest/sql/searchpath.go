@@ -28,8 +28,13 @@ func (r *resolver) searchSchema(t *syntax.Table) (_ syntax.Ident, isGuess bool) 
 		return syntax.Ident{}, false
 	}
 	if len(path) > 1 && (r.current == nil || !creates(r.current.Tree.Body, t)) {
-		for _, schema := range path {
-			if r.schemaHas(schema.Text, t.Name.Parts[0].Text) {
+		// A guess puts a table into the first schema, so a mere name there may come from an earlier guess.
+		isNamedInFirst := false
+		for i, schema := range path {
+			switch has, isMereName := r.schemaHas(schema.Text, t.Name.Parts[0].Text); {
+			case isMereName && (i == 0 || isNamedInFirst):
+				isNamedInFirst = true
+			case has:
 				return schema, false
 			}
 		}
@@ -88,22 +93,24 @@ func (r *resolver) isTemporary(name syntax.Ident) bool {
 	})
 }
 
-// schemaHas reports whether the script so far, or the catalog, has a table.
-func (r *resolver) schemaHas(schema, name string) bool {
+// schemaHas reports whether the script so far, or the catalog, has a table, and whether the catalog has only its name.
+func (r *resolver) schemaHas(schema, name string) (known, isMereName bool) {
 	if slices.ContainsFunc(r.tables, func(t *Table) bool {
 		return t != nil && strings.EqualFold(t.Name, name) && strings.EqualFold(t.Database, schema)
 	}) {
-		return true
+		return true, false
 	}
 	table := []string{schema, name}
 	if r.currentCatalog != "" {
 		table = slices.Insert(table, 0, r.currentCatalog)
 	}
-	known := false
 	if finder, ok := r.schemas.(TableFinder); ok {
 		r.stopwatch.ask(func() { known = finder.Has(table) })
 	} else if r.schemas != nil {
 		r.stopwatch.ask(func() { _, known = r.schemas.Columns(table) })
 	}
-	return known
+	if finder, ok := r.schemas.(interface{ HasOnlyName(table []string) bool }); ok && known {
+		r.stopwatch.ask(func() { isMereName = finder.HasOnlyName(table) })
+	}
+	return known, isMereName
 }
