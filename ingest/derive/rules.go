@@ -47,7 +47,8 @@ func (n Naming) Check() error {
 			}
 			rest := strings.NewReplacer("{catalog}", "", "{database}", "", "{table}", "").Replace(t.Name)
 			if strings.ContainsAny(rest, "{}") {
-				return fmt.Errorf("sql rule %d: table rule %d: name: %q: only {catalog}, {database} and {table} can be filled in", i+1, j+1, t.Name)
+				return fmt.Errorf("sql rule %d: table rule %d: name: %q: "+
+					"only {catalog}, {database} and {table} can be filled in", i+1, j+1, t.Name)
 			}
 		}
 	}

@@ -108,7 +108,8 @@ func (r *resolver) resolveScriptQuery(e syntax.Expr, outer *scope) *relation {
 func (r *resolver) assignItems(q *syntax.Query, rel *relation) {
 	r.eachAssignedItem(q, func(i int, to syntax.Name) {
 		s := q.Body.(*syntax.Select)
-		if v := r.findVariable(to.Parts[0].Text); v != nil && v.col >= 0 && r.mayFindNoRow(s) { // it then keeps its value
+		if v := r.findVariable(to.Parts[0].Text); v != nil && v.col >= 0 && r.mayFindNoRow(s) {
+			// It then keeps its value.
 			r.branches++
 			defer func() { r.branches-- }()
 		}
@@ -129,7 +130,8 @@ func (r *resolver) eachAssignedItem(q *syntax.Query, f func(int, syntax.Name)) {
 	}
 	for i := range sel.Items {
 		op, ok := sel.Items[i].Expr.(*syntax.Op)
-		if !ok || len(op.Args) != 2 || op.Op != ":=" && (op.Op != "=" && op.Op != "+=" && op.Op != "-=" || r.rules.name != "tsql") {
+		if !ok || len(op.Args) != 2 ||
+			op.Op != ":=" && (op.Op != "=" && op.Op != "+=" && op.Op != "-=" || r.rules.name != "tsql") {
 			continue
 		}
 		if v, ok := op.Args[0].(*syntax.Variable); ok {

@@ -29,6 +29,7 @@ func TestGuessedTables(t *testing.T) {
 		{"oracle", "DECLARE conn int; BEGIN conn := 1; END;\n/", certain},
 		{"postgres", "SET work_mem = '1GB'; SET TIME ZONE 'UTC'; SET ROLE r; SET app.schema = 'x';", certain},
 		{"postgres", "SET check_function_bodies = false; SELECT set_config('app.x', f(), false);", certain},
+		{"duckdb", "SET threads = 4; SET motherduck_token = 'x'; SET VARIABLE schema = 'x';", certain},
 		{"mysql", "SET NAMES utf8; SET foreign_key_checks = 0;", certain},
 		{"postgres", setter, certain},
 

@@ -31,10 +31,10 @@ var (
 		enable disable optimizer plan cost jit geqo join statistics stats fraction gp index indexes scan rewrite
 		transformation
 		log messages trace tracefile events debug track profiling explain application client warnings progress
-		role authorization security password access
+		role authorization security password access token key secrets? credentials?
 		strings? quote nulls? bodies xmloption xmlbinary oids seed order error json text plsql plscope recyclebin
 		checks mode segment oracle_script ansi quoted_identifier nocount identity
-		s3 azure http file directory extensions? download
+		s3 pg mysql sqlite azure http file directory extensions? download
 		echo feedback define serveroutput verify timing linesize pagesize heading termout sqlblanklines`, `(?:_|$)`)
 
 	// engineSetting matches the dotted settings of engines. Others are variables, or configure storage or extensions.

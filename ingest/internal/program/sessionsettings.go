@@ -34,7 +34,8 @@ func (s *session) noteSetting(dialect, marked string) bool {
 	if e.Doubts != 0 && statementStart.MatchString(text) { // it also uses tables
 		return false
 	}
-	s.settings = append(slices.DeleteFunc(slices.Clone(s.settings), func(old string) bool { return old == plain }), plain)
+	isSame := func(old string) bool { return old == plain }
+	s.settings = append(slices.DeleteFunc(slices.Clone(s.settings), isSame), plain)
 	if e.Sets == namescope.Path {
 		s.hasLocalPath, s.hasUncommittedPath = s.hasLocalPath || e.Local, s.hasUncommittedPath || !e.Local
 	}

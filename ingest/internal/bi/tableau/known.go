@@ -76,7 +76,8 @@ func (s *dataSource) withUnknownAttributes(name string, f *field) *field {
 	}
 	for _, e := range append([]*element{d}, d.children...) {
 		for _, key := range slices.Sorted(maps.Keys(e.attributes)) {
-			if knownAttributes[key] || !slices.ContainsFunc(reference.FindAllString(e.attributes[key], -1), isOtherField) {
+			named := reference.FindAllString(e.attributes[key], -1)
+			if knownAttributes[key] || !slices.ContainsFunc(named, isOtherField) {
 				continue
 			}
 			doubted := &field{}
