@@ -1,6 +1,7 @@
 package derive
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -98,14 +99,20 @@ func (m *contentBuilder) tagGuessedTable() {
 		slices.ContainsFunc(x.tags, func(t graph.Tag) bool { return t.Name == incompleteTag }) {
 		return
 	}
+	reason := ""
 	for _, u := range m.analysis.Unresolved {
 		if !u.IsGuessedTable() || len(x.datasets.candidates(u.Candidates[0].Parts)) == 1 {
 			continue
 		}
-		if _, ok := x.dataStore(u.Candidates[0]); ok {
-			tag := graph.Tag{Name: incompleteTag, Value: u.Name + ": " + u.Reason}
-			m.result.Facts.Tags = append(m.result.Facts.Tags, tag)
-			return
+		if _, ok := x.dataStore(u.Candidates[0]); !ok {
+			continue
 		}
+		reason = cmp.Or(reason, u.Name+": "+u.Reason)
+		if u.Table != nil { // the region derives the lineage again when a table of this name appears
+			x.missing([]string{u.Table.Name})
+		}
+	}
+	if reason != "" {
+		m.result.Facts.Tags = append(m.result.Facts.Tags, graph.Tag{Name: incompleteTag, Value: reason})
 	}
 }
