@@ -130,8 +130,8 @@ func printTree(out io.Writer, a *apiclient.LineageAnswer) error {
 			label = n.Node.Namespace + " " + n.Node.DataStore.Name + "#" + n.Node.Path
 			hasColumns[n.Node.DataStore.ID] = true
 		}
-		if n.Node.Kind != "" {
-			label += " (" + strings.ToLower(n.Node.Kind) + ")"
+		if kind := " (" + strings.ToLower(n.Node.Kind) + ")"; n.Node.Kind != "" && !strings.HasSuffix(label, kind) {
+			label += kind
 		}
 		for _, notice := range n.Node.Notices {
 			label += " (notice " + notice.Name + ")"

@@ -58,6 +58,11 @@ var missingColumns = causeRule{
 var causeRules = []causeRule{
 	missingColumns,
 	{
+		kind: "GUESSED_NAME", signs: []string{"may be in another schema or database"},
+		summary: phrase.New("SESSION_UNKNOWN", "some table names depend on a session setting whose value is unknown"),
+		remedy:  phrase.New("QUALIFY_NAMES", "Qualify the names with their schema, or scan the database."),
+	},
+	{
 		kind: "MISSING_FILE", signs: []string{"was not found", "not in the project"},
 		remedy: phrase.New("ADD_FILE", "Include the missing file in the scan, or fix the reference to it."),
 	},

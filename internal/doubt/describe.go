@@ -232,7 +232,8 @@ func (f *finder) describeTwins(ctx context.Context) (doubts []Doubt, err error) 
 			d.Origin, d.about = origin, store.ID
 			d.Cause = newCause(causeKinds[Twin], phrase.New("DUPLICATES",
 				"some tables seem to be recorded under two names: {0}", t.lead.Reason), phrase.New("MERGE_DUPLICATES",
-				"If they are the same table, merge them. headwater admin duplicates shows how."))
+				"If they are the same table, merge them with headwater admin alias set, "+
+					"or set namespace and schema in .headwater.yml."))
 			doubts = append(doubts, d)
 		}
 	}
