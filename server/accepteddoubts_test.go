@@ -36,7 +36,8 @@ func TestAcceptedDoubtsReachCachedAndRestrictedAnswers(t *testing.T) {
 		}
 		admin.await(query, `"reason":"a test script"`)
 		c.as("reader").await(query, `"acceptance":{"reason":null}`)
-		if answer := c.ask("reader", query); strings.Contains(answer, id) || !strings.Contains(answer, `"certain":false`) {
+		if answer := c.ask("reader", query); strings.Contains(answer, id) ||
+			!strings.Contains(answer, `"certain":false`) {
 			t.Errorf("a restricted reader gets %s", answer)
 		}
 

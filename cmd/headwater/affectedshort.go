@@ -31,7 +31,8 @@ func (r *affectedReport) printShort(out io.Writer) error {
 	if !r.Complete {
 		atLeast = "at least "
 	}
-	w.line("This breaks %s%s and changes the data of %d more.", atLeast, plural(len(broken), "downstream node"), changes)
+	w.line("This breaks %s%s and changes the data of %d more.", atLeast, plural(len(broken), "downstream node"),
+		changes)
 
 	if len(broken)+len(r.Tests) > 0 {
 		w.line("Breaks")

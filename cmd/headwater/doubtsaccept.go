@@ -39,7 +39,8 @@ func selectPlaces(causes []apiclient.RankedCause, names []string) (selected []ap
 	}
 	for _, name := range names {
 		if !found[name] {
-			return nil, fmt.Errorf("%w: no doubt has the ID or the file %.200q; headwater doubts lists them", errNotFound, name)
+			return nil, fmt.Errorf("%w: no doubt has the ID or the file %.200q; headwater doubts lists them",
+				errNotFound, name)
 		}
 	}
 	return selected, nil
@@ -62,7 +63,9 @@ func (o *doubtsOptions) accept(ctx context.Context, causes []apiclient.RankedCau
 			}
 			seen[p.StableID] = p
 			entry := accept.Entry{Doubt: p.StableID, Checksum: p.Checksum, Reason: o.why}
-			additions = append(additions, accept.Addition{Entry: entry, Comment: escapeControls(cmp.Or(p.File.Path, p.Label))})
+			additions = append(additions, accept.Addition{
+				Entry: entry, Comment: escapeControls(cmp.Or(p.File.Path, p.Label)),
+			})
 			inputs = append(inputs, apiclient.DoubtInput{StableId: p.StableID, Checksum: p.Checksum})
 		}
 	}
@@ -72,7 +75,8 @@ func (o *doubtsOptions) accept(ctx context.Context, causes []apiclient.RankedCau
 		}
 		return o.done(len(inputs), "Accepted %s. A doubt reopens when its file changes.")
 	}
-	if err := o.editSettings(func(text string) (string, error) { return accept.Edit(text, nil, additions) }); err != nil {
+	add := func(text string) (string, error) { return accept.Edit(text, nil, additions) }
+	if err := o.editSettings(add); err != nil {
 		return err
 	}
 	return o.done(len(inputs), "Accepted %s in %s. A doubt reopens when its file changes.", o.settingsFile())
@@ -91,7 +95,8 @@ func (o *doubtsOptions) reopen(ctx context.Context, causes []apiclient.RankedCau
 		for _, c := range selected {
 			for _, p := range c.Places {
 				if a := p.Acceptance; a != nil && a.Source != "" && o.folder == "" {
-					return fmt.Errorf("%q is accepted in the %s of %s; reopen it with --scan", p.Label, scan.SettingsFile, a.Source)
+					return fmt.Errorf("%q is accepted in the %s of %s; reopen it with --scan", p.Label,
+						scan.SettingsFile, a.Source)
 				} else if (a != nil || p.AcceptanceExpired) && !slices.Contains(ids, p.StableID) {
 					ids = append(ids, p.StableID)
 				}

@@ -50,7 +50,8 @@ func (o *doubtsOptions) printList(list *apiclient.CauseList, fixed int) error {
 		headline = plural(n, noun) + " from " + plural(len(open), "cause")
 	}
 	isAccepted := func(p apiclient.DoubtPlace) bool { return p.Acceptance != nil }
-	if n := countDoubts(list.Causes, func(p apiclient.DoubtPlace) bool { return p.InBaseline && !isAccepted(p) }); n > 0 {
+	isKnown := func(p apiclient.DoubtPlace) bool { return p.InBaseline && !isAccepted(p) }
+	if n := countDoubts(list.Causes, isKnown); n > 0 {
 		headline += fmt.Sprintf(", %d in the baseline", n)
 	}
 	if n := countDoubts(list.Causes, isAccepted); n > 0 {
@@ -84,7 +85,8 @@ func printCauses(w *lineWriter, indent string, causes []apiclient.RankedCause) {
 			labels = append(labels, p.Label)
 		}
 		w.line("%s%s  %s", indent, c.Cause.ID, c.Cause.Summary)
-		w.line("%s    Affects %s. Found in %s.", indent, plural(c.AffectedCount, "table"), phrase.List(labels, placesShown))
+		w.line("%s    Affects %s. Found in %s.", indent, plural(c.AffectedCount, "table"),
+			phrase.List(labels, placesShown))
 		w.line("%s    %s", indent, c.Cause.Remedy)
 	}
 }

@@ -30,7 +30,8 @@ func TestAnswersFitATerminal(t *testing.T) {
 		{"backfill hr.staff", "41 jobs must run again, in 1 wave."},
 	} {
 		got := atTerminal(append(strings.Fields(c.line), "--server", url)...)
-		if !strings.HasPrefix(got, c.first) || strings.Count(got, "\n") >= 24 || strings.Count(got, "cannot analyze") != 1 ||
+		if !strings.HasPrefix(got, c.first) || strings.Count(got, "\n") >= 24 ||
+			strings.Count(got, "cannot analyze") != 1 ||
 			strings.Count(got, fullHint) != 1 {
 			t.Errorf("%s prints:\n%s", c.line, got)
 		}

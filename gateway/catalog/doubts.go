@@ -50,7 +50,8 @@ func (c AcceptDoubts) apply(d *draft) error {
 		d.record(added[0].Doubt, nil, c)
 	}
 	if len(d.accepted) > accept.MaxEntries {
-		return refused("at most %d doubts can be accepted; reopen some, or accept them in .headwater.yml", accept.MaxEntries)
+		return refused("at most %d doubts can be accepted; reopen some, or accept them in .headwater.yml",
+			accept.MaxEntries)
 	}
 	return nil
 }

@@ -17,7 +17,9 @@ func (s *state) noteAccepted(u *Update) {
 	}
 	s.Accepted = nil
 	for _, e := range u.Accepted {
-		s.Accepted = append(s.Accepted, accept.Entry{Doubt: e.Doubt, Checksum: e.Checksum, Reason: redact.Text(e.Reason)})
+		s.Accepted = append(s.Accepted, accept.Entry{
+			Doubt: e.Doubt, Checksum: e.Checksum, Reason: redact.Text(e.Reason),
+		})
 	}
 }
 

@@ -24,7 +24,8 @@ func (t *Tracker) save(name string, s *state) error {
 	t.mu.Lock()
 	old, all := t.sources[name], maps.Clone(t.sources)
 	t.mu.Unlock()
-	if all[name] = s; s == nil {
+	all[name] = s
+	if s == nil {
 		delete(all, name)
 	}
 	if err := storeState(t.options.Store, name, old, all); err != nil {

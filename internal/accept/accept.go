@@ -38,7 +38,8 @@ func Check(entries []Entry) error {
 	for _, e := range entries {
 		switch {
 		case !doubtID.MatchString(e.Doubt):
-			return fmt.Errorf("accept: %.40q is not the ID of a doubt; headwater doubts accept writes these entries", e.Doubt)
+			return fmt.Errorf("accept: %.40q is not the ID of a doubt; headwater doubts accept writes these entries",
+				e.Doubt)
 		case !checksum.MatchString(e.Checksum):
 			return fmt.Errorf("accept: the checksum of %s must have 12 hexadecimal digits", e.Doubt)
 		case strings.TrimSpace(e.Reason) == "":

@@ -79,7 +79,8 @@ var causeRules = []causeRule{
 	{
 		kind: "TEMPLATE", signs: []string{"the template", "the macro", "the materialization"},
 		remedy: phrase.New("RENDER_TEMPLATE",
-			"Provide the SQL that actually runs: for dbt, run dbt compile and scan again; otherwise, connect the query log."),
+			"Provide the SQL that actually runs: for dbt, run dbt compile and scan again; "+
+				"otherwise, connect the query log."),
 	},
 	{
 		kind: "RUNTIME_VALUE", signs: []string{"at run time"},
@@ -88,8 +89,9 @@ var causeRules = []causeRule{
 	},
 	{
 		kind: "UNSUPPORTED_FILE", signs: []string{"files of this kind are not read"},
-		summary: phrase.New("FILES_UNSUPPORTED", "tables are mentioned in types of files that Headwater cannot analyze"),
-		remedy:  remedies[Unread],
+		summary: phrase.New("FILES_UNSUPPORTED",
+			"tables are mentioned in types of files that Headwater cannot analyze"),
+		remedy: remedies[Unread],
 	},
 	{
 		kind: "UNKNOWN_TARGET", signs: []string{"where the rows of the query go"},
@@ -98,13 +100,16 @@ var causeRules = []causeRule{
 				"Otherwise, exclude them there."),
 	},
 	{
-		kind: "UNSUPPORTED_CODE", signs: []string{"not followed", "is not read", "it is not known where", "the decorator"},
+		kind: "UNSUPPORTED_CODE", signs: []string{
+			"not followed", "is not read", "it is not known where", "the decorator",
+		},
 		remedy: remedies[Unread],
 	},
 	{
 		kind: "SYNTAX",
 		signs: []string{
-			"unexpected ", "unknown statement", "; skipped", "missing ", "syntax error", "unclosed ", "was not understood",
+			"unexpected ", "unknown statement", "; skipped", "missing ", "syntax " +
+				"error", "unclosed ", "was not understood",
 			"INSERT without", "GROUP without",
 		},
 		summary: phrase.New("NOT_PARSED", "some statements could not be parsed"),

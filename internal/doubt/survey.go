@@ -123,7 +123,9 @@ func (s *Survey) add(d Doubt, store snapshot.Node, spreads graph.Direction) *Sur
 	d.identify()
 	c := s.byID[d.Cause.ID]
 	if c == nil {
-		c = &SurveyedCause{Cause: d.Cause, byOrigin: map[[2]string]*Place{}, starts: map[graph.Direction][]snapshot.Node{}}
+		c = &SurveyedCause{
+			Cause: d.Cause, byOrigin: map[[2]string]*Place{}, starts: map[graph.Direction][]snapshot.Node{},
+		}
 		s.byID[c.ID] = c
 	}
 	key := [2]string{d.Origin.ID, d.Origin.Checksum}
@@ -194,7 +196,8 @@ func (s *Survey) reach(starts []snapshot.Node, direction graph.Direction) map[sn
 		if seen[n] {
 			return
 		}
-		if seen[n] = true; !s.graph.IsHub(n) {
+		seen[n] = true
+		if !s.graph.IsHub(n) {
 			next = append(next, n)
 			return
 		}

@@ -38,7 +38,9 @@ func (q *query) DoubtCauses(ctx context.Context, first int) (*DoubtCauses, error
 	}
 	answer := &DoubtCauses{TotalCount: len(survey.Causes)}
 	for i, c := range survey.Causes[:min(first, len(survey.Causes))] {
-		listed := &RankedDoubtCause{Cause: convertCause(c.Cause), Rank: i + 1, AffectedCount: c.Affected, OpenCount: c.Open}
+		listed := &RankedDoubtCause{
+			Cause: convertCause(c.Cause), Rank: i + 1, AffectedCount: c.Affected, OpenCount: c.Open,
+		}
 		for _, p := range c.Places {
 			listed.Places = append(listed.Places, convertPlace(p))
 		}
@@ -76,8 +78,8 @@ func convertAcceptance(e *accept.Entry) *DoubtAcceptance {
 		return nil
 	}
 	return &DoubtAcceptance{
-Reason: optional(e.Reason), By: optional(e.Who), At: optionalTime(e.At), Source: optional(e.Source),
-}
+		Reason: optional(e.Reason), By: optional(e.Who), At: optionalTime(e.At), Source: optional(e.Source),
+	}
 }
 
 // AcceptDoubts implements the GraphQL field Mutation.acceptDoubts.

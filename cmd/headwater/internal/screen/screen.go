@@ -81,7 +81,9 @@ func parse(text string) (lines []*line) {
 			afterBlank = last != nil
 			continue
 		}
-		l := &line{text: text, afterBlank: afterBlank, indent: len(text) - len(strings.TrimLeft(text, " ")), parent: last}
+		l := &line{
+			text: text, afterBlank: afterBlank, indent: len(text) - len(strings.TrimLeft(text, " ")), parent: last,
+		}
 		for l.parent != nil && l.parent.indent >= l.indent {
 			l.parent = l.parent.parent
 		}
@@ -130,7 +132,8 @@ func render(lines []*line, hint string) string {
 	}
 	for i, l := range lines {
 		if !l.isShown {
-			if gap, hidden = gap+1, hidden+1; l.isWarning {
+			gap, hidden = gap+1, hidden+1
+			if l.isWarning {
 				warnings++
 			}
 			continue
