@@ -15,6 +15,28 @@ type Unread struct {
 	Mentions mention.Set `json:"mentions"`
 	// Causes are further problems of the part. A doubt about one of their tables cites these in place of Line and Reason.
 	Causes []Cause `json:"causes,omitempty"`
+	// Job is the job that the part belongs to. If it is nil, that is the only job of Where, if there is one.
+	Job *UnreadJob `json:"job,omitempty"`
+	// WrittenColumns, unless empty, are the only columns of the written tables whose lineage may be incomplete.
+	WrittenColumns []mention.Word `json:"writtenColumns,omitempty"`
+	// Qualifier is set if all that is not known is the schema or the database of the mentioned tables.
+	Qualifier *Qualifier `json:"qualifier,omitempty"`
+}
+
+// An UnreadJob is a job of which a part was not understood.
+type UnreadJob struct {
+	Namespace string `json:"namespace"`
+	Name      string `json:"name"`
+	// Complete is set if the parts with this job cover all that its problems can change. The rest has no doubt.
+	Complete bool `json:"complete,omitzero"`
+}
+
+// A Qualifier is a schema or a database that is not known. It causes a doubt only where a table has a namesake.
+type Qualifier struct {
+	// KnowsSchema is set if only the database is not known.
+	KnowsSchema bool `json:"knowsSchema,omitzero"`
+	// Distinct has the sorted hashes of the full names of tables that differ from each other whatever the qualifier is.
+	Distinct []mention.Word `json:"distinct,omitempty"`
 }
 
 // A Cause is a problem with the tables to whose uses it is nearest.

@@ -27,7 +27,7 @@ func (n *Node) leadOf(ctx context.Context, v view.View, id graph.ID) (lead doubt
 	}
 	lead = doubt.Lead{Kind: doubt.PartlyUnderstood, Job: id}
 	var scripts []*graph.Content
-	unresolvedColumns := ""
+	onlyDefinition := true
 	for _, stored := range contributions {
 		current, err := stored.At(plan.Forever)
 		if err != nil {
@@ -39,25 +39,21 @@ func (n *Node) leadOf(ctx context.Context, v view.View, id graph.ID) (lead doubt
 		if c.SQL != "" {
 			scripts = append(scripts, c)
 		}
-		unresolvedColumns = cmp.Or(unresolvedColumns, unresolvedColumnsOf(&c.Facts))
-		for _, d := range c.Reads {
-			lead.Reads = append(lead.Reads, d.Name.ID())
+		for _, t := range c.Facts.Tags {
+			if _, isReason := doubtReasons[t.Name]; isReason {
+				onlyDefinition = onlyDefinition && t.Name == incompleteTag && current.Authority() == graph.ByDefinition
+			}
 		}
-		for _, d := range c.Writes {
-			lead.Writes = append(lead.Writes, d.Name.ID())
-		}
+		addUses(&lead, c)
 	}
 
+	lead.OfDefinition = lead.Reason != "" && onlyDefinition
 	if unknown := n.waiting.tablesOf(id); lead.Reason == "" && unknown != nil &&
 		slices.ContainsFunc(scripts, reliesOnSQL) {
 		lead.Reason = "no data store is known for " + strings.Join(unknown[:min(len(unknown), doubt.MaxNodes)], ", ")
 	}
-	if lead.Reason != "" || unresolvedColumns != "" {
+	if lead.Reason != "" {
 		lead.Checksum = checksumOfJob(&lead, scripts)
-	}
-	if lead.Reason == "" && unresolvedColumns != "" {
-		lead.LimitToColumns(mention.SplitUnresolved(unresolvedColumns))
-		scripts = nil // all of their tables are known
 	}
 	if lead.Reason == "" && len(lead.Writes) == 0 {
 		return n.leadOfFailures(ctx, v, id, contributions)
@@ -67,22 +63,38 @@ func (n *Node) leadOf(ctx context.Context, v view.View, id graph.ID) (lead doubt
 	}
 
 	// The script of a task is not stored, so its decoder has kept what that mentions.
-	job := view.Node{Observed: map[string][]byte{}}
-	for _, facet := range []string{"task", mention.Facet} {
-		if job.Observed[facet], err = view.StoredFacet(ctx, v, id, facet); err != nil {
-			return lead, err
-		}
+	mentioned, err := view.StoredFacet(ctx, v, id, mention.Facet)
+	if err != nil {
+		return lead, err
 	}
-	_ = json.Unmarshal(job.Observed[mention.Facet], &lead.Mentions.Tables) // most jobs have none
+	_ = json.Unmarshal(mentioned, &lead.Mentions.Tables) // most jobs have none
 	for _, c := range scripts {
 		lead.Mentions.Add(mention.Find(c.SQL, mention.Program).Tables...)
 	}
-	if len(scripts) == 1 && len(job.Observed[mention.Facet]) == 0 {
+	if len(scripts) == 1 && len(mentioned) == 0 {
 		lead.Confine(doubt.PlatformOf(scripts[0].Database.Namespace), scripts[0].Database.Schema)
 	}
+	err = finishLead(ctx, v, &lead)
+	return lead, err
+}
+
+// addUses adds the data stores of a content to a lead.
+func addUses(lead *doubt.Lead, c *graph.Content) {
+	for _, d := range c.Reads {
+		lead.Reads = append(lead.Reads, d.Name.ID())
+	}
+	for _, d := range c.Writes {
+		lead.Writes = append(lead.Writes, d.Name.ID())
+	}
+}
+
+// finishLead gives a lead the file of its job, removes secrets, and sorts its data stores.
+func finishLead(ctx context.Context, v view.View, lead *doubt.Lead) error {
+	task, err := view.StoredFacet(ctx, v, lead.Job, "task")
+	job := view.Node{Observed: map[string][]byte{"task": task}}
 	lead.Reason, lead.File.Path = redact.Text(lead.Reason), redact.Text(doubt.FileOf(&job))
 	lead.Reads, lead.Writes = graph.SortedSet(lead.Reads), graph.SortedSet(lead.Writes)
-	return lead, nil
+	return err
 }
 
 // leadOfFailures returns the lead for a process that has tried to write data stores, and has no lineage since all its

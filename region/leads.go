@@ -18,11 +18,13 @@ import (
 	"headwater/region/internal/reconcile"
 )
 
+const incompleteTag = "lineage-incomplete"
+
 // doubtReasons has the tags with which a process shows that it was not fully understood, each with what precedes its value in a doubt.
 var doubtReasons = map[string]string{
-	"lineage-incomplete": "",
-	"sql-timed-out":      "its SQL is too large to be analyzed",
-	RefusedTag:           "its producer may not report that it changes ",
+	incompleteTag:   "",
+	"sql-timed-out": "its SQL is too large to be analyzed",
+	RefusedTag:      "its producer may not report that it changes ",
 }
 
 // leads are the jobs that were not understood and the probable twins; see package doubt. Intake only notes what has changed. The rest
@@ -278,10 +280,10 @@ func (n *Node) examineDoubtful(ctx context.Context, v view.View, ids []graph.ID)
 		if err != nil && !reconcile.IsDamaged(err) {
 			return err
 		}
-		leads = append(leads, narrow...)
 		if lead.Reason != "" {
 			leads = append(leads, lead)
 		}
+		leads = append(leads, narrow...)
 		delete(n.leads.examined, id)
 		if len(leads) > 0 {
 			n.leads.examined[id] = leads

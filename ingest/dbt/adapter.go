@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"headwater/ingest/internal/jinja"
+	"headwater/ingest/internal/models"
 	"headwater/ingest/sql"
 )
 
@@ -129,7 +130,7 @@ func (p *project) columnsOf(n *node) []string {
 	}
 	n.hasColumns = true
 	var columns []string
-	if n.CompiledCode != "" && n.Problem == "" {
+	if n.CompiledCode != "" && (n.Problem == "" || n.lacks == models.Values && n.namesAllValues()) {
 		targets := sql.Analyze(n.CompiledCode, sql.Options{Dialect: p.dialect(), Catalog: catalog{p}}).Targets
 		for i := 0; len(targets) > 0 && i < len(targets[0].Outputs); i++ {
 			columns = append(columns, targets[0].Outputs[i].Name)

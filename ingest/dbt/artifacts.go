@@ -109,6 +109,7 @@ type Node struct {
 	Lines   []int  `json:"-"`
 	Header  string `json:"-"`
 	Problem string `json:"-"`
+	lacks   models.Lack
 	// These are of tests.
 	AttachedNode string `json:"attached_node"`
 	ColumnName   string `json:"column_name"`

@@ -29,6 +29,11 @@ type evaluation struct {
 	needs         []string
 	unknowns      []*jinja.Unknown
 	missingMacros []string
+	// assumes is set once an unknown value has decided a branch or a loop, and choosesBlindly if that value was
+	// anything but the columns of a table. hidesTables is set if a reference, or a macro that may have one, has failed.
+	assumes, choosesBlindly, hidesTables bool
+	// macroTexts are those of the macros that were called.
+	macroTexts []string
 	// dangling is a model or a source that was referred to, and that is neither enabled nor disabled.
 	dangling string
 	// statements are those that the template has sent to the database.
@@ -72,7 +77,11 @@ func (*evaluation) Load(string) (*jinja.Template, error) {
 }
 
 // Assume implements jinja.Host.
-func (e *evaluation) Assume(u *jinja.Unknown) { e.need(u.What) }
+func (e *evaluation) Assume(u *jinja.Unknown) {
+	e.assumes = true
+	e.choosesBlindly = e.choosesBlindly || u.What != columnType.What && !strings.HasPrefix(u.What, "the columns of ")
+	e.need(u.What)
+}
 
 func (e *evaluation) need(what string) {
 	const most = 5

@@ -37,6 +37,9 @@ func (m *macro) Call(s *jinja.State, a jinja.Args) (result jinja.Value) {
 		result = parsed.Call(s, a)
 	}
 	e := s.Host.(*evaluation)
+	if !slices.Contains(e.macroTexts, m.text) {
+		e.macroTexts = append(e.macroTexts, m.text)
+	}
 	if s.Package() != "" || !e.execute {
 		call()
 	} else if err := s.Try(call); err != nil {
@@ -44,6 +47,7 @@ func (m *macro) Call(s *jinja.State, a jinja.Args) (result jinja.Value) {
 		if fault, ok := err.(*jinja.Error); ok {
 			reason = fault.Reason
 		}
+		e.hidesTables = e.hidesTables || e.namesTables(m.text, map[string]bool{})
 		result = e.standIn(m.name, "the macro "+m.name+", which failed: "+reason)
 	}
 	return result

@@ -185,6 +185,7 @@ func (e *evaluation) refer(r reference, guess *relation) jinja.Value {
 	if r.pkg == "" && !p.disabled[r.name] && len(e.needs) == 0 && !strings.Contains(r.name, markStart) {
 		e.dangling = r.name
 	}
+	e.hidesTables = true
 	switch guess.kind = "table"; {
 	case p.shortNames:
 		guess.text = r.name

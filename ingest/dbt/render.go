@@ -111,6 +111,9 @@ func (p *project) render(n *node) {
 			n.parents = append(n.parents, parent)
 		}
 	}
+	if n.Problem == "" && err == nil && len(e.needs) > 0 && n.hiddenByMaterialization() == "" {
+		n.lacks = e.lacks()
+	}
 	n.Problem = cmp.Or(n.Problem, e.problem(err), n.hiddenByMaterialization())
 	if _, isSyntax := n.template.err.(*jinja.Error); isSyntax {
 		n.Fault = "its template is broken: " + n.template.err.Error()
@@ -126,6 +129,8 @@ func (p *project) render(n *node) {
 	}
 	if n.Config.Materialized == "incremental" && n.Problem == "" {
 		p.addFullRefresh(n)
+	} else if n.Config.Materialized == "incremental" && e.branchesOnTables(n.text) {
+		n.lacks = models.Anything // a full refresh may read other tables
 	}
 	n.template = parsed{}
 }

@@ -49,6 +49,7 @@ func (s *state) noteUnread(u *Update, problems []ingest.Problem, whole bool) {
 		part.Where, part.Reason = shortened(redact.Text(part.Where)), shortened(redact.Text(part.Reason))
 		part.Mentions.Add() // a client may not have sorted them
 		slices.Sort(part.Mentions.Columns)
+		slices.Sort(part.WrittenColumns)
 		if len(part.Mentions.Tables) == 0 {
 			part.Mentions.Tables = nil // as it is loaded
 		}
@@ -158,15 +159,18 @@ func leadsOf(sources map[string]*state) (leads []doubt.Lead) {
 		if len(s.Unread) == 0 {
 			continue
 		}
-		jobs := map[string][]graph.Name{}
+		jobs, ids := map[string][]graph.Name{}, map[[2]string]graph.ID{}
 		for k, where := range s.Reports {
 			if k.Subject.Kind == graph.ProcessKind {
 				jobs[where] = append(jobs[where], k.Subject)
+				ids[[2]string{k.Subject.Namespace, k.Subject.Name}] = k.Subject.ID()
 			}
 		}
 		for i := range s.Unread {
 			lead := doubt.OfUnread(name, &s.Unread[i])
-			if own := jobs[lead.File.Path]; lead.Kind == doubt.PartlyUnderstood && len(own) == 1 {
+			if job := s.Unread[i].Job; job != nil {
+				lead.Job = ids[[2]string{job.Namespace, job.Name}]
+			} else if own := jobs[lead.File.Path]; lead.Kind == doubt.PartlyUnderstood && len(own) == 1 {
 				lead.Job = own[0].ID()
 			}
 			lead.Namespace, lead.Checksum = name, checksumOf(&s.Unread[i])

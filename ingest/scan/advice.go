@@ -20,8 +20,10 @@ var missingVariable = regexp.MustCompile(`^(?:\$\{([\w.:-]+)\}|.*) has no value`
 func (s *scanner) advise(projects []*project) {
 	l := &s.listing
 	gains, variables := map[string]int{}, map[string]bool{}
+	counted := map[[2]string]bool{} // a file may have several parts
 	for i := range l.Unread {
-		if step := stepFor(&l.Unread[i], projects); step != "" {
+		if step := stepFor(&l.Unread[i], projects); step != "" && !counted[[2]string{step, l.Unread[i].Where}] {
+			counted[[2]string{step, l.Unread[i].Where}] = true
 			gains[step]++
 		}
 		if m := missingVariable.FindStringSubmatch(l.Unread[i].Reason); m != nil && m[1] != "" {
@@ -56,7 +58,7 @@ func stepFor(u *ingest.Unread, projects []*project) string {
 		return ""
 	case stepForTool(u.Reason) != "":
 		return stepForTool(u.Reason)
-	case u.Extent == ingest.UnreadColumns:
+	case u.Extent == ingest.UnreadColumns && !strings.HasPrefix(u.Reason, "the template needs"):
 		return "Scan the database together with the folder, so that the columns of its tables are known"
 	case slices.Contains([]string{unreadSQL, unreadProgram, unreadNames, unreadString, unreadCall, unreadRemote}, u.Reason):
 		return "Connect the query log or OpenLineage events, which show what programs and dynamic SQL do"

@@ -104,31 +104,38 @@ func (s *scanner) analyzeJob(j *job) {
 		for _, p := range script.problems {
 			j.report(p)
 		}
-		if !script.isWork(j) {
+		if !script.isWork(j) && len(script.problems) == 0 {
 			continue
 		}
 		a, names, derived := analyzeStep(&script.Step, s.name, s.catalog.knownColumns)
+		analyzed := analyzedScript{script, a, names}
+		if j.Type == "dbt" {
+			s.limitModelProblems(j, script)
+		} else if !j.isOfTool() {
+			analyzed.limitSyntaxProblems(j)
+		}
+		if !script.isWork(j) {
+			continue
+		}
 		script.derived = derived
 		lineOf := script.LineFinder()
-		report := func(offset int32, reason string) {
+		report := func(offset int32, reason string, r reach) {
 			p := ingest.Problem{Where: j.File, Line: lineOf(int(offset)), Reason: reason}
-			if j.report(p); j.ofColumns == nil {
-				j.ofColumns = map[ingest.Problem]bool{}
-			}
-			j.ofColumns[p] = true
+			j.report(p)
+			j.limit(p, r)
 		}
 		for _, t := range a.Targets {
 			if n, ok := names.Table(t.Table); ok && t.Table.Kind == sql.BaseTable && !t.Table.Temporary && !t.NoFlow {
 				if reason := misfit(t, s.catalog.declared[n]); reason != "" {
-					report(t.Statement.Start, reason)
+					report(t.Statement.Start, reason, analyzed.reachOfColumns(t.Statement.Start))
 				}
 			}
 		}
 		for _, u := range a.Unresolved {
 			if u.IsMissing() {
-				report(u.Start, u.Name+": "+u.Reason)
+				report(u.Start, u.Name+": "+u.Reason, analyzed.reachOfMissing(&u))
 			} else if u.IsForeign() {
-				j.report(ingest.Problem{Where: j.File, Line: lineOf(int(u.Start)), Reason: unreadRemote})
+				report(u.Start, unreadRemote, analyzed.reachOfRemote(u.Start))
 			}
 		}
 	}

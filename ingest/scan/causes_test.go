@@ -16,19 +16,19 @@ wide = spark.table("raw.sales").groupBy("pier").pivot("ship").sum("fare")
 spark.table("raw.ships").rdd.map(str).toDF().write.saveAsTable("mart.ships")
 wide.write.saveAsTable("mart.wide")
 `}), Options{})
-	if err != nil || len(l.Unread) != 1 {
-		t.Fatalf("got %+v, %v", l.Unread, err)
+	if err != nil {
+		t.Fatal(err)
 	}
 	for table, want := range map[string]int{"raw.rates": 4, "mart.wide": 5, "mart.ships": 6} {
-		line := l.Unread[0].Line
-		for _, c := range l.Unread[0].Causes {
-			isWritten := func(m mention.Table) bool { return m.Use == mention.Writes && m.Matches(mention.Named(table, 0)) }
-			if slices.ContainsFunc(c.Tables, isWritten) {
-				line = c.Line
+		isWritten := func(m mention.Table) bool { return m.Use == mention.Writes && m.Matches(mention.Named(table, 0)) }
+		var lines []int
+		for _, u := range l.Unread {
+			if slices.ContainsFunc(u.Mentions.Tables, isWritten) {
+				lines = append(lines, u.Line)
 			}
 		}
-		if line != want {
-			t.Errorf("%s has the problem in line %d, want %d", table, line, want)
+		if !slices.Equal(slices.Compact(lines), []int{want}) {
+			t.Errorf("%s has the problems in lines %d, want %d", table, lines, want)
 		}
 	}
 }

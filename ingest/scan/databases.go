@@ -257,7 +257,9 @@ func (g *databaseGuesser) choose(units []*unit, database, why string, scope doub
 	for _, u := range units {
 		u.Database.Schema = database + "." + cmp.Or(u.Database.Schema, "dbo")
 		for n, writes := range g.bare[u] {
-			if _, joins := g.tables[database][n]; scope == doubtAll || scope == doubtJoined && joins {
+			if _, joins := g.tables[database][n]; scope == doubtAll {
+				g.guessQualifiers(folder, guess, database+"."+cmp.Or(n.schema, "dbo")+"."+n.name).KnowsSchema = true
+			} else if scope == doubtJoined && joins {
 				names = append(names, n.schema+"."+n.name)
 			}
 			if scope != doubtJoined {

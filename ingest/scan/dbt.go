@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -139,6 +140,9 @@ func (s *scanner) placeScripts(p *project) {
 	}
 }
 
+// aboutQualifier matches the reason for a guessed name if only the schema or the database is not known.
+var aboutQualifier = regexp.MustCompile(`^the (setting |macro \w*generate_)?(schema|database)`)
+
 // guessDbtNames records the names of tables that do not follow from a project.
 func (s *scanner) guessDbtNames(p *project) {
 	m := p.manifest
@@ -151,7 +155,7 @@ func (s *scanner) guessDbtNames(p *project) {
 			}
 		}
 		s.guess("%s", guess)
-		s.guessNames(p.file(dbt.ProjectFile), guess, tables...)
+		s.guessQualifiers(p.file(dbt.ProjectFile), guess, tables...)
 	}
 
 	// A macro may fail differently for each model, and a variable may be in the settings of many. Only the first is reported.
@@ -170,7 +174,12 @@ func (s *scanner) guessDbtNames(p *project) {
 				reasons[key] = problem.Reason
 				s.guess("the dbt project %s may have other names for its tables, since %s (dbt parse writes a manifest with them)", p.Name, problem.Reason)
 			}
-			s.guessNames(p.file(problem.Path), reasons[key], p.ref(n.Table()).Name)
+			file, table := p.file(problem.Path), p.ref(n.Table()).Name
+			if aboutQualifier.MatchString(problem.Reason) {
+				s.guessQualifiers(file, reasons[key], table)
+			} else {
+				s.guessNames(file, reasons[key], table)
+			}
 		}
 	}
 }

@@ -46,3 +46,20 @@ func TestNamingMacroThatFailsIsAGuess(t *testing.T) {
 		}
 	}
 }
+
+func TestAModelThatReadsBothNamesakesIsAGuess(t *testing.T) {
+	l, err := Folder(t.Context(), writeFiles(t, map[string]string{
+		"dbt_project.yml":  "name: shop",
+		"models/trips.sql": "select 1 as id",
+		"models/twice.sql": "select id from {{ ref('trips') }} union select id from prod.trips",
+	}), Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for table, want := range map[string]bool{"shop.twice": true, "shop.trips": false} {
+		got := strings.Join(unreadAbout(&l, ingest.UnreadNames, table, mention.Writes), "\n")
+		if strings.Contains(got, namedWithoutRef) != want {
+			t.Errorf("the guesses about %s are %q", table, got)
+		}
+	}
+}

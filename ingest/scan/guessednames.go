@@ -2,7 +2,9 @@ package scan
 
 import (
 	"fmt"
+	"maps"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -18,18 +20,73 @@ import (
 
 // guessNames records that the names of some tables in a file rest on a guess.
 func (s *scanner) guessNames(file, reason string, names ...string) {
-	reason = redact.Text(reason)
-	if s.guessedNames[reason] == nil {
-		s.guessedNames[reason] = &ingest.Unread{Where: file, Reason: reason, Extent: ingest.UnreadNames}
+	s.guessUses(file, reason, mention.Reads|mention.Writes, names...)
+}
+
+// guessUses records that the readers or the writers of some tables rest on a guess.
+func (s *scanner) guessUses(file, reason string, use mention.Use, names ...string) {
+	guessIn(s.guessedNames, file, reason, use, names)
+}
+
+// guessValue records that the name of a table has a guessed value in it.
+func (s *scanner) guessValue(file, reason, value, name string) {
+	table := strings.TrimRight(strings.ToLower(name), "/")
+	table, value = table[strings.LastIndexAny(table, "./")+1:], strings.ToLower(value)
+	if strings.Contains(table, value) || strings.Contains(value, table) {
+		s.guessNames(file, reason, name)
+	} else {
+		s.guessQualifiers(file, reason, name)
 	}
-	for u := s.guessedNames[reason]; u.Where != file && u.Where != "." && !strings.HasPrefix(file, u.Where+"/"); {
+}
+
+// guessIn adds tables to the guess with a reason, and returns that.
+func guessIn(guesses map[string]*ingest.Unread, file, reason string, use mention.Use, names []string) *ingest.Unread {
+	reason = redact.Text(reason)
+	if guesses[reason] == nil {
+		guesses[reason] = &ingest.Unread{Where: file, Reason: reason, Extent: ingest.UnreadNames}
+	}
+	u := guesses[reason]
+	for u.Where != file && u.Where != "." && !strings.HasPrefix(file, u.Where+"/") {
 		u.Where = path.Dir(u.Where) // the folder of all files with this guess
 	}
-	var tables []mention.Table
 	for _, name := range names {
-		tables = append(tables, mention.Named(name, mention.Reads|mention.Writes))
+		u.Mentions.Tables = append(u.Mentions.Tables, mention.Named(name, use))
 	}
-	s.guessedNames[reason].Mentions.Add(tables...)
+	return u
+}
+
+// listGuesses adds the guessed names to the listing.
+func (s *scanner) listGuesses() {
+	for _, guesses := range []map[string]*ingest.Unread{s.guessedNames, s.guessedQualifiers} {
+		for _, reason := range slices.Sorted(maps.Keys(guesses)) {
+			guesses[reason].Mentions.Add() // sorts them
+			s.listing.Unread = append(s.listing.Unread, *guesses[reason])
+		}
+	}
+	s.ruleOutNamesakes()
+}
+
+// guessCurrentSchema records that the tables which a script does not qualify are taken to be in a schema. Where that
+// merges one with a table of other files, the edges of the script rest on the guess.
+func (s *scanner) guessCurrentSchema(c *script, file, reason, schema string, known map[task.Ref][]string) {
+	for _, n := range c.tables {
+		if !isUnqualified(n) || isInPgCatalog(n) {
+			continue
+		}
+		name := schema + "." + n.Name
+		s.guessQualifiers(file, reason, name)
+		if known[task.Ref{Namespace: n.Namespace, Name: strings.ToLower(n.Name)}] == nil {
+			continue
+		}
+		if slices.Contains(c.writes, n) {
+			s.guessNames(file, reason, name)
+		} else if slices.Contains(c.reads, n) {
+			s.guessUses(file, reason, mention.Reads, name)
+			for _, written := range c.writes {
+				s.guessUses(file, reason, mention.Writes, written.Name)
+			}
+		}
+	}
 }
 
 // doubtDefaultSchemas records a guess for each table that SQL reads without a schema, if the folder only has it in another one than
@@ -50,18 +107,40 @@ func (s *scanner) doubtDefaultSchemas() {
 			for _, n := range c.reads {
 				t, schema := mention.Named(n.Name, 0), graph.DefaultSchema(naming.PlatformOf(n.Namespace).Scheme)
 				others := made[t.Name]
-				if len(others) != 1 || others[0] == n || others[0].Namespace != n.Namespace || schema == "" || t.Schema != mention.Hash(schema) ||
-					slices.Contains(c.writes, others[0]) || strings.Contains(strings.ToLower(c.SQL), schema) {
+				if len(others) != 1 || others[0] == n || others[0].Namespace != n.Namespace ||
+					slices.Contains(c.writes, others[0]) {
+					continue
+				}
+				if used := c.usedSchemaOf(n); used != "" {
+					schema = used
+				} else if schema == "" || t.Schema != mention.Hash(schema) || strings.Contains(strings.ToLower(c.SQL), schema) {
 					continue
 				}
 				guess := fmt.Sprintf("tables without a schema in %s are in %s, although other files have some of them elsewhere (schema in %s)",
 					path.Join(s.name, path.Dir(j.File)), schema, SettingsFile)
 				s.guess("%s", guess)
-				s.guessNames(j.File, guess, n.Name, others[0].Name)
+				s.guessUses(j.File, guess, mention.Writes, n.Name)
+				s.guessUses(j.File, guess, mention.Reads, others[0].Name)
 			}
 		}
 	}
 }
+
+var useStatement = regexp.MustCompile(`\buse\s+(\w+)`)
+
+// usedSchemaOf returns the schema of a table if the script gives it that only by USE, or else an empty string.
+func (c *script) usedSchemaOf(n graph.Name) string {
+	text, name := nameQuotes.Replace(strings.ToLower(c.SQL)), strings.ToLower(n.Name)
+	for _, m := range useStatement.FindAllStringSubmatch(text, -1) {
+		table, ok := strings.CutPrefix(name, m[1]+".")
+		if ok && !strings.Contains(table, ".") && !strings.Contains(text, name) {
+			return m[1]
+		}
+	}
+	return ""
+}
+
+const namedWithoutRef = "tables that SQL names without ref are not the models of the same names in the dbt project "
 
 // doubtGuessedSchema records a guess for each model whose database or schema is not known, if SQL reads a table of its name that
 // nothing defines. A table that the model is made of is another one.
@@ -88,10 +167,16 @@ func (s *scanner) doubtGuessedSchema(p *project) {
 		model, ok := guessed[mention.Named(n.Name, 0).Name]
 		mayBeOne := schema != "" && strings.Contains(strings.ToLower(model.Name), strings.ToLower(schema)) || strings.HasSuffix(n.Name, "."+model.Name)
 		if ok && mayBeOne && s.catalog.described[n] == nil && sources[n] == nil && !isMadeOf(model, n, sources, map[graph.Name]bool{}) {
-			guess := "tables that SQL names without ref are not the models of the same names in the dbt project " + p.Name +
+			guess := namedWithoutRef + p.Name +
 				", whose database or schema is not known (a profiles.yml or a manifest tells it)"
 			s.guess("%s", guess)
-			s.guessNames(p.file(dbt.ProjectFile), guess, n.Name, model.Name)
+			s.guessUses(p.file(dbt.ProjectFile), guess, mention.Writes, n.Name)
+			s.guessUses(p.file(dbt.ProjectFile), guess, mention.Reads, model.Name)
+			for table, from := range sources {
+				if slices.Contains(from, n) && slices.Contains(from, model) { // it may have one source twice
+					s.guessUses(p.file(dbt.ProjectFile), guess, mention.Writes, table.Name)
+				}
+			}
 		}
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"sync"
 
 	"headwater/ingest"
+	"headwater/ingest/internal/models"
 	"headwater/ingest/task"
 	"headwater/ingest/task/parser"
 )
@@ -37,8 +38,11 @@ type job struct {
 	task.Task
 	steps    []task.Step
 	problems []ingest.Problem
-	// ofColumns has the problems that hide no table.
-	ofColumns map[ingest.Problem]bool
+	// reaches has what each problem can change, where that is known.
+	reaches map[ingest.Problem][]reach
+	// modelProblem and modelLacks are those of its model, if it has one.
+	modelProblem string
+	modelLacks   models.Lack
 	// defined is set for a task that is no file, such as a node of a flow.
 	defined bool
 	// program is the file of the one that it is or that defines it, or empty. line is that of its definition there, or 0.
@@ -205,7 +209,7 @@ func (s *scanner) shareVariables(roots []*root) {
 				guess := fmt.Sprintf("${%s} is %s in files that no script runs, as it is in the others (--var)", name, values[name])
 				s.guess("%s", guess)
 				for _, m := range regexp.MustCompile(regexp.QuoteMeta(name)+`\}\.(\w+)`).FindAllStringSubmatch(r.file.text, -1) {
-					s.guessNames(r.file.path, guess, values[name]+"."+m[1])
+					s.guessQualifiers(r.file.path, guess, values[name]+"."+m[1])
 				}
 			}
 		}

@@ -37,6 +37,7 @@ func (s *scanner) list(projects []*project) {
 	s.listOwnersOfViews()
 	l.Problems = append(l.Problems, s.catalog.problems...)
 	s.confineProblems()
+	s.limitProgramProblems()
 	s.doubtBundleTargets()
 	s.doubtSeparateConnections()
 	s.doubtSharedTables()

@@ -183,6 +183,7 @@ func (p *modelSet) jobOf(namespace string, m *models.Model) *job {
 		step.Inputs = append(step.Inputs, task.Dataset{Ref: p.ref(parent)})
 	}
 	if m.Problem != "" {
+		j.modelProblem, j.modelLacks = m.Problem, m.Lacks
 		j.report(ingest.Problem{Reason: m.Problem})
 	}
 	j.steps = []task.Step{step}

@@ -57,6 +57,9 @@ func (s *scanner) confineProblems() {
 	for _, j := range s.jobs {
 		j.problems = slices.DeleteFunc(j.problems, func(p ingest.Problem) (isConfined bool) {
 			u := ingest.Unread{Where: p.Where, Line: p.Line, Reason: p.Reason, Extent: ingest.UnreadInPart}
+			if byPandera.MatchString(p.Reason) {
+				u.Extent = ingest.UnreadColumns
+			}
 			for _, c := range s.programs.TracesOf(p.Where).Confined {
 				if c.Problem != p {
 					continue
@@ -92,8 +95,10 @@ func (s *scanner) doubtBundleTargets() {
 			}
 			s.guess("%s", g.Reason)
 			check := func(name string) {
-				if slices.ContainsFunc(values, func(v string) bool { return strings.Contains(strings.ToLower(name), strings.ToLower(v)) }) {
-					s.guessNames(g.File, g.Reason, name)
+				for _, v := range values {
+					if strings.Contains(strings.ToLower(name), strings.ToLower(v)) {
+						s.guessValue(g.File, g.Reason, v, name)
+					}
 				}
 			}
 			for _, step := range j.steps {

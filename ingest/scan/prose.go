@@ -5,6 +5,9 @@ import (
 	"strings"
 )
 
+// proseTemplate matches the path of a template for documentation, such as tables.md.j2.
+var proseTemplate = regexp.MustCompile(`(?i)(\.(md|rst|adoc|html?|txt)|(^|/)readme)\.(j2|jinja2?|te?mpl(ate)?|tpl|in)$`)
+
 // descriptionKey matches a line of YAML with a description: its indent, and the indicator of a block if one follows.
 var descriptionKey = regexp.MustCompile(`^([ -]*)description: +([|>]?)`)
 

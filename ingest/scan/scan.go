@@ -13,6 +13,7 @@
 //  6. Tables and tasks become the items of a listing (listing.go), with the dashboards in the exports of tools (dashboards.go). The
 //     region derives the lineage of their SQL itself.
 //  7. What files mention beyond that lineage is listed too, so that answers about these names have a doubt (unread.go).
+//     A problem concerns only the tables and columns that it can change (reach.go).
 package scan
 
 import (
@@ -75,6 +76,8 @@ type scanner struct {
 	// unread has the files of kinds that are not read. guessedNames has the tables whose names are a guess, by the reason.
 	unread       []ingest.Unread
 	guessedNames map[string]*ingest.Unread
+	// guessedQualifiers is the same for the tables of which only the schema or the database is a guess.
+	guessedQualifiers map[string]*ingest.Unread
 	// documented has what all projects say about a table, with the path of its file in the folder.
 	documented map[graph.Name]models.Model
 	// keepSchemas is set if no current schema is guessed. The guess may differ between two revisions.
@@ -139,6 +142,7 @@ func newScanner(ctx context.Context, files Files, o Options) (*scanner, error) {
 	}
 	s := &scanner{ctx: ctx, all: files, name: o.Name, progress: o.Progress, repeated: o.Repeated, byName: map[string][]string{}, catalog: newCatalog(o.Known)}
 	s.guessedNames, s.documented = map[string]*ingest.Unread{}, map[graph.Name]models.Model{}
+	s.guessedQualifiers = map[string]*ingest.Unread{}
 	if s.settings, err = parseSettings(text); err != nil {
 		return nil, err
 	}
@@ -169,7 +173,7 @@ func ownersIn(files *Files) codeOwners {
 // recognizeFiles reads all files but those of projects, and keeps those that define something.
 func (s *scanner) recognizeFiles(projects []*project) {
 	paths := slices.DeleteFunc(slices.Clone(s.all.Paths), func(p string) bool {
-		return s.ofTools[p] || slices.ContainsFunc(projects, func(in *project) bool { return in.has(p) })
+		return s.ofTools[p] || s.isBackup(p) || slices.ContainsFunc(projects, func(in *project) bool { return in.has(p) })
 	})
 	files, problems := make([]file, len(paths)), make([]ingest.Problem, len(paths))
 	unread := make([]ingest.Unread, len(paths))

@@ -285,11 +285,7 @@ func (s *scanner) chooseSchemas() (changed bool) {
 				guess := fmt.Sprintf("tables without a schema in %s are in %s, where other files have them (schema in %s)",
 					path.Join(s.name, path.Dir(j.File)), schema, SettingsFile)
 				s.guess("%s", guess)
-				for _, n := range script.tables {
-					if isUnqualified(n) {
-						s.guessNames(j.File, guess, schema+"."+n.Name)
-					}
-				}
+				s.guessCurrentSchema(script, j.File, guess, schema, known)
 			case script.Database.Schema == "" && schemeOf(script.Dialect) == "hive" && slices.ContainsFunc(script.tables, isUnqualified):
 				schema = hiveDefault
 			}

@@ -9,12 +9,10 @@ import (
 	"slices"
 	"strings"
 
-	"headwater/graph"
 	"headwater/ingest"
 	"headwater/ingest/dbt"
 	"headwater/ingest/internal/program"
 	"headwater/ingest/redact"
-	"headwater/ingest/task"
 	"headwater/internal/mention"
 )
 
@@ -59,7 +57,7 @@ func languageOf(file string) (mention.Language, bool) {
 		return mention.Program, !strings.Contains(path.Base(file), ".min.") && !strings.Contains(path.Base(file), "bundle.")
 	}
 	isProse := hasExtension(file, ".txt", ".adoc", ".mdx", ".tex", ".htm", ".csv", ".tsv", ".jsonl", ".ndjson", ".out", ".patch", ".diff", ".scss") ||
-		path.Ext(file) == "" && strings.ToUpper(path.Base(file)) == path.Base(file)
+		proseTemplate.MatchString(file) || path.Ext(file) == "" && strings.ToUpper(path.Base(file)) == path.Base(file)
 	return mention.Program, MayMatter(file) && !isProse && !undoing.MatchString(file)
 }
 
@@ -73,6 +71,9 @@ func mentionsOf(file, text string) ingest.Unread {
 		return ingest.Unread{}
 	}
 	u := ingest.Unread{Where: file, Mentions: mention.Find(program.Code(file, text), language)}
+	if language == mention.Config && len(u.Mentions.Tables) > 0 && isMereList(file, text) {
+		limitToReading(&u.Mentions, func(mention.Table) bool { return true })
+	}
 	switch u.Line = firstLine(&u.Mentions); {
 	case u.Line > 0 && HasSQL(text):
 		u.Reason = unreadSQL
@@ -103,101 +104,6 @@ func firstLine(s *mention.Set) int {
 // has reports whether a text has a use for sure.
 func has(s *mention.Set, use mention.Use) bool {
 	return s.Unnamed&use != 0 || slices.ContainsFunc(s.Tables, func(t mention.Table) bool { return t.Sure && t.Use&use != 0 })
-}
-
-// An account has what the scan knows about one file.
-type account struct {
-	// used has the tables for which its lineage accounts, with the temporary ones. flows has those that it reads and fills.
-	used  map[mention.Word]mention.Use
-	flows []mention.Table
-	// problems are those that may hide tables, and ofColumns the others. scripts are those of its jobs.
-	problems, ofColumns []ingest.Problem
-	scripts             []*script
-	isTask, isModel     bool
-	// isMacro is set for a file of macros, which read for the models that call them.
-	isMacro bool
-	// hasTarget is set unless it is only queries, of which some return rows.
-	hasTarget bool
-	// writesOnlyItself is set for a model of dbt, also one that has no job.
-	writesOnlyItself bool
-	// expanded are the steps of a file of SQLMesh or Dataform.
-	expanded []task.Step
-	// followed has the SQL in it that a program runs.
-	followed []program.Lines
-}
-
-// accounts returns one for each file that has a job or is unread.
-func (s *scanner) accounts(tasks map[*job]bool) map[string]*account {
-	all := map[string]*account{}
-	of := func(file string) *account {
-		if all[file] == nil {
-			all[file] = &account{used: map[mention.Word]mention.Use{}}
-		}
-		return all[file]
-	}
-	index := s.routineIndex()
-	returnsRows := func(c *script) bool { return !index.KeepsRows(c.routines) }
-	for _, j := range s.jobs {
-		a := of(j.File)
-		a.isTask, a.isModel = a.isTask || tasks[j], j.Type == "dbt"
-		a.hasTarget = a.hasTarget || j.defined || j.isLibrary || len(j.callers) > 0 || j.Type != sqlKind
-		a.hasTarget = a.hasTarget || len(j.scripts) > 0 && !slices.ContainsFunc(j.scripts, returnsRows)
-		a.addJob(j)
-		a.scripts = append(a.scripts, j.scripts...)
-		if j.isOfTool() {
-			a.expanded = append(a.expanded, j.steps...)
-		}
-		for _, p := range j.problems {
-			if at := of(p.Where); j.ofColumns[p] {
-				at.ofColumns = append(at.ofColumns, p)
-			} else {
-				at.problems = append(at.problems, p)
-			}
-		}
-	}
-	for _, p := range s.listing.Problems {
-		if !p.Unread {
-			continue
-		}
-		// A project that can't be read is a folder.
-		from, _ := slices.BinarySearch(s.all.Paths, p.Where)
-		for _, file := range s.all.Paths[from:] {
-			if !strings.HasPrefix(file, p.Where) {
-				break
-			}
-			if file == p.Where || IsSQL(file) && all[file] == nil && (p.Where == "" || file[len(p.Where)] == '/') {
-				of(file).problems = append(of(file).problems, p)
-			}
-		}
-	}
-	return all
-}
-
-func (a *account) addJob(j *job) {
-	add := func(name string, use mention.Use) {
-		t := mention.Named(name, use)
-		a.used[t.Name], a.flows, a.hasTarget = a.used[t.Name]|use, append(a.flows, t), a.hasTarget || use == mention.Writes
-	}
-	for _, step := range j.steps {
-		for _, d := range step.Inputs {
-			add(d.Name, mention.Reads)
-		}
-		for _, d := range step.Outputs {
-			add(d.Name, mention.Writes)
-		}
-		eachRef(&step, func(r *task.Ref) { a.used[mention.Named(r.Name, 0).Name] |= mention.Reads })
-	}
-	for _, c := range j.scripts {
-		for word, use := range c.used {
-			a.used[word] |= use
-			a.hasTarget = a.hasTarget || use&mention.Writes != 0
-		}
-		for use, names := range map[mention.Use][]graph.Name{mention.Reads: c.reads, mention.Writes: c.writes} {
-			for _, n := range names {
-				add(n.Name, use)
-			}
-		}
-	}
 }
 
 // listUnread adds to the listing what each file mentions beyond its lineage. Where that is sure, it is a problem, too.
@@ -254,10 +160,9 @@ func (s *scanner) listUnread(tasks map[*job]bool, projects []*project) {
 		}
 	}
 	s.loosenSchemas()
+	s.spareWrittenTables()
 	s.doubtDefaultSchemas()
-	for _, reason := range slices.Sorted(maps.Keys(s.guessedNames)) {
-		l.Unread = append(l.Unread, *s.guessedNames[reason])
-	}
+	s.listGuesses()
 }
 
 // unreadOf returns what is not known of a file. f is nil unless the file has been recognized.
@@ -272,24 +177,25 @@ func (s *scanner) unreadOf(name string, f *file, a *account) (list []ingest.Unre
 	}
 	if len(a.problems) > 0 {
 		u := ingest.Unread{Where: name, Line: a.problems[0].Line, Reason: a.problems[0].Reason}
+		flows := a.flows
 		if !isArtifact(name) {
-			u.Mentions = a.mentionsOfBroken(name, text())
+			var rest string
+			rest, flows = a.withoutSoundTasks(name, text())
+			u.Mentions = a.mentionsOfBroken(name, rest)
 		}
-		if u.Mentions.Add(a.flows...); a.isTask {
+		if len(a.troubled) == 1 && a.isTask {
+			u.Job = &ingest.UnreadJob{Namespace: a.troubled[0].Namespace, Name: a.troubled[0].ID}
+		}
+		if u.Mentions.Add(flows...); a.isTask {
 			u.Extent = ingest.UnreadInPart
 		}
 		if !slices.ContainsFunc(u.Mentions.Tables, func(t mention.Table) bool { return t.Sure && t.Use&mention.Writes != 0 }) {
 			u.Mentions.Add(mention.OfPath(name)...)
 		}
-		u.Causes = s.causes(&u, slices.Concat(a.problems, a.ofColumns), a.scripts)
-		return []ingest.Unread{u}
+		u.Causes = s.causes(&u, a.problems, a.scripts)
+		return append([]ingest.Unread{u}, a.limited...)
 	}
-	if len(a.ofColumns) > 0 {
-		u := ingest.Unread{Where: name, Line: a.ofColumns[0].Line, Reason: a.ofColumns[0].Reason, Extent: ingest.UnreadColumns}
-		u.Mentions.Add(a.flows...)
-		u.Causes = s.causes(&u, a.ofColumns, a.scripts)
-		list = append(list, u)
-	}
+	list = a.takeLimited()
 	switch {
 	case a.expanded != nil:
 		list = append(list, a.leftOverOf(name, a.expanded)...)
@@ -298,7 +204,7 @@ func (s *scanner) unreadOf(name string, f *file, a *account) (list []ingest.Unre
 	case f != nil && isProgramKind(f.kind):
 		list = append(list, a.leftInProgram(name, mention.Find(program.Code(name, f.text), mention.Program))...)
 	case f != nil && f.kind == shellKind:
-		found := mention.Find(f.text, mention.Script)
+		found := mention.Find(withoutSQLComments(name, f.text, a.scripts), mention.Script)
 		found.Unnamed, found.UnnamedLine = 0, 0 // the shell's variables have values
 		list = append(list, a.arguments(name, found)...)
 		list = append(list, a.leftOver(name, found)...)

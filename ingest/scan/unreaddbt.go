@@ -28,6 +28,9 @@ func (s *scanner) addAliases(p *project) {
 		}
 		var more []mention.Table
 		for _, t := range u.Mentions.Tables {
+			if t.Sure && t.Line == 0 { // it is from the lineage, and so the name of a table already
+				continue
+			}
 			for _, name := range tables[t.Name] {
 				table := mention.Named(name, t.Use)
 				table.Line, table.Sure = t.Line, t.Sure

@@ -336,7 +336,9 @@ func (s *scanner) reportGuessedValues(r *root, guessed map[string]guessedValue) 
 			guess = "settings of programs have the values that other files give them (--var)"
 		}
 		s.guess("%s", guess)
-		s.guessNames(r.file.path, guess, tables...)
+		for _, table := range tables {
+			s.guessValue(r.file.path, guess, v.text, table)
+		}
 	}
 }
 

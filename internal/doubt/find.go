@@ -56,6 +56,9 @@ func (k *Knowledge) Find(ctx context.Context, v view.View, s Scope, withheld boo
 			return nil, err
 		}
 	}
+	if err := f.dropConfirmed(ctx); err != nil {
+		return nil, err
+	}
 	if f.Everything {
 		f.hitEverything()
 	}
@@ -91,8 +94,9 @@ type finder struct {
 	// order has the hits as they were found, and twins the pairs that may count.
 	order []*hit
 	twins []twinHit
-	// fieldHits wait for confirmFields.
+	// fieldHits wait for confirmFields, and guessHits for confirmGuesses.
 	fieldHits []fieldHit
+	guessHits []guessHit
 	// places has what is needed of the data stores of each. It is only filled if a source fails.
 	places map[place]mention.Use
 	gaps   []view.Gap
@@ -104,24 +108,6 @@ type finder struct {
 	stale map[string][]graph.ID
 	// tables, unless nil, collects those of a Footprint.
 	tables *[]mention.Word
-}
-
-// A hit is a lead with the nodes of the scope that it concerns.
-type hit struct {
-	lead  *Lead
-	nodes []graph.ID
-	names []string
-	// use is what it may do with them, and line where it first names one.
-	use  mention.Use
-	line int
-	// isSure is set if it is known to use one of them, rather than to have a word that may be its name.
-	isSure bool
-}
-
-// A hitKey is the job of a lead, or else the lead.
-type hitKey struct {
-	job  graph.ID
-	lead *Lead
 }
 
 // A twinHit is a data store of the scope with its probable twin.
@@ -158,6 +144,9 @@ func (f *finder) examine(ctx context.Context) error {
 	})
 	f.gaps = append(f.gaps, gaps...)
 	if err != nil {
+		return err
+	}
+	if err := f.confirmGuesses(ctx); err != nil {
 		return err
 	}
 	return f.confirmFields(ctx, columns)
@@ -235,12 +224,22 @@ func (f *finder) lookUpName(n *view.Node, id graph.ID, name string, use mention.
 				f.twins = append(f.twins, twinHit{lead: l, store: n.ID, twin: l.Twins[1-slices.Index(l.Twins[:], id)], use: use})
 			} else if l.Field != nil {
 				f.fieldHits = append(f.fieldHits, fieldHit{l, n.ID, n.Name.Name, l.usesOf(id)})
-			} else if does := l.usesOf(id) & use; does != 0 && (!l.Unresolved || f.needsColumnOf(l, n, does)) {
+			} else if l.Precise && !f.isRoot(n.ID) {
+				continue // a job on the way counts by the tables that the lead mentions
+			} else if does := l.usesOf(id) & use; does != 0 && (!l.Unresolved || f.needsColumnOf(&l.Mentions, n, does)) {
 				f.hit(l, n.ID, n.Name.Name, does, 0).isSure = true
 			}
 		}
 		for _, m := range p.byName[table.Name] {
+			if m.lead.Qualifier != nil {
+				f.guessHits = append(f.guessHits, guessHit{m, n.ID, n.Name, use})
+				continue
+			}
 			does := m.Use & use
+			written := mention.Set{Columns: m.lead.WrittenColumns}
+			if len(written.Columns) > 0 && !f.needsColumnOf(&written, n, mention.Writes) {
+				does &^= mention.Writes
+			}
 			if does&mention.Reads != 0 && !f.mayRead(&m.lead.Mentions, n) {
 				does &^= mention.Reads
 			}
@@ -289,15 +288,18 @@ func (f *finder) mayRead(text *mention.Set, store *view.Node) bool {
 	return false
 }
 
-// needsColumnOf reports whether one of the columns of a lead is needed in a node, or all of that node was asked about.
-func (f *finder) needsColumnOf(l *Lead, n *view.Node, use mention.Use) bool {
-	isRoot := f.Root == n.ID || slices.Contains(f.OtherRoots, n.ID)
+func (f *finder) isRoot(id graph.ID) bool { return f.Root == id || slices.Contains(f.OtherRoots, id) }
+
+// needsColumnOf reports whether one of the columns of a text is needed in a node, or all of that node was asked about.
+func (f *finder) needsColumnOf(text *mention.Set, n *view.Node, use mention.Use) bool {
+	isRoot := f.isRoot(n.ID)
 	for at := f.byStore[n.ID].last; at > 0; at = f.needs[at-1].previous {
 		if need := f.needs[at-1]; need.use&use != 0 {
 			// A column without a path is a field that a copy implies, and may be within any column.
 			path := pathOf(n, need.node)
 			outermost, _, _ := strings.Cut(path, ".")
-			if need.node == n.ID && isRoot || need.node.IsColumn() && (path == "" || l.Mentions.MayUse(path) || l.Mentions.MayUse(outermost)) {
+			if need.node == n.ID && isRoot ||
+				need.node.IsColumn() && (path == "" || text.MayUse(path) || text.MayUse(outermost)) {
 				return true
 			}
 		}
@@ -313,48 +315,4 @@ func pathOf(store *view.Node, id graph.ID) string {
 		}
 	}
 	return ""
-}
-
-// hit records that a lead concerns a node, which may be zero. It never returns nil.
-func (f *finder) hit(l *Lead, node graph.ID, name string, use mention.Use, line int) *hit {
-	if !f.ByColumn && f.isAboutColumns(l) {
-		return &hit{}
-	}
-	key := hitKey{job: l.Job}
-	if l.Job.IsZero() {
-		key.lead = l
-	}
-	h := f.hits[key]
-	if h == nil {
-		h = &hit{lead: l}
-		f.hits[key], f.order = h, append(f.order, h)
-	}
-	if h.lead.File.Source == "" && l.File.Source != "" {
-		h.lead = l
-	}
-	if !node.IsZero() && node.Kind() == graph.DataStoreKind && !slices.Contains(h.nodes, node) {
-		h.nodes, h.names = append(h.nodes, node), append(h.names, name)
-	}
-	if h.use |= use; line > 0 && (h.line == 0 || line < h.line) {
-		h.line = line
-	}
-	return h
-}
-
-// isAboutColumns reports whether all tables of a lead, or of its job, are known.
-func (f *finder) isAboutColumns(l *Lead) bool {
-	return l.ColumnsOnly || slices.ContainsFunc(f.parts, func(p *Part) bool { return p.columnsOnly[l.Job] })
-}
-
-// hitEverything records all leads that have flows for sure.
-func (f *finder) hitEverything() {
-	for _, p := range f.parts {
-		for i := range p.Leads {
-			if l := &p.Leads[i]; l.Kind == Twin && len(f.twins) <= MaxOfKind {
-				f.twins = append(f.twins, twinHit{lead: l, store: l.Twins[0], twin: l.Twins[1], use: mention.Reads | mention.Writes})
-			} else if l.Kind != Twin && l.Field == nil && l.isSubstantial() {
-				f.hit(l, graph.ID{}, "", 0, 0)
-			}
-		}
-	}
 }

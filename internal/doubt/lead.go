@@ -49,6 +49,13 @@ type Lead struct {
 	Platforms []string
 	Confined  bool
 	Database  string
+	// WrittenColumns and Qualifier are as in [ingest.Unread].
+	WrittenColumns []mention.Word    `json:",omitempty"`
+	Qualifier      *ingest.Qualifier `json:",omitempty"`
+	// OfDefinition is set for a job's own lead if it only repeats the problems that its definition lists. Precise is
+	// set for the leads of files that cover all that these problems can change, and so replace that lead.
+	// Partial is set for those that are known not to.
+	OfDefinition, Precise, Partial bool `json:",omitempty"`
 	// Twins are two data stores that are probably one.
 	Twins [2]graph.ID
 }
@@ -56,6 +63,8 @@ type Lead struct {
 // OfUnread returns the lead for a part of a source.
 func OfUnread(source string, u *ingest.Unread) Lead {
 	l := Lead{Kind: Unread, Reason: u.Reason, Causes: u.Causes, File: File{source, u.Where, u.Line}, Mentions: u.Mentions}
+	l.WrittenColumns, l.Qualifier, l.Precise = u.WrittenColumns, u.Qualifier, u.Job != nil && u.Job.Complete
+	l.Partial = u.Job != nil && !u.Job.Complete
 	switch u.Extent {
 	case ingest.UnreadInPart, ingest.UnreadColumns:
 		l.Kind, l.ColumnsOnly = PartlyUnderstood, u.Extent == ingest.UnreadColumns
@@ -137,8 +146,8 @@ type Part struct {
 	byName   map[mention.Word][]posting
 	byNode   map[graph.ID][]*Lead
 	byColumn map[mention.Word][]*Lead
-	// columnsOnly has the jobs of which all tables are known.
-	columnsOnly map[graph.ID]bool
+	// columnsOnly has the jobs of which all tables are known, and precise those with a precise lead.
+	columnsOnly, precise map[graph.ID]bool
 	// sources has the names of those of its files.
 	sources   []string
 	checksums map[fileKey]string
@@ -170,7 +179,7 @@ func (p *Part) indexed() *Part {
 	p.once.Do(func() {
 		p.checksums = checksumsOfFiles(p.Leads)
 		p.byName, p.byNode, p.byColumn = map[mention.Word][]posting{}, map[graph.ID][]*Lead{}, map[mention.Word][]*Lead{}
-		p.columnsOnly = map[graph.ID]bool{}
+		p.columnsOnly, p.precise = map[graph.ID]bool{}, map[graph.ID]bool{}
 		for i := range p.Leads {
 			l := &p.Leads[i]
 			for j := range l.Mentions.Tables {
@@ -190,8 +199,10 @@ func (p *Part) indexed() *Part {
 			if l.File.Source != "" && !slices.Contains(p.sources, l.File.Source) {
 				p.sources = append(p.sources, l.File.Source)
 			}
-			if l.ColumnsOnly && !l.Unresolved && !l.Job.IsZero() {
-				p.columnsOnly[l.Job] = true
+			if !l.Unresolved && !l.Job.IsZero() {
+				soFar, seen := p.columnsOnly[l.Job]
+				p.columnsOnly[l.Job] = l.ColumnsOnly && !l.Partial && (soFar || !seen)
+				p.precise[l.Job] = p.precise[l.Job] || l.Precise
 			}
 		}
 	})

@@ -45,10 +45,12 @@ func (k *Knowledge) Tally(tables iter.Seq[Written]) (t Tally) {
 	}
 
 	counted := map[graph.ID]bool{} // a job may have the lead of its file, too
+	targetless := map[File]bool{}
 	for _, p := range f.parts {
 		for i := range p.Leads {
 			l := &p.Leads[i]
-			if l.Kind == Twin || l.Kind == GuessedName || l.Unresolved || counted[l.Job] {
+			if l.Kind == Twin || l.Kind == GuessedName || l.Qualifier != nil || l.Unresolved ||
+				counted[l.Job] && l.File.Source == "" {
 				continue
 			}
 			counted[l.Job] = !l.Job.IsZero()
@@ -62,7 +64,9 @@ func (k *Knowledge) Tally(tables iter.Seq[Written]) (t Tally) {
 					known[m.Name], t.Missed = append(known[m.Name], m), t.Missed+1
 				}
 			}
-			if !hasTarget && l.isSubstantial() {
+			file := File{Source: l.File.Source, Path: l.File.Path}
+			if !hasTarget && l.isSubstantial() && !targetless[file] {
+				targetless[file] = file.Source != ""
 				t.Missed++
 			}
 		}
@@ -72,7 +76,9 @@ func (k *Knowledge) Tally(tables iter.Seq[Written]) (t Tally) {
 
 // judge reports whether something that was not understood may write a table, and whether that has a twin.
 func (f *finder) judge(id graph.ID, table mention.Table) (doubted, split bool) {
-	counts := func(l *Lead) bool { return l.Kind != GuessedName && !f.isAboutColumns(l) }
+	counts := func(l *Lead) bool {
+		return l.Kind != GuessedName && l.Qualifier == nil && !f.isAboutColumns(l) && !f.isReplaced(l)
+	}
 	for _, p := range f.parts {
 		for _, l := range p.byNode[id] {
 			split = split || l.Kind == Twin

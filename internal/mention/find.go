@@ -160,6 +160,9 @@ func (f *finder) readName(t *token) {
 		f.tables = append(f.tables, table)
 	case f.language == BrokenSQL:
 		isAlias := !t.qualified && (len(t.text) <= maxAlias || f.taken[f.at-1])
+		if before := f.token(-1).mark; f.hasSQL && !t.quoted && (before == ',' || before == '(') {
+			table.Use = Reads // a statement has its target after a keyword, not in a list
+		}
 		if !isAlias {
 			f.tables = append(f.tables, table)
 		}

@@ -75,6 +75,12 @@ func Named(name string, use Use) Table {
 	return Table{Name: Hash(last()), Schema: Hash(last()), Use: use, Sure: true}
 }
 
+// CanName reports whether a mention tells a data store from others. It does not if the name ends in a variable.
+func CanName(name string) bool {
+	t := Named(name, 0)
+	return t.Name != 0 && (t.Schema != 0 || !extensions[t.Name])
+}
+
 // Matches reports whether two mentions may be of one table.
 func (t Table) Matches(o Table) bool {
 	return t.Name == o.Name && (t.Schema == o.Schema || (t.Schema == 0 || o.Schema == 0) && !extensions[t.Name])

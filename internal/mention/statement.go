@@ -185,7 +185,8 @@ func (f *finder) isImport() bool {
 // readWrite reads the beginning of INSERT, MERGE, TRUNCATE or COPY. These are words of English too, so without INTO or TABLE
 // they only count in SQL, or before a qualified name.
 func (f *finder) readWrite(q *query, verb string) {
-	if f.language == SQL && f.token(0).quoted || f.isPrivilege() { // as in OUTPUT 'INSERT' INTO log
+	// The verb is a mere value in OUTPUT 'INSERT' INTO log, and in type = 'insert'.
+	if f.token(0).quoted && (f.language == SQL || f.token(-1).mark == '=') || f.isPrivilege() {
 		return
 	}
 	next := 1

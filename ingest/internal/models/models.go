@@ -2,7 +2,11 @@
 // rows become a table. A reader of such a project only fills these types. Scans and loads make lineage of them.
 package models
 
-import "headwater/ingest/metadata"
+import (
+	"regexp"
+
+	"headwater/ingest/metadata"
+)
 
 // A Project has what a tool would build.
 type Project struct {
@@ -91,7 +95,25 @@ type Model struct {
 	Hooks []Hook
 	// Problem is why the SQL is missing or may be wrong, or empty. Fault is why the tool would certainly refuse the model.
 	Problem, Fault string
+	// Lacks is what the SQL may lack because of Problem.
+	Lacks Lack
 }
+
+// A Lack says how much of a model's SQL may be missing.
+type Lack uint8
+
+const (
+	Anything Lack = iota
+	// Columns is for SQL that has all branches with tables, and Values for SQL that only lacks what placeholders show.
+	Columns
+	Values
+)
+
+// UnknownValue is the pattern of the placeholders for a missing macro, a variable without a value and a query's result.
+const UnknownValue = `(?:\bmacro_\w+\(\)|\$\{[^}]*\}|\?)`
+
+// UnknownItems matches a placeholder that may stand for several columns.
+var UnknownItems = regexp.MustCompile(`(?i)(\bselect|\bdistinct|,)\s*` + UnknownValue + `\s*(,|from\b)`)
 
 // A Column is a column with its documentation.
 type Column struct {

@@ -333,6 +333,8 @@ type Traces struct {
 	Followed []Lines
 	// Confined are those of its problems that do not concern all its tables.
 	Confined []Confined
+	// Reaches say what some of its other problems can change.
+	Reaches []Reach
 }
 
 // Lines are some of a file.
@@ -351,7 +353,7 @@ func (repo *Repository) record(program string, reached []eval.Position, t Traces
 	before := repo.traces[program]
 	repo.traces[program] = Traces{
 		union(before.Files, t.Files), union(before.Views, t.Views), union(before.Lacking, t.Lacking), slices.Concat(before.Followed, t.Followed),
-		slices.Concat(before.Confined, t.Confined),
+		slices.Concat(before.Confined, t.Confined), slices.Concat(before.Reaches, t.Reaches),
 	}
 }
 

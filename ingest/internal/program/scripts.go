@@ -152,7 +152,7 @@ func (r *reader) marked(text, file string) string {
 		}
 	}
 	if name := unknownFragment(r.text(text)); name != "" {
-		r.problem("a part of the SQL%s is %s, which is only known at run time", r.inFile(text), name)
+		r.problemInSQL(text, "a part of the SQL%s is %s, which is only known at run time", r.inFile(text), name)
 	}
 	if origin.File != file {
 		return frame.Mark(r.m.Line(), r.text(text))

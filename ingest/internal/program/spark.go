@@ -332,12 +332,13 @@ func (r *reader) reportDoubts(f *frame.Frame, script ...string) {
 	}
 	r.markStored(f)
 	for _, d := range f.Doubts() {
-		if !d.IsConfined {
-			r.problemAt(d.Line, d.Reason)
-			continue
-		}
 		a := r.analyze(r.sparkTarget(), r.standalone(r.sparkTarget(), joinStatements(script)), false)
-		r.confineDoubt(d, r.tablesIn(dataFrame{r, f}), a.Writes)
+		tables := Confined{Reads: r.tablesIn(dataFrame{r, f}), Writes: a.Writes}
+		if d.IsConfined {
+			r.confineDoubt(d, tables.Reads, tables.Writes)
+		} else {
+			r.problemWithin(d.Line, d.Reason, Reach{Confined: tables, ColumnsOnly: d.ColumnsOnly})
+		}
 	}
 }
 

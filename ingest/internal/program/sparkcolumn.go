@@ -36,7 +36,7 @@ func (r *reader) column(c *frame.Column, from ...*column) *column {
 }
 
 func (r *reader) unknownColumn(reason string) *column {
-	c := r.column(frame.Unknown(frame.Doubt{Line: r.m.Line(), Reason: reason}))
+	c := r.column(frame.Unknown(frame.Doubt{Line: r.m.Line(), Reason: reason, ColumnsOnly: true}))
 	c.isVague = true
 	return c
 }

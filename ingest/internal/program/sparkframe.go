@@ -124,7 +124,8 @@ func (df dataFrame) describe(what string) eval.Value {
 
 // doubted returns the frame as it is, with a doubt that something was done to columns which are not known.
 func (df dataFrame) doubted(operation string) dataFrame {
-	return df.r.wrap(df.Doubted(frame.Doubt{Line: df.r.m.Line(), Reason: "the columns that " + operation + " gets are only known at run time"}))
+	reason := "the columns that " + operation + " gets are only known at run time"
+	return df.r.wrap(df.Doubted(frame.Doubt{Line: df.r.m.Line(), Reason: reason, ColumnsOnly: true}))
 }
 
 // names returns those in some values, or false if any is not known.

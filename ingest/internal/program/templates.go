@@ -62,7 +62,7 @@ func (r *reader) render(text string, filters eval.Value, lookUp func(name string
 	}
 	if err != nil {
 		if isStatement(text) || r.m.Origin(text).IsRead {
-			r.problem("the template%s could not be expanded: %v", r.inFile(text), err)
+			r.problemInSQL(text, "the template%s could not be expanded: %v", r.inFile(text), err)
 		}
 		return text
 	}
@@ -112,7 +112,8 @@ func (h *templateHost) Filter(s *jinja.State, name string, v jinja.Value, a jinj
 
 // Assume implements jinja.Host.
 func (h *templateHost) Assume(u *jinja.Unknown) {
-	h.r.problem("the template needs %s%s, which is only known at run time", u.What, h.r.inFile(h.included[0]))
+	text := h.included[0]
+	h.r.problemInSQL(text, "the template needs %s%s, which is only known at run time", u.What, h.r.inFile(text))
 }
 
 // Spell implements jinja.Host.

@@ -2,6 +2,7 @@ package program
 
 import (
 	"cmp"
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -27,6 +28,33 @@ func (r *reader) confine(line int, reason string, reads, writes []task.Ref) {
 	if !r.m.Importing() && r.work.isNew(c.Problem, reads, writes) {
 		r.Confined = append(r.Confined, c)
 	}
+}
+
+// A Reach is what a problem of a job can change: the SQL in a file, or the rows that go from some tables to others. If
+// it has neither a file nor writes, the problem can change anything.
+type Reach struct {
+	Confined
+	File string
+	// ColumnsOnly is set if the problem hides no table.
+	ColumnsOnly bool
+}
+
+// problemWithin reports a problem with its reach.
+func (r *reader) problemWithin(line int, reason string, reach Reach) {
+	r.problemAt(line, reason)
+	reach.Problem = ingest.Problem{Where: r.program.Path, Line: line, Reason: eval.Spell(reason)}
+	if !r.m.Importing() && r.work.isNew(reach.Problem, reach.File, reach.Reads, reach.Writes) {
+		r.Reaches = append(r.Reaches, reach)
+	}
+}
+
+// problemInSQL reports a problem with a text. If that was read from a SQL file, it concerns only that file.
+func (r *reader) problemInSQL(text, format string, args ...any) {
+	var reach Reach
+	if origin := r.m.Origin(text); origin.IsRead && isSQLFile(origin.File) {
+		reach.File = origin.File
+	}
+	r.problemWithin(r.m.Line(), fmt.Sprintf(format, args...), reach)
 }
 
 // confineDoubt reports one about the rows that go from some tables to others.

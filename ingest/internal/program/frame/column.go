@@ -42,6 +42,8 @@ type Doubt struct {
 	Rows       any
 	// InFilter is set if these only choose among the rows.
 	InFilter bool
+	// ColumnsOnly is set if it hides no table.
+	ColumnsOnly bool
 }
 
 var namePart = regexp.MustCompile("`(?:[^`]|``)*`|[^.`]+")

@@ -1,0 +1,106 @@
+package scan
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+
+	"headwater/ingest"
+	"headwater/internal/mention"
+)
+
+var (
+	// loadingWord matches the words with which a configuration or a program says that it fills something.
+	loadingWord = regexp.MustCompile(`(?i)(\b|_)(target|dest|dst|sink|output|writ|load|ingest|sync|replica|insert|` +
+		`upsert|merge|append|overwrite|truncate|incremental|copy|save|connector)`)
+	// configKey matches a key or an element in a configuration.
+	configKey = regexp.MustCompile(`(?m)(?:^[\s-]*|["'{,]\s*)[\w.-]+["']?\s*[:=]|<[\w:.-]+`)
+	// exportWord and importWord match a path or a problem that sends a table elsewhere, and one that may fill it.
+	exportWord    = regexp.MustCompile(`(?i)export|dump|unload`)
+	importWord    = regexp.MustCompile(`(?i)import|restore`)
+	exportCommand = regexp.MustCompile(`--export-dir|\b(bq\s+extract|queryout)\b`)
+)
+
+// noSchema is the name of no schema. A mention with it matches only the tables that have none.
+var noSchema = mention.Hash(".")
+
+// isMereList reports whether a configuration only lists or describes tables: neither its path nor a key says that
+// anything is loaded.
+func isMereList(file, text string) bool {
+	return !slices.ContainsFunc(append(configKey.FindAllString(text, -1), file), loadingWord.MatchString)
+}
+
+// isUndirected reports whether a text names a table without saying what it does with it.
+func isUndirected(t mention.Table) bool { return t.Use == mention.Reads|mention.Writes }
+
+// limitToReading takes the undirected mentions that match for reads.
+func limitToReading(s *mention.Set, matches func(mention.Table) bool) {
+	for i, t := range s.Tables {
+		if isUndirected(t) && matches(t) {
+			s.Tables[i].Use = mention.Reads
+		}
+	}
+}
+
+// spareWrittenTables removes the suspicion that a file writes a table which it merely names, if the folder has that
+// table's writer. Only its tool writes a model. Other tables are spared by exports, and by strings in programs that
+// have no word for writing.
+func (s *scanner) spareWrittenTables() {
+	known := map[mention.Word][]mention.Table{}
+	for n := range s.tables() {
+		t := mention.Named(n.Name, 0)
+		known[t.Name] = append(known[t.Name], t)
+	}
+	writers := map[mention.Table][]*job{}
+	for _, j := range s.jobs {
+		var own reach
+		own.addJob(j)
+		for _, t := range mentionsOfNames(own.writes, 0) {
+			writers[t] = append(writers[t], j)
+		}
+	}
+
+	s.each("", len(s.listing.Unread), func(i int) {
+		u := &s.listing.Unread[i]
+		if u.Qualifier != nil || !slices.ContainsFunc(u.Mentions.Tables, isUndirected) {
+			return
+		}
+		onlyReads := s.onlyReads(u)
+		explains := func(j *job) bool { return j.File != u.Where && (onlyReads || j.Type == "dbt" || j.isOfTool()) }
+		var open []mention.Table // namesakes without such a writer
+		limitToReading(&u.Mentions, func(t mention.Table) (isSpared bool) {
+			var others []mention.Table
+			for _, o := range known[t.Name] {
+				switch {
+				case !t.Matches(o):
+				case slices.ContainsFunc(writers[o], explains):
+					isSpared = true
+				default:
+					o.Use, o.Line, o.Sure = mention.Writes, t.Line, t.Sure
+					o.Schema = cmp.Or(o.Schema, noSchema)
+					others = append(others, o)
+				}
+			}
+			if isSpared {
+				open = append(open, others...)
+			}
+			return isSpared
+		})
+		u.Mentions.Add(open...)
+	})
+}
+
+// onlyReads reports whether an unread part is an export, or a program without any sign of writing.
+func (s *scanner) onlyReads(u *ingest.Unread) bool {
+	if u.Mentions.Unnamed&mention.Writes != 0 || IsSQL(u.Where) {
+		return false
+	}
+	if about := u.Where + " " + u.Reason; exportWord.MatchString(about) && !importWord.MatchString(about) {
+		return true
+	}
+	text, _, err := s.all.text(u.Where)
+	if !slices.Contains([]string{unreadWords, unreadProgramWords, unreadProgram, unreadSQL, unreadArgument}, u.Reason) {
+		return exportCommand.MatchString(text) && !importWord.MatchString(text)
+	}
+	return err == nil && !loadingWord.MatchString(u.Where+" "+text) && !writingSQL.MatchString(text)
+}

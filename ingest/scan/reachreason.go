@@ -1,0 +1,85 @@
+package scan
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"headwater/graph"
+	"headwater/ingest"
+	"headwater/ingest/naming"
+	"headwater/internal/mention"
+)
+
+var (
+	// valuelessVariable matches the problem of a variable in the name of a table, and captures the variable.
+	valuelessVariable = regexp.MustCompile(`^(.+) has no value, so a table is called `)
+	// aboutColumns matches the problems of parsers and programs that leave all table-level edges in place.
+	aboutColumns = regexp.MustCompile(`^\d+ columns are read, but |^\S+ has no column |^the rows have no column |` +
+		`^\S+ has \d+ columns, and none |^no table of the query has the column |^the types of columns are not |` +
+		`^the columns that are set |^the filter of fields `)
+	// byPandera matches the problem of a check that may drop rows or change columns, but reads no table.
+	byPandera = regexp.MustCompile(`\bcheck_(types|input|output|io) is not known, and may change the rows$`)
+)
+
+// limitByReason sets the reach of a problem whose kind tells it.
+func (j *job) limitByReason(p ingest.Problem) {
+	if m := valuelessVariable.FindStringSubmatch(p.Reason); m != nil {
+		j.limitVariable(p, strings.ToLower(m[1]))
+		return
+	}
+	if !aboutColumns.MatchString(p.Reason) {
+		return
+	}
+	words := strings.Fields(p.Reason)
+	r := j.reachAround(func(n graph.Name) bool { return slices.Contains(words, n.Name) })
+	if r.writes == nil {
+		r.addJob(j)
+	}
+	r.columnsOnly = true
+	j.limit(p, r)
+}
+
+// limitVariable sets the reach of a variable without a value. In a schema or a directory, it concerns only namesakes.
+// In the name of a file, it concerns the edges of that file. In the name of a table, it has no limit.
+func (j *job) limitVariable(p ingest.Problem, variable string) {
+	hasVariable := func(n graph.Name) bool { return strings.Contains(strings.ToLower(n.Name), variable) }
+	var all, named reach
+	all.addJob(j)
+	for _, n := range slices.Concat(all.reads, all.writes) {
+		switch {
+		case !hasVariable(n):
+		case mention.CanName(n.Name):
+			named.unqualified = append(named.unqualified, n)
+		case !naming.IsStorage(n.Namespace):
+			return
+		}
+	}
+	if named.unqualified != nil {
+		j.limit(p, named)
+	}
+	r := j.reachAround(func(n graph.Name) bool { return hasVariable(n) && !mention.CanName(n.Name) })
+	if len(r.reads)+len(r.writes) > 0 {
+		j.limit(p, r)
+	}
+}
+
+// reachAround returns the tables of the transfers and writes of a job that use a matching table.
+func (j *job) reachAround(matches func(graph.Name) bool) (r reach) {
+	add := func(one reach) {
+		if slices.ContainsFunc(one.reads, matches) || slices.ContainsFunc(one.writes, matches) {
+			r.reads, r.writes = append(r.reads, one.reads...), append(r.writes, one.writes...)
+		}
+	}
+	for _, step := range j.steps {
+		var one reach
+		one.addSteps(step)
+		add(one)
+	}
+	for w := range j.derivedWrites {
+		one := reach{writes: []graph.Name{w.Name}}
+		w.Lineage.EachSource(func(s *graph.Source) { one.reads = append(one.reads, s.Name.DataStore()) })
+		add(one)
+	}
+	return r
+}

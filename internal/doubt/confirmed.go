@@ -1,0 +1,120 @@
+package doubt
+
+import (
+	"context"
+	"slices"
+
+	"headwater/graph"
+	"headwater/graph/plan"
+	"headwater/graph/view"
+	"headwater/internal/mention"
+)
+
+// listedByCatalogs returns those of some data stores that the catalog of a database lists.
+func (f *finder) listedByCatalogs(ctx context.Context, stores ...graph.ID) (map[graph.ID]bool, error) {
+	listed := map[graph.ID]bool{}
+	gaps, err := f.view.Contributions(ctx, graph.SortedSet(stores), func(v plan.Version) error {
+		if v.Content != nil && v.Authority() == graph.ByState {
+			listed[v.Record.Subject.ID()] = true
+		}
+		return nil
+	})
+	f.gaps = append(f.gaps, gaps...)
+	return listed, err
+}
+
+// dropConfirmed removes the hits of files whose job has the missing lineage from a run or from a database catalog.
+func (f *finder) dropConfirmed(ctx context.Context) error {
+	isOfFile := func(h *hit) bool { return !h.lead.Job.IsZero() && !h.isReported && len(h.nodes) > 0 }
+	var jobs []graph.ID
+	for _, h := range f.order {
+		if isOfFile(h) {
+			jobs = append(jobs, h.lead.Job)
+		}
+	}
+	if jobs == nil {
+		return nil
+	}
+	nodes, err := f.load(ctx, jobs, 0)
+	if err != nil {
+		return err
+	}
+	versions := map[*view.Node][]plan.Version{}
+	jobs = jobs[:0]
+	for _, n := range nodes {
+		jobs = append(jobs, n.ID)
+	}
+	gaps, err := f.view.Contributions(ctx, graph.SortedSet(jobs), func(v plan.Version) error {
+		if job := nodes[v.Record.Subject.ID()]; job != nil && v.Content != nil {
+			versions[job] = append(versions[job], v)
+		}
+		return nil
+	})
+	f.gaps = append(f.gaps, gaps...)
+	f.order = slices.DeleteFunc(f.order, func(h *hit) (isConfirmed bool) {
+		if err == nil && isOfFile(h) {
+			isConfirmed, err = f.isConfirmed(ctx, h, versions[nodes[h.lead.Job]])
+		}
+		return isConfirmed
+	})
+	return err
+}
+
+// isConfirmed reports whether the witnesses of a job have lineage for all tables of a hit, as detailed as the answer.
+func (f *finder) isConfirmed(ctx context.Context, h *hit, versions []plan.Version) (bool, error) {
+	shown := map[graph.ID]bool{}
+	named := map[mention.Word]bool{}
+	for name := range endsOfEdges(witnesses(versions), f.ByColumn) {
+		named[mention.Named(name.Name, 0).Name] = true
+		store, err := f.view.Resolve(ctx, name.ID())
+		if err != nil {
+			return false, err
+		}
+		shown[store] = true
+	}
+
+	// A witness that lacks a table of the file is incomplete, or has seen an earlier version.
+	if slices.ContainsFunc(h.lead.Mentions.Tables, func(t mention.Table) bool { return t.Sure && !named[t.Name] }) {
+		return false, nil
+	}
+	return !slices.ContainsFunc(h.nodes, func(id graph.ID) bool {
+		return !shown[id.Base()]
+	}), nil
+}
+
+// witnesses returns what catalogs and completed runs report about a job. A query log is no witness, because it may have
+// only some of the job's statements. The time of a run does not count: one that repeats the last invalidates no cache.
+func witnesses(versions []plan.Version) (contents []*graph.Content) {
+	type report struct {
+		name   graph.Name
+		origin string
+	}
+	counts := map[report]bool{}
+	for _, v := range versions {
+		counts[report{v.ReportedName(), v.Record.Origin}] = v.Authority() == graph.ByState ||
+			v.Authority() == graph.ByRun && !v.Provisional
+	}
+	for _, v := range versions {
+		if origin, _ := graph.SourceOrigin(v.Record.Origin); counts[report{v.ReportedName(), origin}] {
+			contents = append(contents, v.Content)
+		}
+	}
+	return contents
+}
+
+// endsOfEdges returns the ends of the edges in some contents. With byColumn, only column-level lineage counts.
+func endsOfEdges(contents []*graph.Content, byColumn bool) map[graph.Name]bool {
+	ends := map[graph.Name]bool{}
+	for _, c := range contents {
+		for i := range c.Writes {
+			w := &c.Writes[i]
+			if byColumn && (w.Lineage == nil || len(w.Lineage.Columns) == 0) {
+				continue
+			}
+			c.InputsOf(w).EachSource(func(s *graph.Source) {
+				ends[s.Name.DataStore()], ends[w.Name] = true, true
+			})
+		}
+	}
+	return ends
+}

@@ -1,0 +1,90 @@
+package doubt
+
+import (
+	"slices"
+
+	"headwater/graph"
+	"headwater/internal/mention"
+)
+
+// A hit is a lead with the nodes of the scope that it concerns.
+type hit struct {
+	lead  *Lead
+	nodes []graph.ID
+	names []string
+	// use is what it may do with them, and line where it first names one.
+	use  mention.Use
+	line int
+	// isSure is set if it is known to use one of them, rather than to have a word that may be its name.
+	isSure bool
+	// isReported is set if a report of its job has a problem, beside those of its file.
+	isReported bool
+}
+
+// A hitKey is the job of a lead, or else its file and reason, or else the lead.
+type hitKey struct {
+	job    graph.ID
+	file   File
+	kind   Kind
+	reason string
+	lead   *Lead
+}
+
+// hit records that a lead concerns a node, which may be zero. It never returns nil.
+func (f *finder) hit(l *Lead, node graph.ID, name string, use mention.Use, line int) *hit {
+	isUnnamed := !node.IsZero() && node.Kind() == graph.DataStoreKind && !mention.CanName(name)
+	if !f.ByColumn && f.isAboutColumns(l) || f.isReplaced(l) && !isUnnamed {
+		return &hit{}
+	}
+	key := hitKey{job: l.Job}
+	switch {
+	case l.Job.IsZero() && l.File.Source == "":
+		key.lead = l
+	case l.Job.IsZero(), f.separately && l.Precise:
+		key.file, key.kind, key.reason = File{Source: l.File.Source, Path: l.File.Path}, l.Kind, l.Reason
+	}
+	h := f.hits[key]
+	if h == nil {
+		h = &hit{lead: l}
+		f.hits[key], f.order = h, append(f.order, h)
+	}
+	h.isReported = h.isReported || l.File.Source == "" && !l.OfDefinition
+	isNearer := !node.IsZero() && node == f.Root.Base() && !slices.Contains(h.nodes, node)
+	if l.File.Source != "" && (h.lead.File.Source == "" || isNearer) {
+		h.lead = l
+	}
+	if !node.IsZero() && node.Kind() == graph.DataStoreKind && !slices.Contains(h.nodes, node) {
+		h.nodes, h.names = append(h.nodes, node), append(h.names, name)
+	}
+	h.use |= use
+	if line > 0 && (h.line == 0 || line < h.line) {
+		h.line = line
+	}
+	return h
+}
+
+// isAboutColumns reports whether all tables of a lead, or of its job, are known.
+func (f *finder) isAboutColumns(l *Lead) bool {
+	return l.ColumnsOnly ||
+		l.OfDefinition && slices.ContainsFunc(f.parts, func(p *Part) bool { return p.columnsOnly[l.Job] })
+}
+
+// isReplaced reports whether the leads of a file say more precisely what a lead concerns.
+func (f *finder) isReplaced(l *Lead) bool {
+	return l.OfDefinition && slices.ContainsFunc(f.parts, func(p *Part) bool { return p.precise[l.Job] })
+}
+
+// hitEverything records all leads that have flows for sure.
+func (f *finder) hitEverything() {
+	for _, p := range f.parts {
+		for i := range p.Leads {
+			if l := &p.Leads[i]; l.Kind == Twin && len(f.twins) <= MaxOfKind {
+				f.twins = append(f.twins, twinHit{
+					lead: l, store: l.Twins[0], twin: l.Twins[1], use: mention.Reads | mention.Writes,
+				})
+			} else if l.Kind != Twin && l.Field == nil && l.isSubstantial() {
+				f.hit(l, graph.ID{}, "", 0, 0)
+			}
+		}
+	}
+}
