@@ -56,7 +56,7 @@ func (c *comparison) findFaults() (problems []Problem) {
 				continue
 			}
 			if len(in.Parts) == 1 && definesCTE(was.SQL, name) {
-				fault("it reads " + name + ", which is no CTE any more")
+				fault("it reads " + name + ", which is no longer a CTE")
 			} else if schema := schemaOf(name); schema != "" && schemas[schema] {
 				unmade[f.Path] = append(unmade[f.Path], name)
 			}
@@ -74,7 +74,7 @@ func (c *comparison) findFaults() (problems []Problem) {
 		if len(names) > 1 {
 			what += " and " + plural(len(names)-1, "other table", "other tables")
 		}
-		problems = append(problems, Problem{Path: path, Line: 1, Changed: true, Text: "it reads " + what + ", which no model of that schema makes"})
+		problems = append(problems, Problem{Path: path, Line: 1, Changed: true, Text: "it reads " + what + ", which no model in that schema builds"})
 	}
 	return problems
 }

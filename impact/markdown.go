@@ -56,7 +56,7 @@ func (r *Report) WriteMarkdown(w io.Writer, link string) error {
 	}
 	m.problems(r)
 	if m.cut {
-		m.WriteString("\n**This comment is cut, because it would be too long.** `headwater impact` prints the whole report.\n")
+		m.WriteString("\n**This comment was truncated because it is too long.** `headwater impact` prints the whole report.\n")
 	}
 	_, err := io.WriteString(w, m.String())
 	return err
@@ -324,7 +324,7 @@ func (m *markdown) problems(r *Report) {
 		m.add("- :warning: Incomplete: " + text(g) + "\n")
 	}
 	if n := r.filesWithProblems(false); n > 0 {
-		m.add(fmt.Sprintf("\n<sub>%s that did not change could not be understood completely. What they read may be missing here.</sub>\n", plural(n, "file", "files")))
+		m.add(fmt.Sprintf("\n<sub>%s that did not change could not be fully analyzed. Their dependencies may be missing here.</sub>\n", plural(n, "file", "files")))
 	}
 }
 

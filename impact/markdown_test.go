@@ -25,7 +25,7 @@ func TestWriteMarkdown_cut(t *testing.T) {
 	if len(text) > 65536 {
 		t.Errorf("the comment has %d bytes, which is more than GitHub accepts", len(text))
 	}
-	if !strings.HasPrefix(text, Marker+"\n### 1000 breaking changes") || !strings.Contains(text, "This comment is cut") {
+	if !strings.HasPrefix(text, Marker+"\n### 1000 breaking changes") || !strings.Contains(text, "This comment was truncated") {
 		t.Errorf("the comment does not say that it is cut: %s …", text[:200])
 	}
 	if strings.Count(text, "<details>") != strings.Count(text, "</details>") {

@@ -67,8 +67,8 @@ type (
 var rules = map[Level]struct{ id, level, short, full, help string }{
 	Breaking: {"breaking-change", "error", "Something reads a table or column that is not there.", "A table or column is removed or renamed, but SQL, a dashboard or another consumer still reads it.",
 		"Change the readers, too, or keep the old name until nothing reads it."},
-	Changed: {"changed-data", "warning", "The data changes for its readers.", "A table gets other values or rows, or loses a column that nothing is known to read.",
-		"Make sure that the owners of what is downstream expect the change."},
+	Changed: {"changed-data", "warning", "The data changes for its readers.", "A table's values or rows change, or it loses a column that has no known readers.",
+		"Make sure that downstream owners expect the change."},
 }
 
 // WriteSARIF writes the report in the format of static analysis tools, SARIF 2.1.0. Additions are left out.
@@ -114,7 +114,7 @@ func (r *Report) WriteSARIF(w io.Writer) error {
 	}
 	for _, p := range r.Problems {
 		if p.Changed && len(run.Results) < maxResults {
-			rule, message := rules[Changed], "Not understood, so the effect of this change is not known: "+p.Text
+			rule, message := rules[Changed], "This change could not be analyzed, so its effect is unknown: "+p.Text
 			id := sha256.Sum256([]byte(p.Path + "\x00" + p.Text))
 			run.Results = append(run.Results, sarifResult{RuleID: rule.id, Level: rule.level, Message: sarifMessage{message},
 				Locations: []sarifLocation{location(p.Path, p.Line)}, PartialFingerprints: map[string]string{"headwaterChange/v1": fmt.Sprintf("%x", id[:16])}})

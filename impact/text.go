@@ -136,7 +136,7 @@ func (r *Report) summary() (first, rest string) {
 			outside[o.Namespace+" "+o.Name] = true
 		}
 	}
-	unknown := counts(r.NotUnderstood(), "changed file was not understood", "changed files were not understood")
+	unknown := counts(r.NotUnderstood(), "changed file could not be analyzed", "changed files could not be analyzed")
 	if len(r.Changes) == 0 {
 		if unknown != "" {
 			return "The effect is not known", unknown

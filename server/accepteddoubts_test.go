@@ -20,7 +20,8 @@ func TestAcceptedDoubtsReachCachedAndRestrictedAnswers(t *testing.T) {
 			` { certain doubts { stableId rank cause { summary } acceptance { reason } } } }`
 		accept := func(who, more string) string {
 			return c.ask(who, fmt.Sprintf(
-				`mutation { acceptDoubts(doubts: [{stableId: %q %s}], reason: "a test script") { changed } }`, id, more))
+				`mutation { acceptDoubts(doubts: [{stableId: %q %s}], reason: "a test script") { changed } }`,
+				id, more))
 		}
 		admin.await(query, `"stableId":"`+id+`","rank":1`)
 		admin.await(`{ doubtCauses { causes { places { label tables } } } }`, `"export.py:3","tables":["hr.staff"]`)

@@ -198,7 +198,7 @@ func badInput(argument, reason string) error {
 func (o *Options) check() error {
 	switch {
 	case len(o.Roots) == 0 || len(o.Roots) > 1 && o.Change != Data:
-		return badInput("of", "name one node, or several whose data change")
+		return badInput("of", "specify one node; several nodes are allowed only for a data change")
 	case o.Change == Retype && !o.Roots[0].ID.IsColumn():
 		return badInput("change", "only a column can be retyped")
 	case o.Change == Rename && o.Roots[0].ID.Kind() == graph.ProcessKind:
@@ -206,7 +206,7 @@ func (o *Options) check() error {
 	case o.To != "" && (o.Change != Rename && o.Change != Retype || !o.Roots[0].ID.IsColumn()):
 		return badInput("to", "is the new name or type of a column, and has no meaning for this change")
 	case len(o.Scope) > 0 && o.Change != Data:
-		return badInput("scope", "only a change of data can be limited to some rows")
+		return badInput("scope", "only a data change can be limited to specific rows")
 	}
 	for _, c := range o.Scope {
 		if err := c.check(o.Roots); err != nil {

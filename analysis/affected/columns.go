@@ -171,7 +171,7 @@ func (s *search) passedReason(column string) phrase.Phrase {
 	case Drop:
 		return phrase.New("SO_LOSES", "{0}, and so loses {1}", copies, column)
 	case Rename:
-		return phrase.New("SO_RENAMES", "{0}, and so has another name for {1}", copies, column)
+		return phrase.New("SO_RENAMES", "{0}, and so inherits the rename of {1}", copies, column)
 	}
 	return phrase.New("TAKES_TYPE", "takes the new type from {0} for {1}", input, column)
 }
@@ -261,7 +261,7 @@ func (s *search) inspectFlows(inputs []reader, own []alteration, stored []link, 
 				continue
 			case l.kinds&^graph.Identity == 0 && l.to.ColumnHash() == l.from.ColumnHash() && !namesAll:
 				next.doubt = phrase.New("STAR_POSSIBLE",
-					"its SQL is not known, and a * would copy the column without naming it")
+					"its SQL is not known, and it may copy the column with SELECT *")
 			}
 			return finding{fails: true, step: next}
 		}
@@ -288,7 +288,7 @@ func relayed(own []alteration, stored []link) (f finding) {
 		for _, a := range own {
 			if store := a.step.node.ID; l.from == store || l.from == store.Column(a.column) {
 				f.step = step{prev: a.step,
-					reason: phrase.New("SENDS_WITHOUT", "sends the rows of {0} on without {1}", input, a.column)}
+					reason: phrase.New("SENDS_WITHOUT", "forwards the rows of {0} without {1}", input, a.column)}
 				f.changed = append(f.changed, l.to)
 			}
 		}

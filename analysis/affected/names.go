@@ -153,7 +153,7 @@ func (s *search) findName(c *catalog, before, after *sql.Analysis) finding {
 		}
 		if a := c.altered[0]; s.To != "" && strings.EqualFold(lastPart(u.Name), s.To) {
 			return fails(a, NamesColumn, phrase.New("AMBIGUOUS_NAME",
-				"cannot tell the new name in {0} from another column", input), "").quoting(c.code, u.Span)
+				"cannot distinguish the new name in {0} from another column", input), "").quoting(c.code, u.Span)
 		} else if u.IsMissing() { // an alias that a list of columns gave it
 			return names(a, "", u.Span)
 		}
@@ -181,7 +181,7 @@ func (s *search) findName(c *catalog, before, after *sql.Analysis) finding {
 			return names(a, ofUnknownTable, at.own...)
 		case m.skipped:
 			return names(a, phrase.New("NAME_NOT_UNDERSTOOD",
-				"the name is in a part of its SQL that was not understood"))
+				"the name is in a part of its SQL that could not be parsed"))
 		}
 	}
 	return finding{}

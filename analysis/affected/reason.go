@@ -36,9 +36,9 @@ var generalTexts = func() (texts [len(generalReasons)]string) {
 var (
 	unknownColumns = phrase.New("COLUMNS_UNKNOWN", "it is not known which columns it reads")
 	incompleteSQL  = phrase.New("SQL_INCOMPLETE", "its SQL was not analyzed completely")
-	ofOtherTable   = phrase.New("OTHER_TABLE", "the name may be that of another table's column")
+	ofOtherTable   = phrase.New("OTHER_TABLE", "the name may refer to a column of another table")
 	ofUnknownTable = phrase.New("OTHER_UNKNOWN_TABLE",
-		"the name may be that of another table's column, whose schema is not known")
+		"the name may refer to a column of another table, whose schema is not known")
 )
 
 func mayRead(a alteration) phrase.Phrase {

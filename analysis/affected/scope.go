@@ -45,7 +45,7 @@ func (c Condition) check(roots []view.Node) error {
 	}
 	for _, end := range []string{c.From, c.To} {
 		if _, ok := order(end, end); end != "" && !ok {
-			return badInput("scope", fmt.Sprintf("the ends of a range are numbers or days such as 2026-03-01, not %.40q", end))
+			return badInput("scope", fmt.Sprintf("range bounds must be numbers or dates such as 2026-03-01, not %.40q", end))
 		}
 	}
 	if o, ok := order(c.From, c.To); c.From != "" && c.To != "" && (!ok || o > 0) {
@@ -160,7 +160,7 @@ func (s *search) judge(ctx context.Context, f Flow, scope []Condition) (*verdict
 		}
 	}
 	if len(scans) == 0 {
-		v.doubt = phrase.New("SCOPE_UNKNOWN", "its SQL is not known, so it may not read the rows of the scope")
+		v.doubt = phrase.New("SCOPE_UNKNOWN", "its SQL is not known, so it may not read the selected rows")
 		return v, nil
 	}
 	var arguments []string
@@ -196,10 +196,10 @@ func contradiction(scan script.Scan, scope []Condition) (argument string, doubt 
 			switch c.evaluate(read.Expr) {
 			case never:
 				if scan.Rendered && script.Day.MatchString(read.Text) {
-					doubt = phrase.New("ONE_RUN_CONDITION", "{0} may be the condition of one run only", read.Text)
+					doubt = phrase.New("ONE_RUN_CONDITION", "{0} may be a filter that applies to only one run", read.Text)
 					continue
 				}
-				return fmt.Sprintf("it reads only rows with %s, and those that change have %s", read.Text, c), ""
+				return fmt.Sprintf("it reads only rows with %s, but the changed rows have %s", read.Text, c), ""
 			case undecided:
 				doubt = phrase.New("UNDECIDED", "it is not known whether rows with {0} satisfy {1}", c, read.Text)
 			}

@@ -58,7 +58,7 @@ func (s *search) findSelection(
 			}
 			if kind == unknownContainer && x.Subscript {
 				doubt = phrase.New("MAYBE_MAP",
-					"the column's type is not known, and a map would only return no value")
+					"the column's type is not known, and a map would return NULL instead of failing")
 			}
 			if kind != keyedContainer && (!found.fails || found.step.doubt != "" && doubt == "") {
 				found = fails(a, NamesColumn, namesColumn(a), doubt).quoting(code, x.Span)

@@ -55,7 +55,7 @@ func brokenTestsOf(store *view.Node, gone []alteration) (tests []Test) {
 		return []Test{{
 			Name: graph.Withheld, Store: store.ID,
 			Reason: phrase.New("READS", "reads {0}", phrase.Name(store.Name.Name)),
-			Doubt:  phrase.New("TESTS_WITHHELD", "its tests are withheld"),
+			Doubt:  phrase.New("TESTS_WITHHELD", "you do not have permission to see its tests"),
 		}}
 	}
 	if json.Unmarshal(text, &facet) != nil { // there is none, or a producer has its own of that name
@@ -81,7 +81,7 @@ func brokenTestsOf(store *view.Node, gone []alteration) (tests []Test) {
 				t.Reason = phrase.New("READS", "reads {0}", column)
 			case isNamed:
 				t.Reason = phrase.New("MAY_READ", "may read {0}", column)
-				t.Doubt = phrase.New("TEST_OTHER_TABLE", "the column that it names may be that of another table")
+				t.Doubt = phrase.New("TEST_OTHER_TABLE", "the column that it references may belong to another table")
 			case read.Partial:
 				t.Reason = phrase.New("MAY_READ", "may read {0}", column)
 				t.Doubt = phrase.New("TEST_COLUMNS_UNKNOWN", "the columns that it reads are not known")

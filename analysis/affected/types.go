@@ -67,7 +67,7 @@ func inspectTypes(ctx context.Context, code *script.Script, altered []alteration
 		if len(own)+len(wrong) > 0 {
 			var doubt phrase.Phrase
 			if !slices.Contains(strictDialects, code.Dialect) {
-				doubt = phrase.New("MAY_CONVERT", "the database may convert the values by itself")
+				doubt = phrase.New("MAY_CONVERT", "the database may convert the values implicitly")
 			} else if len(own) == 0 && slices.ContainsFunc(code.Inputs, func(t *sql.Table) bool {
 				return !code.Covers(code.Node(t), store) && slices.ContainsFunc(t.Columns, func(name string) bool { return fieldpath.Within(name, a.column) })
 			}) {

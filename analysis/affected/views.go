@@ -70,7 +70,7 @@ func (s *search) spareViews(ctx context.Context, failures []failure, written map
 		}
 		if delete(written, f.task); follows {
 			f.step.doubt = cmp.Or(f.step.doubt, phrase.New("VIEW_FOLLOWS",
-				"PostgreSQL's views follow a new name, so this breaks only if its definition is run again"))
+				"PostgreSQL updates views after a rename, so this breaks only if its definition is run again"))
 		}
 	}
 	return nil

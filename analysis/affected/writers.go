@@ -153,7 +153,7 @@ func (s *search) inspectWriter(ctx context.Context, root *view.Node, w writer, a
 			}
 			if script.InPlace(t) && (&catalog{code: w.code}).has(t.Dependencies, w.store, a.column) {
 				return fails(a, NamesColumn, phrase.New("CHANGES_ROWS_BY",
-					"selects the rows that it changes by {0}", inputColumn(a.column)), "")
+					"chooses which rows to modify using {0}", inputColumn(a.column)), "")
 			}
 		}
 	}

@@ -256,7 +256,7 @@ func (p *planner) addSteps() {
 		case t.unknown != "":
 			step.UnknownWindow, step.Doubt = true, t.unknown
 		case at != "" && !t.once && !step.UnknownWindow:
-			step.UnknownWindow, step.Doubt = true, "its days follow from the unknown window of "+at
+			step.UnknownWindow, step.Doubt = true, "its dates depend on the unknown date range read by "+at
 		case f.Task.Kind() != graph.ProcessKind:
 			step.Doubt = cmp.Or(step.Doubt, "no task is known to write it")
 		case entries[f.To] != nil:
@@ -287,7 +287,7 @@ func (p *planner) explain(step *Step, flows []affected.Flow) string {
 		explained = cmp.Or(explained, t.runs).union(t.runs)
 		reason := "reads " + p.name(f.From)
 		if p.changes[f.From].days == AllDays && p.Days != AllDays && !t.once {
-			reason += ", of which any day may change"
+			reason += ", where data for any day may change"
 		}
 		if f.From == f.Task || f.From.Kind() == graph.ProcessKind {
 			reason = "has changed"

@@ -112,7 +112,7 @@ func (p *planner) order(ctx context.Context, plan *Plan) error {
 				waves[next] = max(waves[next], waves[id])
 			} else if closing := cmp.Or(p.steps[next], step); closing != nil {
 				closing.Sequential = true
-				closing.doubt("it is in a cycle of tasks, which must run day by day together")
+				closing.doubt("it is in a cycle of tasks that must run together, one day at a time")
 			}
 		}
 	}

@@ -67,7 +67,7 @@ func fillStaging(code *script.Script, write *sql.Target, from graph.ID, scan scr
 
 // readStaged returns the transfer of a write that reads a staging table, which changes in some runs.
 func readStaged(code *script.Script, write *sql.Target, from graph.ID, in change, runs Range, isStaging bool) transfer {
-	t := transfer{change: change{copiedDay(code, write, from, in.column), in.days}, runs: runs, reason: "it has the rows of one run"}
+	t := transfer{change: change{copiedDay(code, write, from, in.column), in.days}, runs: runs, reason: "it holds the rows of only one run"}
 	column, written, dated := staticPartition(code, write)
 	if !dated && t.column == "" {
 		column, written, dated = dateOutput(code, write)
@@ -106,7 +106,7 @@ func (p *planner) joinStagedSteps() {
 				writer.Runs, grown = runs, grown || runs != writer.Runs
 				for _, step := range []*Step{writer, reader} {
 					step.Sequential = true
-					step.doubt("each run replaces " + p.name(read.From) + ", so its writer and its readers must run day by day together")
+					step.doubt("each run replaces " + p.name(read.From) + ", so its writer and its readers must run together, one day at a time")
 				}
 			}
 		}

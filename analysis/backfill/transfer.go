@@ -39,7 +39,7 @@ type transfer struct {
 // written returns the days that the runs write.
 func (t transfer) written() Range { return cmp.Or(t.rewritten, t.days).union(t.days) }
 
-const clockDay = "it takes its day from the clock, so a run now does not write an old partition"
+const clockDay = "it uses the current date, so rerunning it now does not write an old partition"
 
 func (t transfer) union(o transfer) transfer {
 	if t.column != o.column {
@@ -92,7 +92,7 @@ func transferOf(code *script.Script, from, to graph.ID, in change) (all transfer
 		}
 	}
 	if !ok && from != to {
-		return unknownWindow(in, "", "its SQL does not show this flow"), true
+		return unknownWindow(in, "", "its SQL does not show this dependency"), true
 	}
 	return all, ok
 }
@@ -102,7 +102,7 @@ func constantDay(scans []script.Scan) string {
 	for _, scan := range scans {
 		for _, c := range scan.Conditions {
 			if op, ok := c.Expr.(*syntax.Op); ok && op.Op == "=" && script.Day.MatchString(c.Text) {
-				return c.Text + " may be the condition of one run only, and then it must run for each day"
+				return c.Text + " may be a filter that applies to only one run, and then it must run for each day"
 			}
 		}
 	}
@@ -142,7 +142,7 @@ func transferOfWrite(code *script.Script, write *sql.Target, from graph.ID, scan
 	case !dated:
 		return transfer{change: change{days: AllDays}, runs: AllDays, once: true}
 	case in.column == "":
-		return unknownWindow(in, column, "it is not known which column of its input has the day")
+		return unknownWindow(in, column, "it is not known which input column holds the date")
 	}
 	var all transfer
 	for i, scan := range scans {
@@ -175,7 +175,7 @@ func copyTransfer(code *script.Script, scan script.Scan, in change, column strin
 	base := baseOf(code.Text, scan, in.column)
 	switch w := windowOf(code.Text, scan, in.column, base); {
 	case base == clock:
-		t.unknown = "it selects its days by the clock, so a run now may not write an old partition"
+		t.unknown = "it filters by the current date, so rerunning it now may not write an old partition"
 	case w.unknown != "":
 		t.runs, t.unknown = Range{in.days.From, Latest}, w.unknown
 	case base != "":

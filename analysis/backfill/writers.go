@@ -198,7 +198,7 @@ func (p *planner) repeat(store graph.ID, w, first *writer) {
 			step.doubt(t.unknown)
 		} else if p.steps[first.task].UnknownWindow && !step.UnknownWindow && !t.once {
 			step.UnknownWindow = true
-			step.doubt("its days follow from the unknown window of " + first.name.Name)
+			step.doubt("its dates depend on the unknown date range read by " + first.name.Name)
 		}
 		w.days, w.planned = cmp.Or(w.days, t.written()).union(t.written()), true
 	}

@@ -63,7 +63,7 @@ func (m *Model) report(ctx context.Context, budget int) (*report.Report, error) 
 			"{0} of {1} tasks have no run with a cost or a duration", m.tasks-m.costed, m.tasks))}
 	}
 	if estimated {
-		r.Notes = append(r.Notes, "The chains of the rows with the largest shares are exact. The others are estimates with a standard error of 13%.")
+		r.Notes = append(r.Notes, "Chain costs are exact for the rows with the largest shares. The others are estimates with a standard error of 13%.")
 	}
 	return r, nil
 }
@@ -97,13 +97,13 @@ func (m *Model) figures(label string, a Amount) (figures []report.Figure) {
 func (m *Model) notes() (notes []string) {
 	switch {
 	case m.costed == 0:
-		notes = append(notes, "Costs are unknown: no run in these days has reported a cost or a duration.")
+		notes = append(notes, "Costs are unknown: no run in this period reported a cost or a duration.")
 	case m.costed < m.tasks:
-		notes = append(notes, fmt.Sprintf("No cost is known for %d of %d tasks: they have no run with a cost or a duration in these days.",
+		notes = append(notes, fmt.Sprintf("No cost is known for %d of %d tasks: they have no run with a cost or a duration in this period.",
 			m.tasks-m.costed, m.tasks))
 	}
 	if m.total[Reported] > 0 && m.total[RunTime] > 0 {
-		notes = append(notes, "Runs that report a cost count as cost, and the others as time. The two are never added.")
+		notes = append(notes, "Runs that report a cost are measured by cost, and other runs by duration. The two are never added together.")
 	}
 	return notes
 }

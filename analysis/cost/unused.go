@@ -25,10 +25,10 @@ const (
 )
 
 var unusedKinds = []report.Kind{
-	unusedTable:    {Name: "unused-table", Finding: true, Description: "It feeds nothing, and its query log has no read of it."},
+	unusedTable:    {Name: "unused-table", Finding: true, Description: "It has nothing downstream, and the query log shows no reads."},
 	idleView:       {Name: "idle-view", Finding: true, Description: "A materialized view that feeds nothing, and that no query has read or been answered from."},
 	littleUsed:     {Name: "little-used", Finding: true, Description: "It is costly, feeds nothing, and is seldom read."},
-	unusedColumns:  {Name: "unused-columns", Finding: true, Description: "Columns that feed nothing, and that the query log has no read of."},
+	unusedColumns:  {Name: "unused-columns", Finding: true, Description: "Columns with nothing downstream and no reads in the query log."},
 	noReader:       {Name: "no-known-reader", Description: "It feeds nothing in the lineage. No query log says whether people read it."},
 	noColumnReader: {Name: "columns-without-known-reader", Description: "Columns that feed nothing in the lineage. No query log says whether people read them."},
 	namesake:       {Name: "probable-duplicate", Description: "It feeds nothing, but charts or pages read a table of its name that nothing writes."},
@@ -91,7 +91,7 @@ func (m *Model) Unused(q UnusedQuery) (*report.Report, error) {
 		Kinds: slices.Clone(unusedKinds),
 	}
 	if q.Gaps {
-		r.Notes = []string{"Nothing is called unused while a region is missing: that region may use it."}
+		r.Notes = []string{"Nothing is reported as unused while a region is unavailable, because that region may use it."}
 		return r, nil
 	}
 	if q.Inactive != nil {
@@ -109,7 +109,7 @@ func (m *Model) Unused(q UnusedQuery) (*report.Report, error) {
 	r.Rows, r.Notes = u, append(u.coverageNotes(), m.notes()...)
 	if brief > 0 {
 		r.Kinds[unusedTable].Partial = true
-		r.Notes = append(r.Notes, fmt.Sprintf("The query log of %s has fewer than %d days, and so does not count yet.", report.Plural(brief, "data store"), q.MinDays))
+		r.Notes = append(r.Notes, fmt.Sprintf("The query log of %s covers fewer than %d days, so it is not used yet.", report.Plural(brief, "data store"), q.MinDays))
 	}
 	r.Summary = append([]report.Figure{
 		report.Count("Unused data stores, with those that only they need", int(all.stores)), report.Count("Tasks that only they need", int(all.tasks)),
@@ -119,7 +119,7 @@ func (m *Model) Unused(q UnusedQuery) (*report.Report, error) {
 	}
 	if unexamined > 0 {
 		r.Kinds[unusedColumns].Partial, r.Kinds[noColumnReader].Partial = true, true
-		r.Notes = append(r.Notes, fmt.Sprintf("The columns of %d data stores were examined. %d more may have some that nothing reads.", maxExamined, unexamined))
+		r.Notes = append(r.Notes, fmt.Sprintf("The columns of %d data stores were examined. %d more may have unused columns.", maxExamined, unexamined))
 	}
 	return r, nil
 }
@@ -168,9 +168,9 @@ func (u *unused) coverageNotes() []string {
 	case logged == all:
 		return nil
 	case logged == 0:
-		return []string{"No query log covers these days, so only lineage was considered. People may well read what has no known reader."}
+		return []string{"No query log covers this period, so only lineage was considered. People may still query tables that have no known reader."}
 	}
-	return []string{fmt.Sprintf("No query log covers %d of %d data stores. For those only lineage was considered, and people may well read them.", all-logged, all)}
+	return []string{fmt.Sprintf("No query log covers %d of %d data stores. For those only lineage was considered, and people may still query them.", all-logged, all)}
 }
 
 // isStorage reports whether a data store is there to be read by others. A global table is not: its members have its flows.

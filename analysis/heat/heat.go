@@ -102,7 +102,7 @@ func (h *Heat) Report() *report.Report {
 		Summary: []report.Figure{report.Count("Data stores", len(h.order)), report.Count("Covered by a query log", logged)},
 	}
 	if len(h.demand.Reads)+len(h.demand.Calls) == 0 {
-		r.Notes = []string{fmt.Sprintf("No reads or calls are known for the last %s, so heat follows from lineage alone.",
+		r.Notes = []string{fmt.Sprintf("No reads or calls are known for the last %s, so heat is based on lineage alone.",
 			report.Plural(h.demand.Days, "day"))}
 	}
 	return r

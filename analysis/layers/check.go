@@ -34,7 +34,7 @@ const (
 var rules = []report.Kind{
 	backward:         {Name: "backward", Finding: true, Description: "A model reads a later layer."},
 	redundant:        {Name: "redundant", Finding: true, Description: "A data store has the same inputs as another, and equivalent SQL."},
-	skip:             {Name: "skip", Finding: true, Description: "A model reads past a layer that is not optional."},
+	skip:             {Name: "skip", Finding: true, Description: "A model skips a required layer."},
 	directJoin:       {Name: "direct-join-to-source", Finding: true, Description: "A model reads both a source and another model."},
 	stagingOnStaging: {Name: "staging-on-staging", Finding: true, Description: "A model of the first layer reads another of that layer."},
 	longChain:        {Name: "long-chain", Finding: true, Description: "A data store is at the end of an overlong chain."},
@@ -43,7 +43,7 @@ var rules = []report.Kind{
 	rootModel:        {Name: "root-model", Description: "A model after the first layer has no known input."},
 	multipleSources:  {Name: "multiple-sources", Description: "A model reads several sources."},
 	sourceFanOut:     {Name: "source-fan-out", Description: "Several models read a source."},
-	modelFanOut:      {Name: "model-fan-out", Description: "Many models that feed no other read a model."},
+	modelFanOut:      {Name: "model-fan-out", Description: "A model is read by many models that have nothing downstream."},
 	manyInputs:       {Name: "many-inputs", Description: "A model has many inputs."},
 	unusedSource:     {Name: "unused-source", Description: "Nothing in the lineage reads a table, although models read others of its schema."},
 }
@@ -116,7 +116,7 @@ func Check(ctx context.Context, s *snapshot.Snapshot, o Options) (*report.Report
 
 	if len(s.Gaps) > 0 {
 		c.findings = slices.DeleteFunc(c.findings, func(f finding) bool { return f.rule.needsAllFlows() })
-		r.Notes = append(r.Notes, "While a region is missing, the rules that depend on the absence of a flow are not applied.")
+		r.Notes = append(r.Notes, "While a region is missing, the rules that check for missing edges are not applied.")
 	}
 	slices.SortFunc(c.findings, func(a, b finding) int {
 		if order := cmp.Or(cmp.Compare(a.rule, b.rule), cmp.Compare(b.count, a.count)); order != 0 {

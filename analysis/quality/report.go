@@ -41,13 +41,13 @@ const (
 )
 
 var offences = [...]report.Kind{
-	flagged:     {Name: "flagged", Finding: true, Description: "A reader has flagged a flow into it as wrong or missing."},
+	flagged:     {Name: "flagged", Finding: true, Description: "A user has flagged one of its incoming edges as wrong or missing."},
 	disagrees:   {Name: "disagrees", Finding: true, Description: "Its lineage and the audit log disagree."},
-	split:       {Name: "split", Finding: true, Description: "It is there twice, under two names of its server."},
-	doubtful:    {Name: "doubtful", Finding: true, Description: "The task was not fully understood."},
-	noSource:    {Name: "no-source", Finding: true, Description: "The asset matters, but no flow leads to it."},
-	noLineage:   {Name: "no-lineage", Finding: true, Description: "Nothing is known that the task reads or writes."},
-	noColumns:   {Name: "no-columns", Finding: true, Description: "Its lineage is known only by table."},
+	split:       {Name: "split", Finding: true, Description: "It is recorded twice, because its server has two names."},
+	doubtful:    {Name: "doubtful", Finding: true, Description: "The task could not be fully analyzed."},
+	noSource:    {Name: "no-source", Finding: true, Description: "The asset is important, but has no upstream lineage."},
+	noLineage:   {Name: "no-lineage", Finding: true, Description: "The task has no known inputs or outputs."},
+	noColumns:   {Name: "no-columns", Finding: true, Description: "It has only table-level lineage."},
 	someColumns: {Name: "some-columns", Description: "Some of its columns have no source. They may be constants or counts of rows."},
 }
 
@@ -110,7 +110,7 @@ func (r *Result) Report() *report.Report {
 		}
 	}
 	if before != nil {
-		result.Notes = append(result.Notes, fmt.Sprintf("Changes are those of the score since %s.", before.Day))
+		result.Notes = append(result.Notes, fmt.Sprintf("Changes compare the score with its value on %s.", before.Day))
 	}
 	return result
 }
@@ -210,18 +210,18 @@ func (t *rows) Explain(i int) (e report.Explanation) {
 		return t.explainObjection(t.query.Objections[o.objection])
 	case split:
 		twin := t.query.Twins[o.node]
-		e.Reason = fmt.Sprintf("It is probably %s in %s. To join them: headwater doctor", e.Mention(s, twin), s.Name(twin).Namespace)
+		e.Reason = fmt.Sprintf("It is probably %s in %s. To merge them, run headwater doctor", e.Mention(s, twin), s.Name(twin).Namespace)
 	case doubtful:
-		e.Reason = fmt.Sprintf("Its lineage may lack flows. Its tag %s has the cause.", t.doubt(o.node))
+		e.Reason = fmt.Sprintf("Its lineage may be incomplete. See its tag %s for the cause.", t.doubt(o.node))
 	case noLineage:
 		e.Reason = "It reports no input and no output, and none was derived."
 	case noSource:
-		e.Reason = "No flow leads to it, and no task is known to write it."
+		e.Reason = "It has no upstream lineage, and no task is known to write it."
 		if writers := s.Writers(o.node); len(writers) > 0 {
 			e.Reason = fmt.Sprintf("It is written by %s, but from no known input.", e.Mention(s, writers...))
 		}
 	case noColumns:
-		e.Reason = fmt.Sprintf("It comes from %s, but no flow is known by column.", e.Mention(s, s.Inputs(nil, o.node)...))
+		e.Reason = fmt.Sprintf("It comes from %s, but has no column-level lineage.", e.Mention(s, s.Inputs(nil, o.node)...))
 	case someColumns:
 		c := s.Columns(o.node)
 		e.Reason = fmt.Sprintf("No source is known for %d of its %d columns.", c.All-c.WithSource, c.All)

@@ -23,7 +23,7 @@ const (
 )
 
 var securityKinds = []report.Kind{
-	{Name: levelTooLow, Finding: true, Description: "Its security level is lower than that of data in it."},
+	{Name: levelTooLow, Finding: true, Description: "Its security level is lower than the level of the data that it contains."},
 	{Name: leavesRegion, Finding: true, Description: "Tagged data arrives here from another region, and comes from outside this one."},
 	{Name: noLevel, Description: "It has data with a security level, but no level of its own to compare that with."},
 	{Name: notCompared, Description: "It has data with a tag that has no security level."},
@@ -52,7 +52,7 @@ func Security(ctx context.Context, v view.View, x *Index) (*report.Report, error
 	}}
 	if x == nil {
 		r.Partial, r.Notes = true, []string{"No tag is defined, so nothing was checked. Begin with: headwater tag starter. " +
-			"To follow a tag that your sources report, such as one of dbt: headwater tag define TAG"}
+			"To propagate a tag that your sources report, such as a dbt tag: headwater tag define TAG"}
 		return r, nil
 	}
 	rows := append(x.levelRows(), x.crossingRows()...)
@@ -106,11 +106,11 @@ func Security(ctx context.Context, v view.View, x *Index) (*report.Report, error
 func addSecurityNotes(r *report.Report, x *Index, withoutLevel, withoutNeed int) {
 	if withoutLevel > 0 {
 		r.Kinds[0].Partial = true // levelTooLow
-		r.Notes = append(r.Notes, fmt.Sprintf("The level of %s is not known, and was not checked. To give one, tag it %s.",
+		r.Notes = append(r.Notes, fmt.Sprintf("The level of %s is not known, and was not checked. To set a level, tag it %s.",
 			report.Plural(withoutLevel, "data store"), "with one of "+strings.Join(x.Config.Levels, ", ")))
 	}
 	if withoutNeed > 0 {
-		r.Notes = append(r.Notes, "Some tags have no level, so no level can be too low for them. To give one: headwater tag define TAG --level LEVEL")
+		r.Notes = append(r.Notes, "Some tags have no level, so security levels were not checked for them. To set a level: headwater tag define TAG --level LEVEL")
 	}
 	if x.Cut {
 		r.Notes = append(r.Notes, fmt.Sprintf("Tags were propagated to the first %d places only.", MaxMarks))

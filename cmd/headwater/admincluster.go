@@ -29,7 +29,7 @@ func (a *admin) status(ctx context.Context) error {
 	}
 
 	c := status.Catalog
-	leader := "no leader, so changes are refused"
+	leader := "no leader, so changes are rejected"
 	if c.Leader != "" {
 		leader = "leader " + c.Leader
 	}

@@ -14,7 +14,7 @@ func listDuplicates(ctx context.Context, a *admin, args []string) error {
 	err = a.list(r.Catalog.ProbableDuplicates.Pairs, err, "REGION from.region, NAMESPACE from.namespace, NAME from.name, "+
 		"TO REGION to.region, TO NAMESPACE to.namespace, TO NAME to.name, REASON reason")
 	if err == nil && !r.Catalog.ProbableDuplicates.Complete {
-		return errors.New("the list is incomplete: narrow it by a part of the names, and check that all regions respond")
+		return errors.New("the list is incomplete: filter it by part of a name, and check that all regions respond")
 	}
 	return err
 }

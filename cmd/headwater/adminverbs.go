@@ -157,7 +157,7 @@ func adminVerbs() []adminVerb {
 		{"gateway leave NAME", "", 1, 1, func(ctx context.Context, a *admin, args []string) error {
 			r, err := apiclient.LeaveGateway(ctx, a, args[0])
 			if err == nil && !r.Answer.Changed {
-				fmt.Fprintf(a.flags.Output(), "no gateway with a vote is called %q\n", args[0])
+				fmt.Fprintf(a.flags.Output(), "no voting gateway is named %q\n", args[0])
 			}
 			return a.changed(r.Answer, err)
 		}},

@@ -31,7 +31,7 @@ func printMissing(w *lineWriter, truncated apiclient.Truncation, gaps []apiclien
 		w.line("incomplete: region %s did not answer: %s", gap.Region, gap.Reason)
 	}
 	if truncated.Reason == "LIMIT" {
-		w.line("incomplete: there is more than --max allows")
+		w.line("incomplete: there are more results than --max allows")
 	} else if truncated.Reason != "" {
 		w.line("incomplete: the server ran out of time")
 	}
@@ -142,7 +142,7 @@ func (r *affectedReport) print(out io.Writer) error {
 	}
 	cut := ""
 	if !r.Complete {
-		cut = " (or more: the answer is not whole)"
+		cut = " (or more: the answer is incomplete)"
 	}
 	w.line("breaks: %d, changes: %d, in doubt: %d%s", breaks, len(entries)-breaks, doubts, cut)
 	if len(r.Tests) > 0 {
@@ -185,7 +185,7 @@ func (r *affectedReport) print(out io.Writer) error {
 	}
 	if r.retyped {
 		w.line("")
-		w.line("only common types, operators and functions are checked: what changes may break too")
+		w.line("only common types, operators and functions are checked, so results listed as changed may also break")
 	}
 	printMissing(w, r.Truncated, r.Gaps, r.Doubts)
 	return w.err

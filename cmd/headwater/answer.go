@@ -66,7 +66,7 @@ func printCoverage(out io.Writer, complete bool, gaps []apiclient.Gap, doubts []
 		fmt.Fprintf(out, "incomplete: region %s did not answer: %s\n", escapeControls(gap.Region), escapeControls(gap.Reason))
 	}
 	if !complete && len(gaps) == 0 {
-		fmt.Fprintln(out, "incomplete: the list was cut")
+		fmt.Fprintln(out, "incomplete: the list was truncated")
 	}
 	printDoubts(out, complete, doubts)
 }

@@ -89,11 +89,11 @@ func (r *backfillReport) print(out io.Writer) error {
 	case len(r.Gaps) > 0 || r.Truncated.Reason != "":
 		w.line("no task was found, but the answer is incomplete")
 	case len(r.Skipped) == 0 && len(r.Doubts) > 0:
-		w.line("no task is known that must run again")
+		w.line("no known task needs to be rerun")
 	case len(r.Skipped) > 0:
 		w.line("all tasks that must run again are skipped")
 	default:
-		w.line("no task must run again")
+		w.line("no task needs to be rerun")
 	}
 	if len(r.Steps)+len(r.Skipped) == 0 {
 		w.line(examinedLine, "readers")
@@ -110,7 +110,7 @@ func (r *backfillReport) print(out io.Writer) error {
 			when += ", which changes " + daysText(s.Partitions)
 		}
 		if s.Sequential {
-			when += ", one day after the other"
+			when += ", one day at a time"
 		}
 		w.line("  %s: %s", fullName(s.Task), when)
 		w.line("      %s", s.Reason)

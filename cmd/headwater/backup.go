@@ -61,7 +61,7 @@ func backupCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context,
 			}
 			fmt.Fprintf(plainWriter{log}, "%s has %s\n", args[0], describeArchive(h))
 			if h.Region == "" {
-				fmt.Fprintln(log, "the graphs are not in it: back up each region as well")
+				fmt.Fprintln(log, "the archive does not include the lineage graphs: back up each region as well")
 			}
 			if *asJSON {
 				return printJSON(plainWriter{out}, h)
@@ -74,7 +74,7 @@ func backupCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context,
 // replaceFile writes a file that only its owner can read. If write fails, an earlier file stays as it was.
 func replaceFile(name string, write func(io.Writer) error) error {
 	if info, err := os.Stat(name); err == nil && !info.Mode().IsRegular() {
-		return fmt.Errorf("%s is no regular file; name one, or - for standard output", name)
+		return fmt.Errorf("%s is not a regular file; pass a file name, or - for standard output", name)
 	}
 	f, err := os.CreateTemp(filepath.Dir(name), filepath.Base(name)+".partial")
 	if err != nil {
@@ -127,7 +127,7 @@ func restoreCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context
 				if err == nil && *asJSON {
 					return printJSON(out, h)
 				} else if err == nil {
-					fmt.Fprintf(out, "%s is whole, and has %s\n", args[0], describeArchive(h))
+					fmt.Fprintf(out, "%s is intact and contains %s\n", args[0], describeArchive(h))
 				}
 				return err
 			}

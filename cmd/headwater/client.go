@@ -113,7 +113,7 @@ func (c client) send(ctx context.Context, method, path string, body []byte) (*ht
 		return nil, c.tokenErr
 	}
 	if !strings.Contains(c.server, "://") {
-		return nil, fmt.Errorf("the server %q is no URL; write http://%[1]s or https://%[1]s", c.server)
+		return nil, fmt.Errorf("the server %q is not a URL; use http://%[1]s or https://%[1]s", c.server)
 	}
 	req, err := http.NewRequestWithContext(ctx, method, strings.TrimSuffix(c.server, "/")+path, bytes.NewReader(body))
 	if err != nil {

@@ -62,7 +62,7 @@ func deadCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []stri
 					return printJSON(out, append([]server.DeadLetter{}, list...))
 				}
 				if len(list) == 0 {
-					fmt.Fprintln(f.Output(), "no event has been set aside") // not to the output, whose lines a script may count
+					fmt.Fprintln(f.Output(), "there are no failed events") // not to the output, whose lines a script may count
 					return nil
 				}
 				w := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)

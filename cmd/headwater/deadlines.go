@@ -55,7 +55,7 @@ func deadlinesCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, [
 			case verb == "remove" && len(args) == 2:
 				r, err := apiclient.RemoveDeadline(ctx, a, args[1])
 				if err != nil && strings.HasPrefix(err.Error(), "there is no") {
-					return fmt.Errorf("%w in the catalog; that of a task is removed from its definition", err)
+					return fmt.Errorf("%w in the catalog; to remove a task's deadline, edit the task definition", err)
 				}
 				return a.show(err, changeReport(r.Answer))
 			case verb == "sign" && len(args) == 3:
@@ -126,7 +126,7 @@ func printChain(out io.Writer, d *apiclient.Deadline) (err error) {
 		if o.Signed {
 			signed = "by " + o.SignedBy
 		} else if o.SignedBy != "" {
-			signed = "no longer: more is asked than " + o.SignedBy + " signed"
+			signed = "no longer: the required time is stricter than what " + o.SignedBy + " signed"
 		}
 		for _, t := range o.Tasks {
 			owners = append(owners, []any{cmp.Or(o.Name, "-"), t.Process.Name, clock(t.LatestFinish), signed})

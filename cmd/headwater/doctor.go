@@ -154,13 +154,13 @@ func (d diagnosis) print(out io.Writer) error {
 		}
 	}
 	if len(rows) == 0 {
-		fmt.Fprintln(out, "No source is pulled or has been scanned; docs/guides/connect-your-platform.md says how to add them.")
+		fmt.Fprintln(out, "No sources have been connected or scanned; docs/guides/connect-your-platform.md says how to add them.")
 	}
 	if err := printTable(out, "SOURCE\tKIND\tITEMS\tSTATE", rows); err != nil {
 		return err
 	}
 	if len(problems) > 0 {
-		fmt.Fprintf(out, "\nNot understood (up to %d for each source; the page lists more)\n  %s\n", problemsShown, strings.Join(problems, "\n  "))
+		fmt.Fprintf(out, "\nNot understood (up to %d for each source; the web UI lists more)\n  %s\n", problemsShown, strings.Join(problems, "\n  "))
 	}
 
 	for _, section := range []struct {

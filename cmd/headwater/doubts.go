@@ -11,7 +11,7 @@ import (
 )
 
 // errDoubts is returned with --fail-on-doubt for an answer that is not certain.
-var errDoubts = errors.New("the answer is not certain")
+var errDoubts = errors.New("the answer has open doubts")
 
 // errOpenDoubts is the same for the list of all doubts.
 var errOpenDoubts = errors.New("the check failed because of the doubts listed above")
@@ -21,7 +21,7 @@ func failOnDoubtFlag(f *flag.FlagSet) *bool {
 }
 
 // examinedLine follows an empty answer.
-const examinedLine = "examined: all known %s, and the names in what the scans have not understood"
+const examinedLine = "examined: all known %s, and table names mentioned in code that could not be analyzed"
 
 // printedOfKind is how many doubts of one kind a text has. JSON has more.
 const printedOfKind = 10

@@ -32,7 +32,7 @@ func TestAllSurfacesHaveTheSameDoubt(t *testing.T) {
 		return out.String()
 	}
 	wantParts(t, command(0, "scan", "--namespace", "mysql://db:3306", dir),
-		"export.py:3: the program has SQL", "1 of the 2 that are or may be written have sources and no doubt (50%)", "To gain most:\n  Connect the query log")
+		"export.py:3: the program has SQL", "1 of 2 known or possible output tables have lineage with no doubts (50%)", "To gain most:\n  Connect the query log")
 	wantParts(t, command(0, "report", "quality"), "Written tables with sources and no doubt: 50.0%")
 
 	const doubt = "also look at export.py:3, which may read hr.staff"
@@ -42,9 +42,9 @@ func TestAllSurfacesHaveTheSameDoubt(t *testing.T) {
 	wantParts(t, command(0, "lineage", "--down", "hr.staff"), "doubt: "+doubt)
 	wantParts(t, command(0, "backfill", "hr.staff"), "doubt: "+doubt)
 	exported := filepath.Join(t.TempDir(), "export")
-	wantParts(t, command(0, "export", exported), "doubt: export.py:3 may have flows that are missing")
+	wantParts(t, command(0, "export", exported), "doubt: export.py:3 may contain lineage that is missing here")
 	manifest, _ := os.ReadFile(filepath.Join(exported, "manifest.json"))
-	wantParts(t, string(manifest), `"complete": true`, `"certain": false`, `"message": "export.py:3 may have flows that are missing`)
+	wantParts(t, string(manifest), `"complete": true`, `"certain": false`, `"message": "export.py:3 may contain lineage that is missing here`)
 	command(0, "notify", "announce", "hr.staff", "pay becomes a decimal")
 	wantParts(t, command(0, "notify", "dry-run", "--events", "planned-change", "--name", "hr.staff"), "doubt: "+doubt)
 	wantParts(t, command(3, "affected", "mart.pay"), "export.py:3")

@@ -44,7 +44,7 @@ func exportCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 			if *asJSON {
 				err = printJSON(out, m)
 			} else {
-				fmt.Fprintf(out, "wrote %d nodes, %d columns and %d flows to %s\n", m.Rows["nodes"], m.Rows["columns"], m.Rows["flows"], args[0])
+				fmt.Fprintf(out, "wrote %d nodes, %d columns and %d edges to %s\n", m.Rows["nodes"], m.Rows["columns"], m.Rows["flows"], args[0])
 				printDoubts(out, m.Complete, doubts)
 			}
 			if m.Complete {
@@ -63,7 +63,7 @@ func exportCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 func doubtsOfGraph(ctx context.Context, c client) []apiclient.Doubt {
 	r, err := apiclient.GraphDoubts(ctx, c.api())
 	if err != nil {
-		return []apiclient.Doubt{{Kind: "PENDING", Message: "what the graph lacks is not known: " + err.Error(), Remedy: "Export again."}}
+		return []apiclient.Doubt{{Kind: "PENDING", Message: "could not check for missing lineage: " + err.Error(), Remedy: "Export again."}}
 	}
 	return r.Overview.Doubts
 }

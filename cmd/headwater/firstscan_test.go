@@ -40,7 +40,7 @@ func TestAnswersAfterAFirstScan(t *testing.T) {
 		{"describe people", "analyses/compare.sql", "doubt: analyses"},
 		{"affected --drop people.born", "analyses/ages.sql", "doubt: analyses"},
 		{"affected --drop people.email", "breaks:", "analyses/ages.sql"},
-		{"explain people.mark", "in its SQL: mark = case when 1 > 0 then '--' end\n", "it is a source"},
+		{"explain people.mark", "in its SQL: mark = case when 1 > 0 then '--' end\n", "it is raw data"},
 		{"describe people.mark", "has no known input", "0 jobs and"},
 		{"tag starter", "rules", "would"},
 		{"search tag:pii type:view", "mini.people (view)", "raw.persons"},

@@ -27,7 +27,7 @@ type impactOptions struct {
 }
 
 // errChanges is returned if there are changes that --fail-on names.
-var errChanges = errors.New("changes that --fail-on refuses")
+var errChanges = errors.New("changes that match --fail-on")
 
 func impactCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
@@ -59,7 +59,7 @@ func impactCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 				return wrongFlags("--base is missing; for a change of one table or column, use `headwater affected`")
 			}
 			if *asJSON && isSet(f, "format") && o.format != "json" {
-				return wrongFlags("--json and --format exclude each other")
+				return wrongFlags("--json and --format cannot be combined")
 			} else if *asJSON {
 				o.format = "json"
 			}
@@ -67,7 +67,7 @@ func impactCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 				return err
 			}
 			if o.namespace == "" && isSet(f, "server") {
-				return errors.New("--server needs --namespace: the namespace that the tables of the repository have there, such as postgres://db:5432")
+				return errors.New("--server needs --namespace: the namespace of the repository's tables on that server, such as postgres://db:5432")
 			}
 			report, err := o.report(ctx, args, connect())
 			if err != nil {
@@ -131,7 +131,7 @@ func (o *impactOptions) report(ctx context.Context, paths []string, c client) (*
 		return nil, err
 	}
 	if !parted {
-		r.Gaps = append(r.Gaps, "this clone lacks the commit at which the branch left "+o.base+", so that later changes there count, too, in reverse; fetch the whole history")
+		r.Gaps = append(r.Gaps, "this clone lacks the commit where the branch diverged from "+o.base+", so later changes on that branch appear as if you had reverted them; fetch the full history")
 	}
 	if o.namespace == "" {
 		return r, nil
@@ -157,7 +157,7 @@ func (o *impactOptions) check() error {
 		return fmt.Errorf("--format: unknown format %q; use text, json, markdown or sarif", o.format)
 	}
 	if !slices.Contains([]string{"breaking", "any", "never"}, o.failOn) {
-		return fmt.Errorf("--fail-on: %q is none of breaking, any and never", o.failOn)
+		return fmt.Errorf("--fail-on: %q must be breaking, any or never", o.failOn)
 	}
 	return checkDialect(o.dialect)
 }

@@ -251,7 +251,7 @@ func (g *serverGraph) downstream(ctx context.Context, questions []question, ids 
 		list = append(list, (*downstreamAnswer)(&r.Impact))
 	}
 	if err := b.Send(ctx, g.api()); err != nil && strings.Contains(err.Error(), `field "impact"`) {
-		return nil, fmt.Errorf("the server is older than this command; upgrade it, or use the command of its version: %w", err)
+		return nil, fmt.Errorf("the server is older than this command; upgrade it, or use a matching version of the command: %w", err)
 	} else if err != nil {
 		return nil, err
 	}

@@ -54,7 +54,7 @@ func jobCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []strin
 					return fmt.Errorf("%s may be in a region that did not answer", strings.Join(names, " "))
 				}
 				if err == nil && r.Answer.ID == "" {
-					return fmt.Errorf("%w: no process is called %s", errNotFound, strings.Join(names, " "))
+					return fmt.Errorf("%w: no job is named %s", errNotFound, strings.Join(names, " "))
 				}
 				if err := a.show(err, jobSources(r.Answer)); err != nil || a.asJSON || r.Answer.Activity != "ENDED" {
 					return err

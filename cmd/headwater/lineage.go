@@ -39,9 +39,9 @@ func lineageCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []s
 		return func(ctx context.Context, args []string) error {
 			switch {
 			case *up && *down || *columns && *processes:
-				return wrongFlags("--up and --down exclude each other, and so do --columns and --processes")
+				return wrongFlags("--up and --down cannot be combined, and neither can --columns and --processes")
 			case *values && *kinds != "":
-				return wrongFlags("--values-only and --dependencies exclude each other")
+				return wrongFlags("--values-only and --dependencies cannot be combined")
 			}
 			args, err := connect().expand(ctx, args, nodePlace{count: 2, region: *region, asOf: *asOf})
 			if err != nil {
@@ -67,8 +67,8 @@ func lineageCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []s
 			// These questions have lists for answers, and not trees.
 			if sources := strings.TrimSuffix(strings.ToLower(*only), "s") == "source"; sources || *to != "" || !since.IsZero() {
 				if *kinds != "" || *showHidden || *atLeast != "" || *environments != "" || *activeOnly {
-					return wrongFlags("--only source, --to and --since take none of --dependencies, --show-hidden, --at-least, " +
-						"--active-only and --environment")
+					return wrongFlags("--only source, --to and --since cannot be combined with --dependencies, --show-hidden, " +
+						"--at-least, --active-only or --environment")
 				}
 				arguments := map[string]any{
 					"name": strings.Join(args, " "), "region": *region, "direction": direction, "values_only": *values, "only": commaList(*only),
@@ -234,13 +234,13 @@ func printTree(out io.Writer, a *apiclient.LineageAnswer) error {
 	}
 	printNotices(out, a)
 	if n := a.Hidden.Unimportant; n > 0 {
-		fmt.Fprintf(out, "hidden: %d by filters of the catalog; --show-hidden shows them\n", n)
+		fmt.Fprintf(out, "hidden: %d by Headwater catalog filters; --show-hidden shows them\n", n)
 	}
 	if t := a.Truncated; t.Reason != "" {
 		fmt.Fprintf(out, "truncated: %s\n", strings.ToLower(t.Reason))
-		fmt.Fprintln(out, "           The answer is not whole: raise --max, or ask about less.")
+		fmt.Fprintln(out, "           The answer is incomplete: raise --max, or narrow the query.")
 	} else if len(a.Edges) == 0 && len(a.Nodes) <= 1 && a.Doubts != nil {
-		fmt.Fprintln(out, "no flow of the kind that was asked for is known")
+		fmt.Fprintln(out, "no lineage of the requested kind is known")
 		fmt.Fprintf(out, examinedLine+"\n", "flows")
 	}
 	if a.Doubts == nil { // the server is of an earlier release
@@ -282,7 +282,7 @@ func deleteCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 		region := f.String("region", "", "`region` of the node, if the name exists in several regions")
 		return func(ctx context.Context, args []string) error {
 			if len(args) == 1 {
-				return wrongFlags("it needs the namespace too, which `headwater search` shows")
+				return wrongFlags("specify the namespace too, which `headwater search` shows")
 			}
 			if len(args) != 2 {
 				return errUsage

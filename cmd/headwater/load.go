@@ -48,7 +48,7 @@ func loadCommand(in io.Reader, out, log io.Writer) func(*flag.FlagSet) func(cont
 				return errUsage
 			}
 			if *settled && !*wait {
-				return wrongFlags("--settled waits, so it does not go with --wait=false")
+				return wrongFlags("--settled waits, so it cannot be combined with --wait=false")
 			}
 			if *preview && (*settled || isSet(f, "wait")) {
 				return wrongFlags("--preview stores nothing, so there is nothing to wait for")
@@ -154,7 +154,7 @@ func (r loadResult) String() string {
 		text += ", " + plural(r.IgnoredParts, "part") + " ignored"
 	}
 	if r.Deleted > 0 {
-		text += fmt.Sprintf(", %d that the project no longer has deleted", r.Deleted)
+		text += fmt.Sprintf(", %d deleted (no longer in the project)", r.Deleted)
 	}
 	if r.Receipt != "" {
 		text += ", receipt " + r.Receipt

@@ -83,7 +83,7 @@ func TestAgentAsksTheDemo(t *testing.T) {
 		want []string
 	}{
 		{`find "query": "revenue order"`, []string{"Matches:\n- hive://metastore.shop.example:9083 dws.order_revenue (table); owner: team:orders"}},
-		{`find "query": "revnue"`, []string{"Nothing matches all of this", "Similar names:\n- https://office.shop.example /revenue (page)"}},
+		{`find "query": "revnue"`, []string{"Nothing matches the whole query", "Similar names:\n- https://office.shop.example /revenue (page)"}},
 		{`find "tag": "pii", "kind": "column"`, []string{"newsletter/recipients.csv#email", "/account#Email"}},
 		{`find "tag": "pii", "query": "crm.users"`, []string{"Columns of crm.users with the tag:\n- ", "\n- email; tags: pii"}},
 		{`find "owner": "team:finance", "type": "dashboard"`, []string{"superset://bi.shop.example revenue (dashboard)"}},
@@ -99,9 +99,9 @@ func TestAgentAsksTheDemo(t *testing.T) {
 		{`lineage "name": "orders_daily.dws_order_revenue", "by": "datastore", "direction": "downstream"`,
 			[]string{"Downstream, 1 hop:\n- hive://metastore.shop.example:9083 dws.order_revenue (table)\n"}},
 		{`lineage "name": "catalog.products.list_price", "direction": "downstream", "only": ["page"]`,
-			[]string{"/products/{id}#Price (page column); by: catalog, storefront, web\n", "Perhaps downstream", "/checkout (page); only perhaps"}},
+			[]string{"/products/{id}#Price (page column); by: catalog, storefront, web\n", "Perhaps downstream", "/checkout (page); possibly connected"}},
 		{`explain_column "name": "Net revenue"`, []string{"daily_revenue#net_revenue = sum(r.net_amount)", "where r.channel <> 'TEST'", "fx/rates.csv#rate"}},
-		{`explain_column "name": "dws.order_revenue"`, []string{"error: ", "is no column"}},
+		{`explain_column "name": "dws.order_revenue"`, []string{"error: ", "is not a column"}},
 		{`impact "name": "crm.users.email"`, []string{"#email (table column) is dropped", "team:support (breaks 1", "/customers/{id} (page)"}},
 		{`root_cause "name": "cash_position", "symptom": "late"`, []string{"Likeliest cause: finance_nightly.dwd_settlements failed", "team:payments"}},
 		{`root_cause "name": "/revenue", "symptom": "wrong", "since": "7d"`, []string{"Likeliest cause: orders_daily.dws_order_revenue has new SQL"}},
@@ -238,10 +238,10 @@ func TestAgentLearnsOfTablesThatAreOnlyNamed(t *testing.T) {
 	url := serveForTest(t)
 	post(t, url, sqlTask("load", "create table sums as with idle as (select id from people) select total, 1 as one from lines"))
 	a := agentOverHTTP(t, url)
-	wantParts(t, a.ask(`lineage "name": "sums"`), "Upstream: 1 table.", "no data are known to flow from them: shop.public.people.")
+	wantParts(t, a.ask(`lineage "name": "sums"`), "Upstream: 1 table.", "not known to copy data from them: shop.public.people.")
 	wantParts(t, a.ask(`lineage "name": "people"`), "Downstream: nothing.", "not known to pass its data on: load.")
 	wantParts(t, a.ask(`impact "name": "people"`), "breaks 1 node and changes 0 more.\n")
-	wantParts(t, a.ask(`explain_column "name": "sums.one"`), "is made from no known column", "one = 1")
+	wantParts(t, a.ask(`explain_column "name": "sums.one"`), "has no known input columns", "one = 1")
 }
 
 func TestAgentReadsALongProjectOnce(t *testing.T) {
@@ -250,7 +250,7 @@ func TestAgentReadsALongProjectOnce(t *testing.T) {
 	post(t, url, copyEvent("first", "acme-warehouse.raw.orders", "acme-warehouse.mart.orders"))
 	post(t, url, copyEvent("second", "acme-warehouse.mart.orders", "finance-team.books.orders"))
 	a := agentOverHTTP(t, url)
-	wantParts(t, a.ask(`lineage "name": "raw.orders"`), "Names of two parts are in hive://m acme-warehouse.\n",
+	wantParts(t, a.ask(`lineage "name": "raw.orders"`), "Two-part names are in hive://m acme-warehouse.\n",
 		"\n- mart.orders (table)", "\n- hive://m finance-team.books.orders (table); from: mart.orders")
 }
 
@@ -274,5 +274,5 @@ func TestAgentLearnsOfTestsThatBreak(t *testing.T) {
 	url := serveForTest(t)
 	post(t, url, `{"dataStore": {"namespace": "hive://m", "name": "dw.days", "columns": [{"name": "day"}, {"name": "total"}],
 		"tests": [{"name": "has_day", "column": "day"}, {"name": "has_total", "column": "total"}, {"name": "no_gaps"}]}}`)
-	wantParts(t, agentOverHTTP(t, url).ask(`impact "name": "dw.days.day"`), "Its tests break too: has_day.", "may name it: no_gaps.")
+	wantParts(t, agentOverHTTP(t, url).ask(`impact "name": "dw.days.day"`), "Its tests break too: has_day.", "may reference it: no_gaps.")
 }

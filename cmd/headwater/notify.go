@@ -263,7 +263,7 @@ func (c *notifyCall) dryRun(ctx context.Context, args []string) (err error) {
 	if i := slices.IndexFunc(c.given, func(name string) bool { return slices.Contains(strings.Fields(ruleFlags), name) }); len(args) == 1 && i >= 0 {
 		n, err := apiclient.ResolveAt(ctx, c.Client, apiclient.NodeRef{Name: args[0], Region: c.region, Kind: strings.ToUpper(c.kind)}, time.Time{})
 		if err != nil {
-			return fmt.Errorf("the dry run of a saved rule does not take --%s, and it is no node: %v", c.given[i], err)
+			return fmt.Errorf("the dry run of a saved rule does not take --%s, and the argument is not a node: %v", c.given[i], err)
 		}
 		args = []string{n.Namespace, n.Name}
 	}

@@ -43,8 +43,8 @@ func checkQuality(t *testing.T, intakes [2]string, url string) {
 	// The DAG is no task. The score is 0.4 × (4/5 + 1/2) / 2 + 0.3 × 2/3 + 0.3 × 3/5.
 	const counts = "4 of 5 tasks have lineage, 1 of 2 assets have a source, 2 of 3 data stores are without doubt, 3 of 5 columns have a source."
 	eventually(t, "the report has all tasks", func() bool { return strings.Contains(csv("--kind all"), counts) })
-	wantParts(t, output(t, url, "report quality"), "Score: 64", "Delay p95: 1.", "Its tag lineage-incomplete has the cause", "It is written by ingest, but from no known input",
-		"It reports no input and no output", "It comes from shop.public.clean, but no flow is known by column", "No source is known for 1 of its 3 columns")
+	wantParts(t, output(t, url, "report quality"), "Score: 64", "Delay p95: 1.", "its tag lineage-incomplete for the cause", "It is written by ingest, but from no known input",
+		"It reports no input and no output", "It comes from shop.public.clean, but has no column-level lineage", "No source is known for 1 of its 3 columns")
 	wantParts(t, csv("--kind all --set assets=written"), "3 of 5 assets")
 	wantParts(t, output(t, url, "report quality --set accuracy-weight=0 --set coverage-weight=0"), "Score: 60")
 

@@ -118,14 +118,14 @@ func searchCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 		return func(ctx context.Context, args []string) error {
 			words := strings.TrimSpace(strings.Join(args, " "))
 			if words+*kind+*owner+*tag+*namespace == "" {
-				return wrongFlags("it needs words, or one of --type, --owner, --tag and --namespace")
+				return wrongFlags("specify search words, or one of --type, --owner, --tag and --namespace")
 			}
 			arguments := map[string]any{"query": words, "type": *kind, "owner": *owner, "tag": *tag, "namespace": *namespace}
 			switch {
 			case *order == "name" || *order == "" && f.Lookup("json").Value.String() == "true":
 				arguments["order"] = "name"
 			case *order != "" && *order != "relevance":
-				return wrongFlags("--order is relevance or name")
+				return wrongFlags("--order must be relevance or name")
 			}
 			return ask(ctx, toolCall{"find", arguments, []string{"search"}})
 		}

@@ -34,9 +34,9 @@ func readsCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []str
 			case len(args) == 2:
 				of = apiclient.NodeRef{Namespace: args[0], Name: args[1], Region: *region, Kind: "DATASTORE"}
 			case len(args) == 0 && *user == "" && *tag != "":
-				return errors.New("--tag narrows the reads of a --user or of a table, and needs one of them")
+				return errors.New("--tag requires --user or a table name")
 			case len(args) == 0 && *user == "":
-				return wrongFlags("it needs the name of a table, or --user")
+				return wrongFlags("specify a table name or --user")
 			case len(args) != 0:
 				return errUsage
 			}

@@ -57,7 +57,7 @@ func reportCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context,
 			case len(args) > 1:
 				return errUsage
 			case *asJSON && *asCSV:
-				return wrongFlags("--json and --csv exclude each other")
+				return wrongFlags("--json and --csv cannot be combined")
 			case *first < 0 || *maxAge < 0:
 				return wrongFlags("--max and --max-age can't be negative")
 			case len(args) == 0 && (*check || *asCSV):

@@ -177,7 +177,7 @@ func (r *reportAnswer) printCaveats(out io.Writer) {
 		fmt.Fprintln(out, "note:", escapeControls(note))
 	}
 	if age := time.Duration(r.AgeSeconds) * time.Second; age >= oldReport {
-		fmt.Fprintf(out, "note: this is the graph of %s ago; --max-age waits for a newer result\n", age)
+		fmt.Fprintf(out, "note: this result was computed %s ago; --max-age waits for a newer result\n", age)
 	}
 	if r.OmittedCount > 0 {
 		fmt.Fprintf(out, "incomplete: %s too many to be listed\n", plural(r.OmittedCount, "row"))

@@ -182,7 +182,7 @@ func switchCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 				return err
 			}
 			if !known {
-				return flags.finish(out, r, plan, "the server does not know the columns of "+name+", so the map is not checked against them")
+				return flags.finish(out, r, plan, "the server does not know the columns of "+name+", so the column mapping was not checked")
 			}
 			return flags.finish(out, r, plan)
 		}

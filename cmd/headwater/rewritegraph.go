@@ -130,7 +130,7 @@ func (r *chainReader) readers(ctx context.Context, table *rewrite.Table) (found 
 		r.lacks("region %s did not answer: %s", gap.Region, gap.Reason)
 	}
 	if data.Lineage.Truncated.Reason != "" {
-		r.lacks("the server cut the list of what reads %s", table.Name)
+		r.lacks("the server truncated the list of readers of %s", table.Name)
 	}
 	for _, d := range data.Lineage.Doubts {
 		if d.Kind != "DEPTH" && !d.IsIncomplete() && !slices.Contains(r.doubts, d.Message) { // it is asked one hop at a time

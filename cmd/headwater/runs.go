@@ -53,7 +53,7 @@ func (r *runsReport) print(out io.Writer) error {
 	case r.Due != nil:
 		fmt.Fprintf(out, "%s is due at %s: %s\n", shortName(r.Node), r.Due.Time.Format(time.RFC3339), escapeControls(r.Due.Why))
 	case len(r.Runs)+len(r.Writes) == 0:
-		fmt.Fprintf(out, "%s: no runs or writes were reported within the retention\n", shortName(r.Node))
+		fmt.Fprintf(out, "%s: no runs or writes were reported within the retention period\n", shortName(r.Node))
 	default:
 		fmt.Fprintf(out, "%s: it is not known when it is due\n", shortName(r.Node))
 	}
@@ -99,7 +99,7 @@ func (r *runsReport) print(out io.Writer) error {
 		fmt.Fprintf(out, "%d of %s passed when they last ran\n", passed, plural(len(r.Tests), "test"))
 	}
 	if r.Next != "" {
-		fmt.Fprintf(out, "older ones follow with --at %s\n", r.Next)
+		fmt.Fprintf(out, "to see older entries, use --at %s\n", r.Next)
 	}
 	printCoverage(out, r.Complete, r.Gaps, r.Doubts)
 	return err

@@ -93,17 +93,17 @@ func scanCommand(out, log io.Writer) func(*flag.FlagSet) func(context.Context, [
 			case len(args) > 1 && o.Name != "":
 				return errors.New("--name needs a single source")
 			case isSet(f, "server") && (isSet(f, "listen") || isSet(f, "data")):
-				return errors.New("--listen and --data are for serving the result, which --server sends instead")
+				return errors.New("--listen and --data start a local server, so they cannot be combined with --server")
 			case isSet(f, "html") && (isSet(f, "server") || isSet(f, "listen") || isSet(f, "data") || o.dryRun):
-				return wrongFlags("--html writes files, so it does not go with --server, --listen, --data or --dry-run")
+				return wrongFlags("--html writes files, so it cannot be combined with --server, --listen, --data or --dry-run")
 			case *preview && (!isSet(f, "server") || o.dryRun || o.settled):
-				return wrongFlags("--preview needs --server, and does not go with --dry-run or --settled")
+				return wrongFlags("--preview needs --server, and cannot be combined with --dry-run or --settled")
 			case isSet(f, "settled") && o.dryRun:
 				return wrongFlags("--dry-run stores nothing, so --settled has nothing to wait for")
 			case isSet(f, "settled") && !isSet(f, "server"):
 				return wrongFlags("--settled needs --server; without that, a scan always waits until its result has settled")
 			case isSet(f, "html") && o.html == "":
-				return wrongFlags("--html needs a folder")
+				return wrongFlags("--html needs a directory")
 			case o.html != "":
 				if err := site.Check(o.html); err != nil {
 					return err

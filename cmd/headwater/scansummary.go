@@ -65,7 +65,7 @@ func writeCounts(line func(format string, args ...any), name string, l *ingest.L
 	c := &l.Counts
 	line("%s", name)
 	if c.Files > 0 {
-		line("  files     %d of %d read%s", c.Used, c.Files, breakdown("; not ", c.Skipped, ""))
+		line("  files     %d of %d read%s", c.Used, c.Files, breakdown("; skipped ", c.Skipped, ""))
 	}
 	tasks := 0
 	for _, n := range c.Tasks {
@@ -75,11 +75,11 @@ func writeCounts(line func(format string, args ...any), name string, l *ingest.L
 	if all := c.Written + c.Missed; all == 0 {
 		line("  tables    %d", c.Tables)
 	} else {
-		are := "are"
+		kind := "output"
 		if c.Missed > 0 {
-			are = "are or may be"
+			kind = "known or possible output"
 		}
-		line("  tables    %d; %d of the %d that %s written have sources and no doubt (%d%%)", c.Tables, c.Whole, all, are, percent(int64(c.Whole), int64(all)))
+		line("  tables    %d; %d of %d %s tables have lineage with no doubts (%d%%)", c.Tables, c.Whole, all, kind, percent(int64(c.Whole), int64(all)))
 	}
 	if lacking := lackingTables(c); lacking != "" {
 		line("            %s", lacking)
@@ -89,12 +89,12 @@ func writeCounts(line func(format string, args ...any), name string, l *ingest.L
 	if doubted := c.Missed + max(0, c.Sourced-c.Whole); c.Columns > 0 && doubted > 0 {
 		all := int64(c.Written + c.Missed)
 		share := percent(int64(c.Traced)*(all-int64(doubted)), int64(c.Columns)*all)
-		line("  columns   %d of the %d that are known have lineage (about %d%% of all, without a doubt)", c.Traced, c.Columns, share)
+		line("  columns   %d of %d known output columns have lineage (an estimated %d%% of all have lineage with no doubts)", c.Traced, c.Columns, share)
 	} else if c.Columns > 0 {
-		line("  columns   %d of the %d in these have lineage (%d%%)", c.Traced, c.Columns, percent(int64(c.Traced), int64(c.Columns)))
+		line("  columns   %d of %d output columns have lineage (%d%%)", c.Traced, c.Columns, percent(int64(c.Traced), int64(c.Columns)))
 	}
 	if c.Opaque > 0 {
-		line("            the columns of %d written tables are not known", c.Opaque)
+		line("            the column list is unknown for %d of the output tables", c.Opaque)
 	}
 	if len(l.Problems) > 0 {
 		line("  problems  %d", len(l.Problems))
@@ -106,10 +106,10 @@ func writeCounts(line func(format string, args ...any), name string, l *ingest.L
 func adviceFor(l *ingest.Listing) []string {
 	advice, c := l.Advice, &l.Counts
 	if len(advice) == 0 && len(l.Problems) > 0 && c.Files == 0 { // only folders have advice of their own
-		advice = []string{"Look at what was not understood, and declare its flows with headwater declare"}
+		advice = []string{"Review the problems, and add the missing lineage with headwater declare"}
 	}
 	if len(advice) == 0 && c.Whole < c.Written {
-		advice = []string{"See which tables lack a source with headwater report quality"}
+		advice = []string{"To see which tables have no upstream lineage, run headwater report quality"}
 	}
 	return advice
 }
@@ -168,8 +168,8 @@ func lackingTables(c *ingest.Counts) string {
 		count int
 		what  string
 	}{
-		{c.Missed, "in what was not read, or without a known name"}, {c.Written - c.Whole - c.Split, "without a source or only partly understood"},
-		{c.Split, "probably under two names"},
+		{c.Missed, "written by code that was not analyzed, or with an unknown name"}, {c.Written - c.Whole - c.Split, "with missing or incomplete lineage"},
+		{c.Split, "probably recorded under two names"},
 	} {
 		if part.count > 0 {
 			parts = append(parts, fmt.Sprintf("%d %s", part.count, part.what))

@@ -23,7 +23,7 @@ type unsettledError struct{ error }
 // waitSettled asks a server until it has settled or ctx ends, and prints the settled position of each region. Each
 // new reason for waiting goes to log.
 func waitSettled(ctx context.Context, c client, out, log io.Writer) error {
-	last := errors.New("the graph has not settled in time")
+	last := errors.New("timed out waiting for the server to process all events")
 	for {
 		positions, err := askSettled(ctx, c)
 		if err == nil {
@@ -81,7 +81,7 @@ func askSettled(ctx context.Context, c client) (positions []string, _ error) {
 	case response.StatusCode == http.StatusGatewayTimeout:
 		return nil, unsettledError{errors.New(answer.Errors[0].Message)}
 	case response.StatusCode == http.StatusUnprocessableEntity:
-		return nil, errors.New("the server is of a release that can't wait until events have settled; upgrade it")
+		return nil, errors.New("the server's release is too old to support --settled; upgrade it")
 	case len(answer.Errors) > 0:
 		return nil, errors.New(answer.Errors[0].Message)
 	}

@@ -30,13 +30,13 @@ func sqlChain(ctx context.Context, c client, out io.Writer, namespace, name stri
 		w.lines(s.Sql + ";")
 	}
 	if len(a.SqlChain.Steps) == 0 {
-		w.line("-- no task on the way is known by its SQL")
+		w.line("-- no SQL is known for any job in this lineage")
 	}
 	for _, g := range a.SqlChain.Gaps {
 		w.line("-- region %s could not be asked: %s", g.Region, g.Reason)
 	}
 	if !a.SqlChain.Complete && len(a.SqlChain.Gaps) == 0 {
-		w.line("-- cut: --depth and the server's limits allow no more")
+		w.line("-- cut: reached --depth or a server limit")
 	}
 	for _, line := range doubtLines(a.SqlChain.Complete, a.SqlChain.Doubts) {
 		w.line("-- %s", line)

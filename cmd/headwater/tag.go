@@ -43,7 +43,7 @@ var tagVerbs = map[string]struct {
 	"show":        {1, 2, "region process limit", (*tagCall).show},
 	"set":         {2, 3, "region process why", declareTag("DECLARE", "tagged")},
 	"stop":        {2, 3, "region process why", declareTag("REMOVE", "made an exception for")},
-	"unset":       {2, 3, "region process", declareTag("WITHDRAW", "took back what editors declared of the tag for")},
+	"unset":       {2, 3, "region process", declareTag("WITHDRAW", "removed the manual tag setting for")},
 	"list":        {0, 0, "", (*tagCall).list},
 	"define":      {1, 1, "level stays why", (*tagCall).define},
 	"undefine":    {1, 1, "", (*tagCall).undefine},

@@ -44,7 +44,8 @@ func (s *tagSuggestions) print(out io.Writer) error {
 	for _, command := range slices.Sorted(maps.Values(commands)) {
 		fmt.Fprintln(out, command)
 	}
-	fmt.Fprintf(out, "%d guessed from names and descriptions; nothing was changed, so run the lines that are right\n",
+	fmt.Fprintf(out,
+		"%d guessed from names and descriptions; nothing was changed, so run the commands that you agree with\n",
 		len(commands))
 	if s.TotalCount > len(s.Matches) {
 		fmt.Fprintf(out, "only %d of %d matches were examined; raise --max\n", len(s.Matches), s.TotalCount)

@@ -101,7 +101,7 @@ func retractCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []s
 			case err != nil:
 				return err
 			case since.IsZero():
-				return wrongFlags("--since is required: the time from which the reports arrived, such as 2h")
+				return wrongFlags("--since is required: how far back to undo reported lineage, such as 2h")
 			}
 			if source+token+o.namespace == "" {
 				o.firstStep = "select a --source, --token-name or --namespace, and "

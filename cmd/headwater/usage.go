@@ -106,7 +106,7 @@ type viewsReport apiclient.ViewUsageAnswer
 func (r *viewsReport) print(out io.Writer) error {
 	defer printCoverage(out, r.Complete, r.Gaps, r.Doubts)
 	if len(r.Views) == 0 {
-		fmt.Fprintf(out, "no log %s says that a materialized view was chosen\n", sinceDay(r.From))
+		fmt.Fprintf(out, "no log %s shows a query served by a materialized view\n", sinceDay(r.From))
 	}
 	var rows [][]any
 	for _, v := range r.Views {
@@ -119,7 +119,7 @@ type checkReport apiclient.LineageCheckAnswer
 
 func (r *checkReport) print(out io.Writer) error {
 	defer printCoverage(out, r.Complete, r.Gaps, r.Doubts)
-	fmt.Fprintf(out, "%d jobs compared %s: %d disagreements; %d folders belong to no known table\n",
+	fmt.Fprintf(out, "%d jobs compared %s: %d disagreements; %d directories belong to no known table\n",
 		r.Jobs, sinceDay(r.From), len(r.Disagreements), r.UnknownFolders)
 	var rows [][]any
 	for _, d := range r.Disagreements {

@@ -206,7 +206,7 @@ func TestSnowflake(t *testing.T) {
 	wantParts(t, ofState, "SHOP.DW.HIDDEN#", "SHOP.DW.WILD#")
 	lacksParts(t, ofState, "SCRATCH", "SHOP.DW.ODD#")
 	drift := output(t, url, "report drift --kind other-lineage")
-	wantParts(t, drift, "The engine gives x of SHOP.DW.ODD other sources")
+	wantParts(t, drift, "disagree about the lineage of x of SHOP.DW.ODD")
 	lacksParts(t, drift, "TOTALS", "COUNTS")
 	wantParts(t, output(t, url, "report cost"), "Total cost: 15") // five statements of a quarter of an hour at 4 credits of 3, one of them joined
 

@@ -28,13 +28,13 @@ func whyCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []strin
 				return err
 			}
 			if len(args) == 0 {
-				return wrongFlags("it needs the name of a node; `headwater incidents` lists all that is wrong now")
+				return wrongFlags("specify a node name; `headwater incidents` lists all current problems")
 			}
 			if len(args) != 2 {
 				return errUsage
 			}
 			if *late && *wrong {
-				return errors.New("--late and --wrong exclude each other; without them, both are looked for")
+				return errors.New("--late and --wrong cannot be combined; omit them to check for both")
 			}
 			var symptom string
 			if *late {

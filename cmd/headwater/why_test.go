@@ -130,7 +130,7 @@ func TestWhyAndRunsCommands(t *testing.T) {
 		"why hive://m db.b --at 20h":  {"db.b: no failed or missing run"},
 		"why hive://m db.b --limit 1": {"incomplete"},
 		"why hive://m db.b --json":    {`"kind": "FAILED_RUN"`},
-		"runs etl load --first 2":     {"load is due at", "as learnt from the last 4 times", "FAILED_RUN: failed at", "COMPLETE", "2.5", "older ones follow with --at"},
+		"runs etl load --first 2":     {"load is due at", "as learnt from the last 4 times", "FAILED_RUN: failed at", "COMPLETE", "2.5", "to see older entries, use --at"},
 		"runs etl load --ids":         {"RUN  "},
 		"run-lineage etl load":        {"load, run ", ": FAIL", "Outputs:\n  db.b"},
 		"runs hive://m db.b":          {"LATE_PARTITION", yesterday},

@@ -60,7 +60,7 @@ func (a *answer) setPage(p Paging) (err error) {
 		return fmt.Errorf("budget: must be %d to %d", minBudget, maxBudget)
 	}
 	if a.skip, err = strconv.Atoi(cmp.Or(p.Cursor, "0")); err != nil || a.skip < 0 || a.skip > maxSkip {
-		return errors.New("cursor: not one that an answer ended with")
+		return errors.New("cursor: not a cursor from a previous answer")
 	}
 	return nil
 }
@@ -154,7 +154,7 @@ func (a *answer) String() string {
 		}
 		fmt.Fprintf(&list, "\n\nNot listed: %s more (%s).", more, clip(sections, restTokens/2))
 		if next > from && next <= maxSkip {
-			fmt.Fprintf(&list, " To go on, call again with cursor=%q.", strconv.Itoa(next))
+			fmt.Fprintf(&list, " To continue, call again with cursor=%q.", strconv.Itoa(next))
 		}
 	}
 	return result + "\n" + state + "." + notes + list.String()

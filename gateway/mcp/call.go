@@ -74,7 +74,7 @@ func (c *call) cover(complete bool, gaps []apiclient.Gap, truncated apiclient.Tr
 	case truncated.Reason == "DEADLINE":
 		c.lacks(timeLimit)
 	case truncated.Reason != "", !complete && len(gaps) == 0:
-		c.lacks("a limit of size was reached, so counts are lower bounds")
+		c.lacks("a size limit was reached, so counts are lower bounds")
 	}
 }
 

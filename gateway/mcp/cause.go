@@ -62,7 +62,7 @@ func rootCause(ctx context.Context, c *call, in causeArguments) error {
 	}
 	among := fmt.Sprintf("among %s at and upstream of %s", plural(found.Examined, "node"), typed(root))
 	if len(found.Suspects) == 0 {
-		c.result = "No suspect " + among + ". Only runs, tests and changes that were reported can be suspects."
+		c.result = "No suspect " + among + ". Only reported runs, tests and changes were checked."
 		return nil
 	}
 	first := found.Suspects[0].Cause

@@ -37,9 +37,9 @@ func changes(ctx context.Context, c *call, in changesArguments) error {
 	if err := addOwnChanges(ctx, c, root, of, since); err != nil {
 		return err
 	}
-	c.result = fmt.Sprintf("Since %s: %s of SQL or schemas that can alter the data of %s, and %s in its own columns, owners, flows and texts.",
+	c.result = fmt.Sprintf("Since %s: %s to SQL or schemas that can affect the data in %s, and %s in its own columns, owners, edges and descriptions.",
 		formatTime(since), plural(edits, "change"), typed(root), plural(len(c.items)-edits, "difference"))
-	c.note("This compares that time with now. It lacks what was undone since, and the changes of tables upstream that did not exist then.")
+	c.note("This compares that time with now. It omits changes that were reverted, and changes to upstream tables that did not exist then.")
 	return nil
 }
 
@@ -71,18 +71,18 @@ func addOwnChanges(ctx context.Context, c *call, root node, of apiclient.NodeRef
 	// What is missing would look like a change.
 	if len(now.Gaps)+len(then.Gaps) > 0 {
 		c.coverGaps(false, append(now.Gaps, then.Gaps...))
-		c.lacks("its own columns and flows were not compared")
+		c.lacks("its own columns and edges were not compared")
 		return nil
 	}
 	if !now.Complete || !then.Complete {
 		now.Nodes, then.Nodes = nil, nil
-		c.lacks("it has too many flows to compare them")
+		c.lacks("it has too many edges to compare")
 	}
 	has, had := now.features(), then.features()
 	if len(had) == 0 && then.Complete {
 		c.note("Nothing was known about it at that time.")
 	} else if now.Root.SQL != then.Root.SQL {
-		c.add("Changed", "the text of its SQL; describe has the new one")
+		c.add("Changed", "its SQL text; use describe to see the new SQL")
 	}
 	for _, d := range []struct {
 		section  string

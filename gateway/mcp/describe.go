@@ -45,7 +45,7 @@ func describe(ctx context.Context, c *call, in describeArguments) error {
 	case root.Type == "Process":
 		c.result += fmt.Sprintf("reads %s and writes %s.", plural(len(d.Reads), "data store"), number(len(d.Writes)))
 		if len(d.Reads)+len(d.Writes) == 0 {
-			c.result += " If it is a DAG or an application, its lineage is that of its tasks."
+			c.result += " If it is a DAG or an application, see its tasks for lineage."
 		}
 	case root.Type == "DataStore":
 		c.result += "has " + plural(d.Columns.TotalCount, "known column") + ", "
@@ -130,7 +130,7 @@ func (d *description) addFacts(c *call) {
 		}
 	}
 	if len(d.Unresolved) > 0 {
-		c.lacks("not all of its SQL was understood: %s", enumerate(d.Unresolved))
+		c.lacks("some of its SQL could not be analyzed: %s", enumerate(d.Unresolved))
 	}
 	if d.Provisional {
 		c.note("Its lineage is provisional: the run that reported it has not completed.")

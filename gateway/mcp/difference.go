@@ -35,12 +35,12 @@ func listDifference(ctx context.Context, c *call, root node, v apiclient.GraphQu
 	if !now.Complete || !then.Complete {
 		c.cover(now.Complete, now.Gaps, now.Truncated)
 		c.cover(then.Complete, then.Gaps, then.Truncated)
-		c.result = "The lineage of " + typed(root) + " could not be read as a whole, so it was not compared. A depth or a direction makes it smaller."
+		c.result = "The lineage of " + typed(root) + " could not be read completely, so it was not compared. Set a depth or a direction to narrow it."
 		return nil
 	}
 	has, had := now.flows(), then.flows()
 	if len(had) == 0 && len(has) > 0 {
-		c.note("It had no flows at that time, or that is before the history that the server keeps.")
+		c.note("It had no lineage at that time, or the server's history does not go back that far.")
 	}
 	all := maps.Clone(has)
 	maps.Copy(all, had)
@@ -61,7 +61,7 @@ func listDifference(ctx context.Context, c *call, root node, v apiclient.GraphQu
 			c.add(section, text)
 		}
 	}
-	c.result = fmt.Sprintf("Flows in the lineage of %s since %s: %d gone, %d changed, %d new.", typed(root), formatTime(since),
+	c.result = fmt.Sprintf("Edges in the lineage of %s since %s: %d gone, %d changed, %d new.", typed(root), formatTime(since),
 		len(lists["Gone"]), len(lists["Changed"]), len(lists["New"]))
 
 	// A flow has only the outermost expression, so it stays the same if a filter or a formula in a subquery changes.
@@ -72,7 +72,7 @@ func listDifference(ctx context.Context, c *call, root node, v apiclient.GraphQu
 	flows := len(c.items)
 	err = addEdits(ctx, c, v.Of, since)
 	if edits := len(c.items) - flows; edits > 0 {
-		c.result += " " + plural(edits, "change") + " of SQL or schemas, at any depth, can alter its data."
+		c.result += " " + plural(edits, "change") + " to SQL or schemas, at any depth, can affect its data."
 	}
 	return err
 }

@@ -23,7 +23,7 @@ func isSources(only []string) bool {
 // listSources answers with the nodes upstream into which nothing flows.
 func listSources(ctx context.Context, c *call, root node, v apiclient.GraphQuery) error {
 	if v.Direction == "DOWNSTREAM" || v.Depth != allHops {
-		return errors.New("only: the sources are at the far end upstream, so they take neither a depth nor the direction downstream")
+		return errors.New("only: source searches all the way upstream, so it cannot be combined with a depth or the downstream direction")
 	}
 	v.Direction = "UPSTREAM"
 	g, err := c.readGraph(ctx, apiclient.NodesAndEdges, v, maxWhole, "")
@@ -55,18 +55,18 @@ func listSources(ctx context.Context, c *call, root node, v apiclient.GraphQuery
 		default:
 			doubt := ""
 			if root.Type == "Column" && v.Granularity == "COLUMN" && !certain[n.Node.ID] {
-				doubt = "only perhaps: not known by column"
+				doubt = "possibly connected: only table-level lineage is known"
 			}
 			nouns.add(noun(n.Node), 1)
 			c.add("Sources", sentences(c.listed(n.Node), plural(n.Upstream, "hop")+" up", doubt))
 		}
 	}
 	if root.Type == "Column" && v.Dependencies == nil && len(g.Edges) > 0 {
-		c.note("These include what only joins, filters, groups or sorts its rows. Ask for values only to see what it is computed from.")
+		c.note("These include columns that are only used to join, filter, group or sort its rows. Ask for values only to see what it is computed from.")
 	}
-	c.result = fmt.Sprintf("Sources of %s, into which nothing is known to flow: %s.", typed(root), nouns.nouns())
+	c.result = fmt.Sprintf("Sources of %s (with nothing known further upstream): %s.", typed(root), nouns.nouns())
 	if len(g.Edges) == 0 {
-		c.result = "Nothing is known to flow into " + typed(root) + "."
+		c.result = "No upstream lineage is known for " + typed(root) + "."
 	}
 	return nil
 }

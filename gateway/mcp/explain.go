@@ -30,7 +30,7 @@ func explainColumn(ctx context.Context, c *call, in explainArguments) error {
 		}
 	}
 	if root.Type != "Column" {
-		return fmt.Errorf("%s is no column; write NAME#COLUMN, with one of the columns that describe lists", typed(root))
+		return fmt.Errorf("%s is not a column; write NAME#COLUMN, with one of the columns that describe lists", typed(root))
 	}
 	v := apiclient.GraphQuery{Of: of, Direction: "UPSTREAM", Granularity: "COLUMN", Depth: allHops, Dependencies: apiclient.ValueKinds}
 	g, err := c.readGraph(ctx, apiclient.NodesAndEdges, v, maxExplained, "")
@@ -67,20 +67,20 @@ func explainColumn(ctx context.Context, c *call, in explainArguments) error {
 		case len(edges) > 0:
 			addStep(c, n.Node, edges, nodes, steps)
 		case !g.cut() && len(formulas) > 0:
-			c.add(stepsSection, sentences(c.named(n.Node)+" is made from no known column", "by: "+short(steps[0].Process)), formulas...)
+			c.add(stepsSection, sentences(c.named(n.Node)+" has no known input columns", "by: "+short(steps[0].Process)), formulas...)
 		case n.Upstream > 0 && !g.cut():
 			sources = append(sources, c.brief(n.Node))
 		}
 	}
 	if len(c.items) == 0 {
-		c.result = "No column is known to flow into " + typed(root) + ": it is a source, a constant, a count of rows, or its job reports no columns."
+		c.result = "No upstream column is known for " + typed(root) + ": it is raw data, a constant or a row count, or its job reports no column-level lineage."
 	} else {
 		slices.Sort(sources)
 		c.result = sentences(fmt.Sprintf("%s is computed in %s", typed(root), plural(len(c.items), "step")),
-			labelled("it begins at these columns, into which no other is known to flow", enumerate(slices.Compact(sources)))) + "."
+			labelled("its furthest known upstream columns are", enumerate(slices.Compact(sources)))) + "."
 	}
 	if perhaps = slices.DeleteFunc(perhaps, func(name string) bool { return name == c.brief(node{Namespace: root.Namespace, Name: root.Name}) }); len(perhaps) > 0 {
-		c.note("Some steps are only known by table. By way of these it may also depend on: %s.", enumerate(perhaps))
+		c.note("Some steps have only table-level lineage. Through those steps, it may also depend on: %s.", enumerate(perhaps))
 	}
 	addConditions(c, withSQL)
 	addSQL(c, withSQL)

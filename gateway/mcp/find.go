@@ -103,7 +103,7 @@ func find(ctx context.Context, c *call, in findArguments) error {
 		}
 	}
 	if len(strings.Fields(in.Query)) > maxWords {
-		c.lacks("a query of more than %d words only finds names that contain it as it is", maxWords)
+		c.lacks("a query of more than %d words only finds names that contain the exact phrase", maxWords)
 	}
 	namesakes := map[string]string{}
 	for i, e := range s.Edges {
@@ -112,7 +112,7 @@ func find(ctx context.Context, c *call, in findArguments) error {
 		}
 	}
 	if len(namesakes) > 0 {
-		c.note("Columns of one name are listed once. Search with the type column for all of them.")
+		c.note("Columns with the same name are listed once. To see them all, set the search type to column.")
 	}
 	list := func(section string, nodes []node) {
 		for _, n := range nodes {
@@ -123,23 +123,23 @@ func find(ctx context.Context, c *call, in findArguments) error {
 	list("Matches", s.Nodes)
 	list("Similar names", s.Similar)
 	if s.Indexing {
-		c.lacks("the index of words is being updated; names that contain the query as it is are all found")
+		c.lacks("the search index is being updated; only matches of the exact text in names are complete")
 	}
 	switch found := len(s.Nodes); {
 	case found == 0 && len(s.Similar) > 0:
-		c.result = "Nothing matches all of this, but some names are similar."
+		c.result = "Nothing matches the whole query, but some names are similar."
 	case found == 0 && len(c.items) > 0:
 		c.result = "No name matches, but the data store with this name has columns with the tag."
 	case found == 0:
 		c.result = "Nothing matches."
 	case s.TotalCount != nil:
-		c.result = fmt.Sprintf("Found %s, the best first.", plural(*s.TotalCount, "node"))
+		c.result = fmt.Sprintf("Found %s, best match first.", plural(*s.TotalCount, "node"))
 		c.unlisted.add("Matches", *s.TotalCount-found)
 	case s.PageInfo.HasNextPage, len(namesakes) > 0 && !s.Indexing:
-		c.result = fmt.Sprintf("Found more than %s, the best first.", plural(found, "node"))
+		c.result = fmt.Sprintf("Found more than %s, best match first.", plural(found, "node"))
 		c.lacks("the matches were not all counted; narrow the search")
 	default:
-		c.result = fmt.Sprintf("Found %s, the best first.", plural(found, "node"))
+		c.result = fmt.Sprintf("Found %s, best match first.", plural(found, "node"))
 	}
 	return nil
 }
@@ -149,7 +149,7 @@ func find(ctx context.Context, c *call, in findArguments) error {
 func addTaggedColumns(ctx context.Context, c *call, in findArguments) error {
 	store, err := apiclient.ResolveAt(ctx, c.api, apiclient.NodeRef{Name: in.Query, Kind: "DATASTORE"}, time.Time{})
 	if err != nil { // the query is no name, or that of several
-		c.note("A column is only found if its own name or description has one of the words. For all with the tag in a table, give its name.")
+		c.note("A column is only found if its own name or description has one of the words. To list all of a table's columns with the tag, search for the table name.")
 		return nil
 	}
 	data, err := apiclient.Describe(ctx, c.api, apiclient.NodeRef{ID: store.ID})

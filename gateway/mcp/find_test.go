@@ -46,11 +46,11 @@ func TestFindSaysHowCompleteItsListIs(t *testing.T) {
 		`"nodes": []`:                   {"Nothing matches.", true, 0},
 		`"nodes": [], "indexing": true`: {"Nothing matches.", false, 0},
 		`"similar": ` + twoTables: {
-			"Nothing matches all of this, but some names are similar.", true, 1,
+			"Nothing matches the whole query, but some names are similar.", true, 1,
 		},
-		`"totalCount": 40, "nodes": ` + twoTables: {"Found 40 nodes, the best first.", true, 39},
+		`"totalCount": 40, "nodes": ` + twoTables: {"Found 40 nodes, best match first.", true, 39},
 		`"pageInfo": {"hasNextPage": true}, "nodes": ` + twoTables: {
-			"Found more than 2 nodes, the best first.", false, 1,
+			"Found more than 2 nodes, best match first.", false, 1,
 		},
 	} {
 		q := answering(t, map[string]string{"Find": searchResult(members)}, nil)

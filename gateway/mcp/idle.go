@@ -32,7 +32,7 @@ func noteIdleUses(ctx context.Context, c *call, g *graph, v apiclient.GraphQuery
 	slices.Sort(inputs)
 	slices.Sort(readers)
 	if len(inputs) > 0 && v.Direction != "DOWNSTREAM" {
-		c.note("Its job also reads these, but no data are known to flow from them: %s.", enumerate(slices.Compact(inputs)))
+		c.note("Its job also reads these, but is not known to copy data from them: %s.", enumerate(slices.Compact(inputs)))
 	}
 	if len(readers) > 0 && v.Direction != "UPSTREAM" {
 		c.note("These jobs also read it, but are not known to pass its data on: %s.", enumerate(readers))

@@ -71,7 +71,7 @@ func impact(ctx context.Context, c *call, in impactArguments) error {
 		c.result += fmt.Sprintf(" In doubt: %s of these.", number(doubts))
 	}
 	if owners := ownersToTell(all); len(owners) > 0 {
-		c.note("Owners to tell: %s.", strings.Join(owners, ", "))
+		c.note("Owners to notify: %s.", strings.Join(owners, ", "))
 	}
 	for _, a := range listed.Affected {
 		var columns []string
@@ -107,7 +107,7 @@ func impact(ctx context.Context, c *call, in impactArguments) error {
 		c.note("Its tests break too: %s.", enumerate(broken))
 	}
 	if len(doubted) > 0 {
-		c.note("These tests may name it: %s.", enumerate(doubted))
+		c.note("These tests may reference it: %s.", enumerate(doubted))
 	}
 	return nil
 }

@@ -46,7 +46,7 @@ func addIncidents(ctx context.Context, c *call) error {
 		c.add(section, typed(in.Cause.Node)+": "+findingText(in.Cause), lines...)
 	}
 	if len(all.Nodes) > maxWithDependents {
-		c.note("Only the first %d have what is downstream of them. For another, ask for its lineage.", maxWithDependents)
+		c.note("Only the first %d show their downstream impact. For the others, query their lineage.", maxWithDependents)
 	}
 	c.unlisted.add(section, min(all.TotalCount, maxIncidents)-len(all.Nodes))
 	if all.TotalCount > maxIncidents {
@@ -59,7 +59,7 @@ func addIncidents(ctx context.Context, c *call) error {
 	case unknown || !all.Complete:
 		sentence = "No incident is known, but not all jobs could be checked."
 	default:
-		sentence = "Nothing fails or is late now."
+		sentence = "Nothing is failing or late right now."
 	}
 	c.result = strings.TrimSpace(c.result + " " + sentence)
 	return nil

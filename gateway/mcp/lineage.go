@@ -89,7 +89,7 @@ func (in *lineageArguments) query(ctx context.Context, c *call, root node, of ap
 		return v, errors.New("depth: must be 1 or more")
 	}
 	if in.To != "" && (len(in.Only) > 0 || in.Since != "") || isSources(in.Only) && (len(in.Only) > 1 || in.Since != "") {
-		return v, errors.New("to and the sources are questions of their own, which take neither since nor further types")
+		return v, errors.New("to and only=source cannot be combined with since or with other types")
 	}
 	if len(in.Only) > 0 {
 		if in.By == "process" {
@@ -201,10 +201,10 @@ func listLineage(ctx context.Context, c *call, in lineageArguments, root node, v
 	}
 	c.doubt(g.Doubts)
 	if n := g.Hidden.Unimportant; n > 0 {
-		c.note("The catalog's filters hide %s as unimportant; flows lead through them.", plural(n, "node"))
+		c.note("The catalog's filters hide %s as unimportant; lineage is still traced through them.", plural(n, "node"))
 	}
 	if in.AsOf != "" && len(all.sections) == 0 {
-		c.note("It may not have existed at that time, or that may be before the history that the server keeps.")
+		c.note("It may not have existed at that time, or the server's history may not go back that far.")
 	}
 	if root.Type == "DataStore" && v.Granularity == "DATASTORE" && !g.cut() && in.AsOf == "" && len(in.Only) == 0 && !in.ValuesOnly {
 		if err := noteIdleUses(ctx, c, g, v); err != nil {
@@ -231,9 +231,9 @@ func listLineage(ctx context.Context, c *call, in lineageArguments, root node, v
 	c.result = fmt.Sprintf("Lineage of %s%s. %s", typed(root), within, strings.Join(parts, " "))
 	switch {
 	case doubts > 0 && g.cut():
-		c.result += " Some are only perhaps connected, and marked so."
+		c.result += " Some connections are uncertain and are marked as such."
 	case doubts > 0:
-		c.result += fmt.Sprintf(" Of these, %s only perhaps; they come last.", number(doubts))
+		c.result += fmt.Sprintf(" Of these, %s possibly connected (listed last).", number(doubts))
 	}
 	return nil
 }
@@ -293,7 +293,7 @@ func (g *graph) list(c *call, root node, byColumn bool) (doubts int) {
 		slices.Sort(neighbours)
 		doubt := ""
 		if byColumn && !certain[direction][n.Node.ID] {
-			doubt, doubts = "only perhaps: not known by column", doubts+1
+			doubt, doubts = "possibly connected: only table-level lineage is known", doubts+1
 			if !g.cut() { // otherwise the order is the server's
 				section = perhapsSection + strings.ToLower(section)
 			}

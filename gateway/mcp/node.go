@@ -85,7 +85,7 @@ func (c *call) inProject(n node) (string, bool) {
 	if !ok || c.project.Name == "" || n.Namespace != c.project.Namespace || n.Type == "Process" {
 		return "", false
 	}
-	c.note("Names of two parts are in %s", full(c.project))
+	c.note("Two-part names are in %s", full(c.project))
 	return name, true
 }
 

@@ -32,7 +32,7 @@ var heatReport = Definition{
 		r := h.Report()
 		if len(demand.Reads)+len(demand.Calls) == 0 {
 			r.Doubts = []doubt.Doubt{doubt.Of(doubt.NoLog, nil, phrase.New("NO_READS",
-				"no reads or calls are known, so heat follows from lineage alone"))}
+				"no reads or calls are known, so heat is based on lineage alone"))}
 		}
 		return r, nil
 	},

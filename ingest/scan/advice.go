@@ -47,8 +47,8 @@ func (s *scanner) advise(projects []*project) {
 }
 
 const (
-	joinStep      = "Name the database with --namespace URL/DATABASE, so that tables with two spellings become one"
-	variablesStep = "Give the variables in the names of tables their values"
+	joinStep      = "Name the database with --namespace URL/DATABASE, to merge tables that appear under two names"
+	variablesStep = "Set the variables that are used in table names"
 )
 
 // stepFor returns what would make a file understood, or an empty string.
@@ -59,21 +59,21 @@ func stepFor(u *ingest.Unread, projects []*project) string {
 	case stepForTool(u.Reason) != "":
 		return stepForTool(u.Reason)
 	case u.Extent == ingest.UnreadColumns && !strings.HasPrefix(u.Reason, "the template needs"):
-		return "Scan the database together with the folder, so that the columns of its tables are known"
+		return "Scan the database together with the directory to get the column lists of its tables"
 	case slices.Contains([]string{unreadSQL, unreadProgram, unreadNames, unreadString, unreadCall, unreadRemote}, u.Reason):
 		return "Connect the query log or OpenLineage events, which show what programs and dynamic SQL do"
 	case strings.HasSuffix(u.Reason, "calls are not followed"):
-		return "Declare with headwater declare which tables are read through functions"
+		return "Use headwater declare to add the tables that are read through functions"
 	case u.Reason == unreadTarget:
-		return "Connect the query log, or declare with headwater declare which tables the queries fill"
+		return "Connect the query log, or use headwater declare to add the tables that the queries write to"
 	case strings.HasPrefix(u.Reason, disabledModel):
-		return "Set the variables that enable the models of dbt, with --var or in " + SettingsFile
+		return "Set the variables that enable the dbt models, with --var or in " + SettingsFile
 	case slices.ContainsFunc(projects, func(p *project) bool { return p.has(u.Where) }):
-		return "Run dbt deps and dbt compile, and scan again: the scan then takes the SQL that dbt has compiled"
+		return "Run dbt deps and dbt compile, and scan again to use dbt's compiled SQL"
 	case missingVariable.MatchString(u.Reason):
 		return variablesStep
 	case IsSQL(u.Where):
-		return "Check the dialect (--dialect, or by folder in " + SettingsFile + "), or mend the SQL that is listed"
+		return "Check the dialect (--dialect, or per directory in " + SettingsFile + "), or fix the listed SQL"
 	}
 	return ""
 }

@@ -74,7 +74,7 @@ func (s *scanner) findProjects() (projects []*project) {
 		case i < 0:
 			projects = append(projects, &project{modelSet: modelSet{root: root, onlyFile: file}})
 		case !slices.ContainsFunc(roots, func(around string) bool { return dbt.TargetFolder(s.dbtFiles(), around) == root }):
-			s.guess("%s is a copy, such as that of a site of docs, and is not used; dbt writes target/manifest.json", file)
+			s.guess("%s was ignored because it is a copy, for example from a docs site; dbt writes target/manifest.json", file)
 		}
 	}
 	return projects
@@ -172,7 +172,7 @@ func (s *scanner) guessDbtNames(p *project) {
 			}
 			if reasons[key] == "" {
 				reasons[key] = problem.Reason
-				s.guess("the dbt project %s may have other names for its tables, since %s (dbt parse writes a manifest with them)", p.Name, problem.Reason)
+				s.guess("the dbt project %s may use different table names, because %s (run dbt parse to get the real names)", p.Name, problem.Reason)
 			}
 			file, table := p.file(problem.Path), p.ref(n.Table()).Name
 			if aboutQualifier.MatchString(problem.Reason) {

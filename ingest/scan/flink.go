@@ -46,7 +46,7 @@ func (s *scanner) shareDeclarations() {
 				return
 			}
 			texts = append(texts, d.text)
-			s.guess("tables of Flink in %s are those that %s declares", path.Join(s.name, path.Dir(u.step.File)), d.file)
+			s.guess("Flink tables in %s are assumed to be the ones declared in %s", path.Join(s.name, path.Dir(u.step.File)), d.file)
 			include(d.like)
 		}
 		for _, name := range u.lacks {

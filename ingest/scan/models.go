@@ -133,7 +133,7 @@ func (s *scanner) locate(p *modelSet, r rule) {
 		p.database.Namespace = given.Namespace
 	} else if p.database.Namespace == "" {
 		p.database.Namespace = parser.StandIn(schemeOf(r.Dialect), s.name)
-		s.guess("no file names the server of %s, so it is called %s (--namespace)", schemeOf(r.Dialect), p.database.Namespace)
+		s.guess("no file specifies the %s server, so it gets the placeholder name %s (--namespace)", schemeOf(r.Dialect), p.database.Namespace)
 	}
 }
 

@@ -114,7 +114,7 @@ func (s *scanner) completeStatements(units []*unit) {
 		edits[i] = append(edits[i], objects.borrowedQueries(units[i], borrowingLimit(units))...)
 	})
 	if slices.Contains(byCalls, true) {
-		s.guess("procedures that build SQL from their parameters get only the values that other files pass")
+		s.guess("procedures that build SQL from their parameters were analyzed only with the values that other files pass")
 	}
 	s.edit(units, edits)
 }

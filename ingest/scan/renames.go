@@ -122,7 +122,7 @@ func (s *scanner) reportLinks(units []*unit) {
 		}
 	}
 	if len(links) > 0 {
-		s.guess("the hosts behind links to other servers have the names of the links: %s", someOf(slices.Sorted(maps.Keys(links))))
+		s.guess("linked servers are assumed to have the same host name as their link: %s", someOf(slices.Sorted(maps.Keys(links))))
 	}
 }
 

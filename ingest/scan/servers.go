@@ -185,10 +185,10 @@ func (v *servers) choose(r *rule, namespace, name string) task.Database {
 	case len(all) == 1 || len(all) > 1 && scheme == "hdfs":
 		namespace = slices.MaxFunc(all, func(a, b string) int { return v.uses[scheme][a] - v.uses[scheme][b] })
 	default:
-		v.guess("no file names the server of %s, so it is called %s (--namespace)", scheme, namespace)
+		v.guess("no file specifies the %s server, so it gets the placeholder name %s (--namespace)", scheme, namespace)
 		return task.Database{Namespace: namespace}
 	}
-	v.guess("%s without a host is %s, which other files name (--namespace)", scheme, namespace)
+	v.guess("%s without a host is assumed to be %s, which other files use (--namespace)", scheme, namespace)
 	return task.Database{Namespace: namespace}
 }
 
@@ -207,7 +207,7 @@ func (v *servers) cluster(namespace string) string {
 		}
 	}
 	if best != namespace {
-		v.guess("%s is %s: they share a broker, or a service of Compose", namespace, best)
+		v.guess("%s is %s: they share a broker, or a Docker Compose service", namespace, best)
 	}
 	return best
 }

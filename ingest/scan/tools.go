@@ -110,7 +110,7 @@ func (s *scanner) readTools() {
 		}
 		s.ofTools[file] = true
 		if hasSource {
-			s.guess("%s is a copy of a Dataform project in the folder, and is not used", file)
+			s.guess("%s was ignored because it is a copy of a Dataform project in this directory", file)
 		} else {
 			s.tools = append(s.tools, &toolProject{modelSet: modelSet{Project: *project}, main: file})
 		}
@@ -157,11 +157,11 @@ func (a *account) leftOverOf(name string, steps []task.Step) []ingest.Unread {
 func stepForTool(reason string) string {
 	switch {
 	case strings.HasSuffix(reason, "run dataform install"):
-		return "Run dataform install, and scan again: the scan then runs the packages of the project"
+		return "Run dataform install, and scan again to include the project's packages"
 	case strings.HasSuffix(reason, "create_external_models writes them"):
-		return "Run sqlmesh create_external_models, and scan again: macros then know the columns of other tables"
+		return "Run sqlmesh create_external_models, and scan again so that macros can look up the columns of external tables"
 	case strings.Contains(reason, "is in Python"):
-		return "Connect the query log, or declare with headwater declare what the Python of SQLMesh does"
+		return "Connect the query log, or use headwater declare to add the lineage of SQLMesh's Python code"
 	}
 	return ""
 }

@@ -45,7 +45,7 @@ func (l *loader) post(ctx context.Context, path string, body []byte) (a BatchRes
 			status == http.StatusServiceUnavailable, status == http.StatusGatewayTimeout:
 			err = fmt.Errorf("the server answered %d: %s", status, a.Error)
 		case status == http.StatusBadRequest && strings.HasPrefix(a.Error, "wait="+string(waitSettled)):
-			return a, 0, errors.New("the server is of a release that can't wait until events have settled; upgrade it")
+			return a, 0, errors.New("the server's release is too old to support --settled; upgrade it")
 		default:
 			return a, status, nil
 		}

@@ -85,13 +85,13 @@ func originOfBorder(namespace string) Origin {
 
 func causeOfBorder(namespace string) Cause {
 	return newCause(causeKinds[Twin], phrase.Text("several regions report tables in "+namespace),
-		phrase.Text("Name the region that owns it, which headwater doctor proposes, or use --apart in its place: "+
+		phrase.Text("Set the region that owns it (headwater doctor suggests one), or replace the region with --apart: "+
 			"headwater admin namespace set "+shellWords(namespace)+" REGION"))
 }
 
 func borderRemedy(namespace, owner string) string {
 	return "If they are the same, name an owner; any region works, and headwater doctor proposes the best. " +
-		"Otherwise use --apart in its place: headwater admin namespace set " + shellWords(namespace, owner)
+		"Otherwise, replace the region with --apart: headwater admin namespace set " + shellWords(namespace, owner)
 }
 
 // NeedsRule reports whether it takes a rule to join the names that several regions have in a namespace. Services and

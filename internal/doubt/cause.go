@@ -108,9 +108,8 @@ var causeRules = []causeRule{
 	{
 		kind: "SYNTAX",
 		signs: []string{
-			"unexpected ", "unknown statement", "; skipped", "missing ", "syntax " +
-				"error", "unclosed ", "was not understood",
-			"INSERT without", "GROUP without",
+			"unexpected ", "unknown statement", "; skipped", "missing ", "syntax error", "unclosed ",
+			"was not understood", "INSERT without", "GROUP without",
 		},
 		summary: phrase.New("NOT_PARSED", "some statements could not be parsed"),
 		remedy: phrase.New("CHECK_DIALECT",

@@ -72,19 +72,19 @@ func (f *finder) load(ctx context.Context, ids []graph.ID, want view.Want) (map[
 
 // withheldMessages are those for readers who may not see all names.
 var withheldMessages = map[Kind]phrase.Phrase{
-	PartlyUnderstood: phrase.New("SOME_JOB", "a job on the way was only partly understood"),
-	Unread:           phrase.New("SOME_FILE", "a file that was not understood may have flows that are missing here"),
-	GuessedName:      phrase.New("SOME_GUESS", "a name on the way is a guess"),
-	Lapsed:           phrase.New("SOME_LAPSE", "a job has lately stopped reading it, and may do so again"),
+	PartlyUnderstood: phrase.New("SOME_JOB", "a job in this lineage was only partly analyzed"),
+	Unread:           phrase.New("SOME_FILE", "a file that could not be analyzed may contain lineage that is missing here"),
+	GuessedName:      phrase.New("SOME_GUESS", "a name in this lineage was guessed"),
+	Lapsed:           phrase.New("SOME_LAPSE", "a job recently stopped reading it, but may read it again"),
 	Twin: phrase.New("SOME_TWIN",
-		"a data store on the way probably has a second name, with further flows"),
+		"a data store in this lineage probably has a duplicate with more lineage"),
 }
 
 func (f *finder) withhold(kind Kind, nodes []graph.ID, origin Origin) Doubt {
 	d := Of(kind, nodes, withheldMessages[kind])
 	d.Origin = origin.withheld()
 	d.setRemedy(phrase.New("ASK_SOMEONE",
-		"Ask someone who may see all nodes: the names of files and jobs are withheld from you."))
+		"You do not have permission to see file and job names. Ask someone who can see all nodes."))
 	return d
 }
 
@@ -125,9 +125,9 @@ func (f *finder) describe(h *hit, job *view.Node) Doubt {
 	case l.Kind == GuessedName && names == "":
 		message = phrase.New("NAMES_GUESSED", "names in {0} are a guess: {1}", subject, reason)
 	case l.Kind == GuessedName:
-		message = phrase.New("MAY_MEAN", "{0} may mean another table than {1}: {2}", subject, names, reason)
+		message = phrase.New("MAY_MEAN", "{0} may refer to a table other than {1}: {2}", subject, names, reason)
 	case l.Kind == Unread && names == "":
-		message = phrase.New("FLOWS_MISSING", "{0} may have flows that are missing: {1}", subject, reason)
+		message = phrase.New("FLOWS_MISSING", "{0} may contain lineage that is missing here: {1}", subject, reason)
 	case l.Kind == Unread:
 		message = phrase.New("ALSO_LOOK",
 			"also look at {0}, which may {1} {2}: {3}", subject, verbOf(h.use), names, reason)
@@ -135,10 +135,10 @@ func (f *finder) describe(h *hit, job *view.Node) Doubt {
 		names = cmp.Or(names, phrase.New("DATA_STORES", "data stores"))
 		message = phrase.New("TRIED_WRITE", "{0} has tried to write {1}: {2}", subject, names, reason)
 	case names == "":
-		message = phrase.New("PARTLY_UNDERSTOOD", "{0} was only partly understood: {1}", subject, reason)
+		message = phrase.New("PARTLY_UNDERSTOOD", "{0} was only partly analyzed: {1}", subject, reason)
 	default:
 		message = phrase.New("MAY_USE",
-			"{0} may {1} {2}, and was only partly understood: {3}", subject, verbOf(h.use), names, reason)
+			"{0} may {1} {2}, and was only partly analyzed: {3}", subject, verbOf(h.use), names, reason)
 	}
 	d := Of(l.Kind, nodes, message)
 	d.Origin, d.Cause = f.originOf(l), l.rootCause(reason)
@@ -290,7 +290,7 @@ func describeTwin(store, twin *view.Node, reason string, users []graph.ID, jobs 
 	}
 	slices.SortFunc(d.Files, func(a, b File) int { return strings.Compare(a.Path, b.Path) })
 	if slices.Sort(names); len(names) > 0 {
-		d.setMessage(phrase.New("WITH_FLOWS", "{0}, which has the flows of {1}", d.MessagePhrase, enumerate(names)))
+		d.setMessage(phrase.New("WITH_FLOWS", "{0}, which provides the lineage of {1}", d.MessagePhrase, enumerate(names)))
 	}
 	return d
 }

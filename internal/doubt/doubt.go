@@ -81,7 +81,7 @@ const MaxOfKind, MaxNodes = 100, 10
 // remedies has what to do about each kind, unless a doubt knows better.
 var remedies = map[Kind]phrase.Phrase{
 	Gap: phrase.New("AWAIT_REGION", "Ask again when the region responds."),
-	Cut: phrase.New("RAISE_LIMIT", "Raise the limit, or ask about less."),
+	Cut: phrase.New("RAISE_LIMIT", "Raise the limit, or narrow the query."),
 	PartlyUnderstood: phrase.New("MEND_JOB",
 		"Fix the problem in the job, or add the missing lineage with headwater declare and accept the doubt."),
 	Unread: phrase.New("CHECK_FILE",
@@ -93,11 +93,11 @@ var remedies = map[Kind]phrase.Phrase{
 		"Look at the job, or wait for its next runs. Scanning its definition settles such questions."),
 	FailingSource: phrase.New("MEND_SOURCE", "Fix the source or scan it again; headwater doctor shows its state."),
 	NoRuns:        phrase.New("SEND_RUNS", "Have the scheduler send OpenLineage events, or load dbt's run results."),
-	NoLog:         phrase.New("CONNECT_LOG", "Connect the query log of the database."),
+	NoLog:         phrase.New("CONNECT_LOG", "Connect the database's query log."),
 	NoTags: phrase.New("TAG_COLUMNS",
 		"Tag the columns with headwater tag set or by a rule; headwater tag starter has rules for personal data."),
 	Pending: phrase.New("ASK_AGAIN", "Ask again in a minute."),
-	Depth:   phrase.New("ASK_DEEPER", "Ask for a greater depth."),
+	Depth:   phrase.New("ASK_DEEPER", "Increase the depth."),
 }
 
 // Of returns a doubt with the usual remedy of its kind.

@@ -93,8 +93,8 @@ func fieldOf(outer, path string) string {
 
 func (f *fieldFault) remedy() string {
 	if f.Removed != "" {
-		return "Disregard what the answer reaches only through the old value of that field, " +
-			"or let the job list the fields that it keeps."
+		return "Ignore results that depend only on the field's old value, or make the job " +
+			"list the fields that it keeps."
 	}
 	return "Add the schema of the table that it writes, from DDL or its database."
 }

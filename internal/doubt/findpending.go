@@ -78,9 +78,9 @@ func (f *finder) describePending(ctx context.Context) (doubts []Doubt, _ error) 
 			found = f.Unshared(ctx, f.view.Marks(), slices.Concat(own, upstream))
 		}
 		if found.Any() {
-			message := "regions are still learning from each other about the tables that they share"
+			message := "regions are still synchronizing their shared tables"
 			if found.Stalled != "" {
-				message = "regions can't learn from each other about the tables that they share: " + found.Stalled
+				message = "regions cannot synchronize their shared tables: " + found.Stalled
 			}
 			isUpstream := func(id graph.ID) bool { return slices.Contains(upstream, id) }
 			doubts = append(doubts, Unsettled(slices.DeleteFunc(found.Nodes, isUpstream), message))
@@ -168,7 +168,7 @@ func (f *finder) ask(ctx context.Context, b Backlog, everything bool) []Doubt {
 
 	found, err := b.Find(ctx, q)
 	if err != nil {
-		return []Doubt{Unsettled(nil, "region "+b.Region+" has not said whether it has worked out all of its reports")}
+		return []Doubt{Unsettled(nil, "region "+b.Region+" has not confirmed that it has processed all events")}
 	}
 	if !found.Any() {
 		return nil
@@ -178,6 +178,6 @@ func (f *finder) ask(ctx context.Context, b Backlog, everything bool) []Doubt {
 		nodes[nodeOf[name]] = true
 	}
 	delete(nodes, graph.ID{})
-	message := "region " + b.Region + " is still working out what follows from recent reports"
+	message := "region " + b.Region + " is still processing recent events"
 	return []Doubt{Unsettled(slices.Collect(maps.Keys(nodes)), message)}
 }

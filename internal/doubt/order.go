@@ -13,8 +13,8 @@ import (
 func Sorted(doubts []Doubt) (sorted []Doubt) {
 	compare := func(a, b Doubt) int {
 		return cmp.Or(slices.Index(Kinds, a.Kind)-slices.Index(Kinds, b.Kind), a.urgency()-b.urgency(),
-			a.remoteness-b.remoteness, cmp.Compare(a.Message, b.Message), slices.CompareFunc(a.Nodes, b.Nodes,
-				graph.ID.Compare))
+			a.remoteness-b.remoteness, cmp.Compare(a.Message, b.Message),
+			slices.CompareFunc(a.Nodes, b.Nodes, graph.ID.Compare))
 	}
 	doubts = slices.SortedFunc(slices.Values(doubts), compare)
 	doubts = slices.CompactFunc(doubts, func(a, b Doubt) bool { return compare(a, b) == 0 })

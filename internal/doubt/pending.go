@@ -82,7 +82,7 @@ func (k *Knowledge) IsSettled(ctx context.Context, v view.View) bool {
 // HalfStored returns the doubt for a source whose changes become visible bit by bit.
 func HalfStored() Doubt {
 	return Of(Pending, nil, phrase.New("SCAN_PENDING",
-		"a scan is being stored, and only a part of it may be here yet"))
+		"a scan is being stored, so some of its results may still be missing"))
 }
 
 // Unsettled returns a doubt that ends once the graph has settled. nodes may be nil.

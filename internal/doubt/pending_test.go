@@ -71,10 +71,10 @@ func TestPendingDoubts(t *testing.T) {
 		"unsettled_position":           {backlog("us", Quiet{5, 9}, allPending), "region us is still"},
 		"view_before_the_conclusions":  {backlog("eu", Quiet{11, 12}, allPending), "region eu is still"},
 		"region_without_a_name_of_it":  {backlog("ap", Quiet{}, down), ""},
-		"region_that_does_not_respond": {backlog("us", Quiet{}, down), "region us has not said"},
+		"region_that_does_not_respond": {backlog("us", Quiet{}, down), "region us has not confirmed"},
 		"columns_on_their_way":         {backlog("ap", Quiet{11, 9}, rawIsPending), "region ap is still"},
 		"other_work_upstream":          {backlog("ap", Quiet{5, 9}, rawIsPending), ""},
-		"not_shared_yet":               {Knowledge{Unshared: unshared}, "regions are still learning"},
+		"not_shared_yet":               {Knowledge{Unshared: unshared}, "regions are still synchronizing"},
 		"new_table_may_be_its_twin":    {newTable("orders"), "twins"},
 		"new_table_with_another_name":  {newTable("users"), ""},
 	} {

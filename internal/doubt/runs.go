@@ -48,7 +48,7 @@ func OfSilentJobs(ctx context.Context, v view.View, nodes []graph.ID) (doubts []
 			"no job here reports runs, so failures and delays are not known")))
 	case len(silent) > 0:
 		doubts = append(doubts, Of(NoRuns, ids, phrase.New("NO_RUNS_OF",
-			"no run is known of {0}, so a failure or a delay there would not show", enumerate(names))))
+			"no runs are recorded for {0}, so failures and delays there cannot be detected", enumerate(names))))
 	}
 	for _, g := range append(gaps, f.gaps...) {
 		doubts = append(doubts, OfGap(g))

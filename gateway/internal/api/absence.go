@@ -24,7 +24,7 @@ func (s *session) doubtOfAbsence(ctx context.Context, v *sharedView, root *view.
 		return nil
 	}
 	d := doubt.New(doubt.FailingSource, []graph.ID{root.ID},
-		"no source reported %s at that time: it did not exist yet, or the server's history does not reach back so far", root.Name.Name)
+		"no source reported %s at that time: it did not exist yet, or the server's history does not go back that far", root.Name.Name)
 	d.Remedy = "Ask about a later time."
 	return []doubt.Doubt{d}
 }

@@ -56,7 +56,7 @@ func (s *session) doubts(ctx context.Context, v *sharedView, b basis) (list []*D
 	found, err := s.findDoubts(readCtx, v, &b)
 	if errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil {
 		found, err = []doubt.Doubt{doubt.Of(doubt.Cut, nil, phrase.New("NO_TIME",
-			"there was no time left to look for what is missing"))}, nil
+			"the check for missing lineage timed out"))}, nil
 	}
 	if err != nil {
 		return nil, false, fmt.Errorf("doubts: %w", err)
@@ -68,9 +68,9 @@ func (s *session) doubts(ctx context.Context, v *sharedView, b basis) (list []*D
 
 // cutMessages say why an answer was cut, by the reason of its Truncation.
 var cutMessages = map[string]string{
-	walk.CutLimit:    "the answer was cut at its limit",
-	walk.CutDeadline: "the answer was cut at the server's time limit",
-	walk.CutEdges:    "the answer has too many edges, and was cut",
+	walk.CutLimit:    "the answer was truncated at its limit",
+	walk.CutDeadline: "the answer was truncated at the server's time limit",
+	walk.CutEdges:    "the answer has too many edges and was truncated",
 }
 
 // incompleteness returns the doubts for an answer that is not complete. There is at least one.
@@ -84,7 +84,7 @@ func (b *basis) incompleteness() (doubts []doubt.Doubt) {
 	case b.cut != "" && !b.complete && len(doubts) == 0:
 		doubts = append(doubts, doubt.New(doubt.Cut, nil, "%s", b.cut))
 	case !b.complete && len(doubts) == 0:
-		doubts = append(doubts, doubt.New(doubt.Cut, nil, "the answer was cut at a limit"))
+		doubts = append(doubts, doubt.New(doubt.Cut, nil, "the answer was truncated at a limit"))
 	}
 	return doubts
 }
@@ -171,7 +171,7 @@ func (s *session) withMentions(ctx context.Context, ref NodeRef, err error) erro
 	if places == "" {
 		return e
 	}
-	e.addHint(" (the table is mentioned in what was not understood: " + places + ")")
+	e.addHint(" (the table is mentioned in code that could not be analyzed: " + places + ")")
 	return e
 }
 

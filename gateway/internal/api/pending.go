@@ -14,7 +14,7 @@ func (s *session) doubtOfStaleTags(ctx context.Context, v *sharedView, b *basis)
 		return nil
 	}
 	s.preventCaching(missPending)
-	return []doubt.Doubt{doubt.Unsettled(nil, "tags are still following the latest changes")}
+	return []doubt.Doubt{doubt.Unsettled(nil, "tags are still being updated after the latest changes")}
 }
 
 // withPending adds to the error that a node is not found that it may be about to appear, such as a column that is
@@ -24,7 +24,7 @@ func (s *session) withPending(ctx context.Context, v view.View, err error) error
 	if !ok || e.code != codeNotFound || len(s.denied) > 0 || s.knowledge(ctx).IsSettled(ctx, v) {
 		return err
 	}
-	e.addHint(" (doubt: the graph has not settled since the last reports, so it may yet appear)")
+	e.addHint(" (doubt: recent events are still being processed, so it may appear shortly)")
 	if e.extensions == nil {
 		e.extensions = map[string]any{}
 	}

@@ -26,9 +26,9 @@ func (b *reachBatch) addDoubts(ctx context.Context, searches []*reachSearch, o w
 		lacks := basis{gaps: mergeGaps(b.gaps, s.Gaps)}
 		switch {
 		case s.Cut == walk.CutDeadline:
-			lacks.cut = "the search was cut at the server's time limit"
+			lacks.cut = "the search stopped at the server's time limit"
 		case s.Cut != "" && o.Direction == graph.Downstream: // upstream it only widens the scope of doubts
-			lacks.cut = "the search was cut at its limit"
+			lacks.cut = "the search stopped at its limit"
 		case s.start.tasksCut:
 			lacks.cut = "there are too many processes to find all tasks of this one"
 		case len(lacks.gaps) == 0:
@@ -107,7 +107,7 @@ func (b *reachBatch) findDoubts(
 	}
 	if errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil {
 		found = []doubt.Doubt{doubt.Of(doubt.Cut, nil, phrase.New("NO_TIME",
-			"there was no time left to look for what is missing"))}
+			"the check for missing lineage timed out"))}
 		err = nil
 		b.session.preventCaching(missIncomplete)
 	}

@@ -144,7 +144,7 @@ func parseReportCursor(after *string) (version string, offset int, err error) {
 	}
 	version, number, _ := strings.Cut(*after, ".")
 	if offset, err = strconv.Atoi(number); err != nil || offset < 0 || offset > math.MaxInt32 {
-		return "", 0, badInput("after: is not the next of a page of a report")
+		return "", 0, badInput("after: is not a cursor from a previous page of the report")
 	}
 	return version, offset, nil
 }

@@ -111,7 +111,7 @@ func (q *query) Usage(ctx context.Context, of NodeRef, days int) (*Usage, error)
 	slices.SortStableFunc(u.Columns, func(x, y *ColumnUsage) int { return cmp.Compare(y.Reads, x.Reads) })
 	missing := ""
 	if !u.Logged {
-		missing = "no query log covers " + a.node.Name.Name + " in these days, so its reads are not known"
+		missing = "no query log covers " + a.node.Name.Name + " in this period, so its reads are not known"
 	}
 	b := a.basis(missing)
 	ofViews, err := q.doubtOfViews(ctx, question, &a)
@@ -195,7 +195,7 @@ func (q *query) basisOfReads(ctx context.Context, a *usageAnswer, question usage
 		return b, err
 	}
 	if len(counts.Days) == 0 {
-		b = a.basis("no query log covers " + a.node.Name.Name + " in these days, so its reads are not known")
+		b = a.basis("no query log covers " + a.node.Name.Name + " in this period, so its reads are not known")
 	}
 	if !a.Tagged {
 		b.own = append(b.own, doubt.Of(doubt.NoTags, []graph.ID{a.node.ID}, phrase.New("NOT_AUDITED",
@@ -220,7 +220,7 @@ func (q *query) MaterializedViewUsage(ctx context.Context, days int) (*Materiali
 	}
 	missing := ""
 	if len(u.Views) == 0 {
-		missing = "no query log of these days says that a materialized view was chosen"
+		missing = "no query log of these days shows a query served by a materialized view"
 	}
 	u.Doubts, u.Certain, err = sessionOf(ctx).doubts(ctx, nil, a.basis(missing))
 	return u, err

@@ -91,11 +91,12 @@ func proposeOwner(claims []*claim) (owner, why string) {
 	}
 	switch {
 	case second.listed > 0:
-		return "", "Each reads a catalog at this address, so they probably mean different servers."
+		return "",
+			"Each region reads its own database catalog at this address, so these are probably different servers."
 	case first.listed > 0:
 		return first.region, "Its catalog is connected to " + first.region + ", which is the likely owner."
 	case first.written > second.written:
 		return first.region, "Most of its data stores are written in " + first.region + ", which is the likely owner."
 	}
-	return first.region, "Nothing shows which is the owner. If each means a server of its own, use --apart instead."
+	return first.region, "The owner could not be determined. If each region has its own server, use --apart instead."
 }

@@ -31,22 +31,22 @@ const (
 )
 
 var (
-	twinKind   = report.Kind{Name: probablyOneJob, Finding: true, Description: "Two processes of different sources write the same table, and may be one job."}
+	twinKind   = report.Kind{Name: probablyOneJob, Finding: true, Description: "Two jobs from different connected sources write the same table and may be duplicates."}
 	driftKinds = []report.Kind{
-		{Name: brokenContract, Finding: true, Description: "The table lacks what a data contract promises."},
-		{Name: missingColumn, Finding: true, Description: "The job reads a column that the database lacks."},
-		{Name: missingTable, Finding: true, Description: "The job reads a table that the database lacks."},
+		{Name: brokenContract, Finding: true, Description: "The table does not match its data contract."},
+		{Name: missingColumn, Finding: true, Description: "The job reads a column that does not exist in the database."},
+		{Name: missingTable, Finding: true, Description: "The job reads a table that does not exist in the database."},
 		{Name: notDeployed, Finding: true, Description: "The job's definition differs from what has run, or from the view in the database."},
-		{Name: otherSchema, Finding: true, Description: "The table has other columns than its definition."},
-		{Name: otherLineage, Finding: true, Description: "The engine's own lineage of a statement differs from that of its SQL."},
-		{Name: neverRun, Finding: true, Description: "The job is defined, but no run or statement of it is known."},
-		{Name: undefined, Finding: true, Description: "The job runs, but no definition of it is known."},
+		{Name: otherSchema, Finding: true, Description: "The table's columns differ from its definition."},
+		{Name: otherLineage, Finding: true, Description: "The lineage that the engine reported differs from the lineage parsed from the SQL."},
+		{Name: neverRun, Finding: true, Description: "The job is defined, but it has no recorded runs or queries."},
+		{Name: undefined, Finding: true, Description: "The job runs, but its definition was not found."},
 		twinKind,
 	}
 	connectionKinds = []report.Kind{
 		{Name: splitServer, Finding: true, Description: "Two namespaces have the same tables, and are probably one server."},
 		twinKind,
-		{Name: notConnected, Description: "A kind of source says nothing about a server."},
+		{Name: notConnected, Description: "One type of connected source is missing for a server."},
 		{Name: server, Description: "What each kind of source reports about a server."},
 	}
 )
@@ -134,9 +134,9 @@ func (v *Survey) Drift() *report.Report {
 		count int
 		note  string
 	}{
-		{len(v.columns), "No catalog of a database is connected, so columns and contracts were not checked."},
-		{all.defined, "No definitions are connected, so no job can lack one."},
-		{all.run, "No runs and no log are connected, so it is not known what has run."},
+		{len(v.columns), "No database catalog is connected, so columns and contracts were not checked."},
+		{all.defined, "No job definitions are connected, so the check for undefined jobs was skipped."},
+		{all.run, "No run events or query logs are connected, so Headwater cannot tell which jobs have run."},
 	} {
 		if lack.count == 0 {
 			r.Notes = append(r.Notes, lack.note)

@@ -33,7 +33,7 @@ func (v *Survey) checkEngine(process snapshot.Node, accounts []account) []accoun
 	}
 	if columns = slices.Compact(slices.Sorted(slices.Values(columns))); len(columns) > 0 {
 		v.add(process, otherLineage, "", func(e *report.Explanation) string {
-			return fmt.Sprintf("The engine gives %s of %s other sources than the SQL does.", report.Enumerate(columns), e.Mention(v.snapshot, v.snapshot.Writes(process)...))
+			return fmt.Sprintf("The engine and the SQL disagree about the lineage of %s of %s.", report.Enumerate(columns), e.Mention(v.snapshot, v.snapshot.Writes(process)...))
 		})
 	}
 	return slices.DeleteFunc(accounts, func(a account) bool { return a.isOfEngine() })

@@ -215,21 +215,21 @@ func (v *Survey) Connections() *report.Report {
 			continue
 		}
 		if scheme, address, _ := strings.Cut(at.namespace, "://"); c.listed == 0 && slices.Contains(scannable, platform.Scheme) {
-			add(at, notConnected, "Its catalog is not connected, so its columns and types are only what jobs report.",
+			add(at, notConnected, "Its catalog is not connected, so only the columns and types that jobs report are known.",
 				fmt.Sprintf("sources: [{from: %q, secretFile: FILE}]", scheme+"://USER@"+address+"/DATABASE"))
 		}
 		if onlyRead {
 			continue
 		}
 		if c.defined == 0 {
-			add(at, notConnected, "No repository is connected, so its jobs have no files and few owners, and deleted ones stay.",
+			add(at, notConnected, "No repository is connected, so its jobs have no source files and few owners, and deleted jobs are not removed.",
 				fmt.Sprintf("sources: [{from: FOLDER, namespace: %q}]", at.namespace+"/DATABASE"))
 		}
 		if c.run == 0 {
-			add(at, notConnected, "No events of runs are connected, so failures and delays are not known.", "export OPENLINEAGE_URL=URL-OF-THIS-SERVER")
+			add(at, notConnected, "No run events have been received, so failures and delays are not known.", "export OPENLINEAGE_URL=URL-OF-THIS-SERVER")
 		}
 		if c.logged == 0 && platform.Scheme == "postgres" {
-			add(at, notConnected, "No statement of its log writes a table. Without the log, readers and jobs that report nothing are not known.",
+			add(at, notConnected, "No writes were found in its query log. Without the log, Headwater cannot see readers and jobs that send no events.",
 				fmt.Sprintf("sources: [{from: \"log+postgres:FOLDER\", namespace: %q}]", at.namespace))
 		}
 	}

@@ -71,7 +71,9 @@ func (v *Survey) findUnlisted() (unchecked int) {
 			unchecked++
 			continue
 		}
-		v.add(u.store, brokenContract, "", func(*report.Explanation) string { return "A contract promises it, but the database lacks it." })
+		v.add(u.store, brokenContract, "", func(*report.Explanation) string {
+			return "It is defined in a data contract, but does not exist in the database."
+		})
 	}
 	return unchecked
 }

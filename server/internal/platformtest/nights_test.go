@@ -192,12 +192,12 @@ func TestDrift(t *testing.T) {
 	}
 	want := []string{
 		"broken-contract app.riders: Unlike its contract, the table in the database lacks born, and has mail as integer instead of date.",
-		"missing-column planned: It reads age of app.riders, which the database lacks.",
-		"missing-table stale: It reads app.gone, which the database lacks.",
-		"not-deployed cron/export.sql: Its definition computes contact of crm.people otherwise than its statements in the log.",
-		"not-deployed mart.line.fares: Its definition computes net of mart.fares otherwise than its last run.",
-		"never-run planned: It is defined to write crm.plans, but neither a run nor a log shows that.",
-		"never-run stale: It is defined to write crm.old, but neither a run nor a log shows that.",
+		"missing-column planned: It reads age of app.riders, which does not exist in the database.",
+		"missing-table stale: It reads app.gone, which does not exist in the database.",
+		"not-deployed cron/export.sql: Its definition computes contact of crm.people differently from its statements in the log.",
+		"not-deployed mart.line.fares: Its definition computes net of mart.fares differently from its last run.",
+		"never-run planned: It is defined to write crm.plans, but no run or query log confirms this.",
+		"never-run stale: It is defined to write crm.old, but no run or query log confirms this.",
 	}
 	if len(got) != len(want)+1 || !slices.Equal(got[:len(want)], want) || !strings.HasPrefix(got[len(want)], "undefined INSERT crm.notes") {
 		t.Error(cmp.Diff(want, got))

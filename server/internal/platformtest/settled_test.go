@@ -142,7 +142,7 @@ func TestEveryGatewayWaitsForWhatRegionsLearn(t *testing.T) {
 	// So a column that is not found may yet appear.
 	missing := fmt.Sprintf(doubts, refTo(p.namespace, "ferry.far.one#other"))
 	_, body := get(t, last+"/graphql?query="+url.QueryEscape(missing))
-	if !strings.Contains(body, "may yet appear") || !strings.Contains(body, `"pending":true`) {
+	if !strings.Contains(body, "may appear shortly") || !strings.Contains(body, `"pending":true`) {
 		t.Errorf("got %s", body)
 	}
 	until(t, func() string {

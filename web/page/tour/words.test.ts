@@ -63,7 +63,7 @@ test(
   async () => {
     const site = mkdtempSync(join(tmpdir(), 'site'))
     onTestFinished(() => rmSync(site, {recursive: true}))
-    const share = /no doubt \((\d+%)\)/.exec(run('scan', '--html', site, ...source))?.[1]
+    const share = /no doubts \((\d+%)\)/.exec(run('scan', '--html', site, ...source))?.[1]
     await expectText(await open(`file://${site}/index.html?of=raw.people`, 'ja-JP'), 'export.rb:1 も確認してください')
 
     const page = await open(`${server.url}/?report=quality`)

@@ -40,7 +40,7 @@ func checkCatalogEffects(t *testing.T, intake, url string) {
 	contains(output(t, url, "lineage hive://m raw.a --down --depth 1"), `feeds
   hive://m dm.c (table) (notice late)  [coarse by load, stage]
 notice late: delayed\u202e (ann)
-hidden: 1 by filters of the catalog`, true)
+hidden: 1 by Headwater catalog filters`, true)
 	contains(output(t, url, "lineage hive://m raw.a --show-hidden"), "tmp.b", true)
 	contains(change("admin filter remove scratch"), "tmp.b", true)
 	contains(change("delete hive://m tmp.b"), "tmp.b", false)
