@@ -317,8 +317,8 @@ func (m *markdown) problems(r *Report) {
 	if shown > 10 {
 		m.add(fmt.Sprintf("- and %d more\n", shown-10))
 	}
-	for _, d := range r.KnownDoubts {
-		m.add("- Known doubt: " + text(d) + "\n")
+	if n := len(r.KnownDoubts); n > 0 {
+		m.add("- Accepted or in the baseline: " + plural(n, "doubt", "doubts") + "\n")
 	}
 	for _, g := range r.Gaps {
 		m.add("- :warning: Incomplete: " + text(g) + "\n")

@@ -222,8 +222,8 @@ func (r *Report) WriteText(w io.Writer) error {
 	if n := r.filesWithProblems(false); n > 0 {
 		fmt.Fprintf(&b, "\nnot understood completely: %s that did not change; -format json lists them\n", plural(n, "file", "files"))
 	}
-	for _, d := range r.KnownDoubts {
-		fmt.Fprintf(&b, "\nknown doubt: %s\n", d)
+	if n := len(r.KnownDoubts); n > 0 {
+		fmt.Fprintf(&b, "\naccepted: %s; --json has the details\n", plural(n, "known doubt", "known doubts"))
 	}
 	for _, g := range r.Gaps {
 		fmt.Fprintf(&b, "\nincomplete: %s\n", g)

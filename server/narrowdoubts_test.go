@@ -215,6 +215,7 @@ func TestARunEndsTheDoubtOfItsFile(t *testing.T) {
 		c.wantCertain(false, "up mart.sums")
 		run(2, "raw.trips")
 		c.wantCertain(true, "up mart.sums")
+		c.as("reader").await(`{ overview { certain } }`, `"certain":true`)
 		c.wantCertain(false, "up mart.sums#id")
 	})
 }

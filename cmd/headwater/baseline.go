@@ -13,6 +13,7 @@ import (
 	"slices"
 	"strings"
 
+	"headwater/internal/accept"
 	"headwater/internal/apiclient"
 	"headwater/internal/doubt"
 	"headwater/internal/usertext"
@@ -23,8 +24,22 @@ type baseline map[string]baselineEntry
 
 type baselineEntry struct {
 	// Place tells readers of the file what the ID stands for.
-	Place  string   `json:"place"`
-	Tables []string `json:"tables,omitempty"`
+	Place string `json:"place"`
+	// Sources tell files with the same path apart, at a server that has several repositories.
+	Sources []string `json:"sources,omitempty"`
+	Tables  []string `json:"tables,omitempty"`
+}
+
+func (e baselineEntry) hasSourceOf(f apiclient.DoubtFile) bool {
+	return f.Source == "" || len(e.Sources) == 0 || slices.Contains(e.Sources, f.Source)
+}
+
+// ignoreSources is for checking a single directory, whose name depends on where it was checked out.
+func (b baseline) ignoreSources() {
+	for id, entry := range b {
+		entry.Sources = nil
+		b[id] = entry
+	}
 }
 
 const baselineFormat = 1
@@ -42,12 +57,13 @@ func readBaseline(path string) (baseline, error) {
 		return nil, err
 	}
 	var f baselineFile
-	switch err := json.Unmarshal(b, &f); {
+	err = json.Unmarshal(b, &f)
+	switch syntax, isSyntax := errors.AsType[*json.SyntaxError](err); {
+	case isSyntax:
+		return nil, fmt.Errorf("line %d is not valid JSON: %w", 1+bytes.Count(b[:syntax.Offset], []byte("\n")), err)
 	case f.Format > baselineFormat:
 		return nil, errors.New("the baseline was written by a newer release of headwater")
-	case err != nil:
-		return nil, fmt.Errorf("the file is not a valid baseline: %w", err)
-	case f.Format == 0 || f.Doubts == nil:
+	case err != nil || f.Format == 0 || f.Doubts == nil:
 		return nil, errors.New("the file is not a baseline; create one with headwater doubts --write-baseline")
 	}
 	return f.Doubts, nil
@@ -55,12 +71,19 @@ func readBaseline(path string) (baseline, error) {
 
 // baselineOf returns a baseline with the open doubts of some causes.
 func baselineOf(causes []apiclient.RankedCause) baseline {
+	union := func(list []string, more ...string) []string {
+		return slices.Compact(slices.Sorted(slices.Values(append(list, more...))))
+	}
 	b := baseline{}
 	for _, c := range causes {
 		for _, p := range c.Places {
 			if p.IsOpen() && doubt.CauseKind(c.Cause.Kind).CanBeAccepted() {
-				tables := slices.Sorted(slices.Values(slices.Concat(b[p.StableID].Tables, p.Tables)))
-				b[p.StableID] = baselineEntry{cmp.Or(p.File.Path, p.Label), slices.Compact(tables)}
+				entry := b[p.StableID]
+				entry.Place, entry.Tables = cmp.Or(p.File.Path, p.Label), union(entry.Tables, p.Tables...)
+				if p.File.Source != "" {
+					entry.Sources = union(entry.Sources, p.File.Source)
+				}
+				b[p.StableID] = entry
 			}
 		}
 	}
@@ -68,6 +91,9 @@ func baselineOf(causes []apiclient.RankedCause) baseline {
 }
 
 func (b baseline) write(path string) error {
+	if old, _ := usertext.ReadLenient(path); len(old) > 0 && !bytes.Contains(old, []byte(accept.BaselineKey)) {
+		return fmt.Errorf("%s exists and is not a baseline; choose another file", path)
+	}
 	var text bytes.Buffer
 	if err := printJSON(&text, baselineFile{baselineFormat, b}); err != nil {
 		return err
@@ -79,6 +105,7 @@ func (b baseline) write(path string) error {
 // not compared, because they differ between environments.
 func (b baseline) covers(p apiclient.DoubtPlace) bool {
 	entry, ok := b[p.StableID]
+	ok = ok && entry.hasSourceOf(p.File)
 	if !ok || p.Checksum == "" { // a guess stays the same guess when the project grows
 		return ok
 	}
@@ -130,7 +157,8 @@ func (c *doubtCheck) isOn() bool { return *c.failOnDoubt || c.baseline != nil }
 
 // isNew reports whether a doubt is neither accepted nor in the baseline.
 func (b baseline) isNew(d apiclient.Doubt) bool {
-	_, known := b[d.StableID]
+	entry, known := b[d.StableID]
+	known = known && (len(d.Files) == 0 || entry.hasSourceOf(d.Files[0]))
 	return !known && d.Acceptance == nil
 }
 

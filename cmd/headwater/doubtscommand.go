@@ -110,6 +110,10 @@ func (o *doubtsOptions) read(ctx context.Context) (list *apiclient.CauseList, _ 
 	if err = cmp.Or(err, failed); err != nil {
 		return nil, err
 	}
+	if l := &scans[0].listing; len(l.Items)+len(l.Unread) == 0 { // a check must not pass on the wrong directory
+		return nil, fmt.Errorf("no tables or jobs were found in %s", o.folder)
+	}
+	o.check.baseline.ignoreSources()
 	err = o.scan.withServer(ctx, scans, func(ctx context.Context, c client) (err error) {
 		list, err = readCauses(ctx, c)
 		return err

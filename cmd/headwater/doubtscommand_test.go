@@ -3,6 +3,7 @@ package main
 import (
 	"encoding/json"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -105,21 +106,25 @@ func TestBaselineFailsOnlyOnNewDoubts(t *testing.T) {
 	p.doubts(5, "--fail-on-doubt")
 	wantParts(t, p.doubts(2, "--baseline", file), "--write-baseline")
 	p.doubts(0, "--write-baseline", file)
+	name := filepath.Base(p.dir)
+	wantParts(t, p.doubts(1, "--write-baseline", filepath.Join(p.dir, "ages.sql")), "is not a baseline")
+	wantParts(t, p.run(1, "doubts", "--scan", t.TempDir(), "--baseline", file), "no tables or jobs")
 
 	p = newDoubtedProject(t) // another checkout, under another name
 	p.write("export.rb", "# A comment moves the line.\n"+rubyReader)
 	wantParts(t, p.doubts(0, "--baseline", file), "No new doubts, 1 in the baseline.")
 	url := serveForTest(t)
-	p.run(0, "scan", "--server", url, "--settled", p.dir)
+	p.run(0, "scan", "--server", url, "--settled", "--name", name, p.dir)
 	p.run(0, "affected", "--server", url, "--drop", "hr.staff.pay", "--baseline", file)
+	p.run(0, "scan", "--server", url, "--settled", "--name", "another", p.dir) // with the same paths
+	p.run(5, "affected", "--server", url, "--drop", "hr.staff.pay", "--baseline", file)
+	p.run(5, "doubts", "--server", url, "--baseline", file)
 
 	p.write("export.rb", rubyReader+"DB.run('select born from mart.ages')\n")
 	wantParts(t, p.doubts(5, "--baseline", file), "1 new doubt", "export.rb")
 	p.write("export.rb", "")
 	p.write("other.rb", rubyReader)
 	wantParts(t, p.doubts(5, "--baseline", file), "1 new doubt", "other.rb:1", "1 doubt that you have fixed")
-	p.run(0, "scan", "--server", url, "--settled", p.dir)
-	p.run(5, "affected", "--server", url, "--drop", "hr.staff.pay", "--baseline", file)
 }
 
 func TestADoubtIsAcceptedUntilItsFileChanges(t *testing.T) {
@@ -149,4 +154,23 @@ func TestADoubtIsAcceptedUntilItsFileChanges(t *testing.T) {
 		p.run(0, "doubts", where, at, "reopen", "export.rb")
 		check(5)
 	}
+}
+
+func TestImpactIgnoresKnownDoubts(t *testing.T) {
+	p := newDoubtedProject(t)
+	t.Chdir(p.dir)
+	for _, line := range []string{"init", "add .", "-c user.name=a -c user.email=a@example.com commit -m first"} {
+		if out, err := exec.Command("git", strings.Fields(line)...).CombinedOutput(); err != nil {
+			t.Fatalf("git %s: %v: %s", line, err, out)
+		}
+	}
+	p.write("tables.sql", "create table hr.staff (born date); create table mart.ages (born date);")
+	p.run(5, "impact", "--base", "HEAD", "--fail-on-doubt")
+
+	p.doubts(0, "--write-baseline", "baseline.json")
+	wantParts(t, p.run(0, "impact", "--base", "HEAD", "--baseline", "baseline.json"), "accepted: 1 known doubt")
+	p.doubts(0, "--baseline", "baseline.json") // the tables in the baseline are no doubt themselves
+
+	p.doubts(0, "accept", "export.rb", "--why", "never deployed")
+	p.run(0, "impact", "--base", "HEAD", "--fail-on-doubt")
 }

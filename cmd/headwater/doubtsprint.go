@@ -85,8 +85,11 @@ func printCauses(w *lineWriter, indent string, causes []apiclient.RankedCause) {
 			labels = append(labels, p.Label)
 		}
 		w.line("%s%s  %s", indent, c.Cause.ID, c.Cause.Summary)
-		w.line("%s    Affects %s. Found in %s.", indent, plural(c.AffectedCount, "table"),
-			phrase.List(labels, placesShown))
+		affected := plural(c.AffectedCount, "table")
+		if c.AffectedCount == 0 {
+			affected = "only reports on the whole graph"
+		}
+		w.line("%s    Affects %s. Found in %s.", indent, affected, phrase.List(labels, placesShown))
 		w.line("%s    %s", indent, c.Cause.Remedy)
 	}
 }

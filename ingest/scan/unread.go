@@ -13,6 +13,7 @@ import (
 	"headwater/ingest/dbt"
 	"headwater/ingest/internal/program"
 	"headwater/ingest/redact"
+	"headwater/internal/accept"
 	"headwater/internal/mention"
 )
 
@@ -67,6 +68,7 @@ var queryExtension = regexp.MustCompile(`(?i)ql|j2|jinja|ya?ml`)
 // mentionsOf returns what a file that is not read mentions. The reason is empty if that is nothing.
 func mentionsOf(file, text string) ingest.Unread {
 	language, counts := languageOf(file)
+	counts = counts && !(language == mention.Config && strings.Contains(text, accept.BaselineKey))
 	if !counts || isArtifact(file) || program.IsTest(file) || language == mention.Config && len(text) > maxConfig {
 		return ingest.Unread{}
 	}

@@ -25,6 +25,9 @@ type Entry struct {
 	At     time.Time `json:"at,omitzero" yaml:"-"`
 }
 
+// BaselineKey marks a JSON file as a baseline of doubts. Such a file names tables without using them.
+const BaselineKey = `"headwaterBaseline"`
+
 // Limits of a list of entries, and of a reason in bytes.
 const MaxEntries, MaxReason = 10_000, 500
 

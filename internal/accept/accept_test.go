@@ -15,6 +15,7 @@ func TestEditChangesOnlyTheList(t *testing.T) {
 	add := []Addition{{Entry{Doubt: id, Checksum: "000000000012", Reason: "seen: fine"}, "a\nb.rb"}}
 	for before, want := range map[string]string{
 		"":                         "accept:\n" + entry,
+		"accept: []\rname: x\r":    "accept:\n" + entry + "name: x\n",
 		"# nothing yet":            "# nothing yet\naccept:\n" + entry,
 		"accept: []\n" + rest:      "accept:\n" + entry + rest,
 		"accept:\n" + other + rest: "accept:\n" + other + entry + rest,

@@ -42,6 +42,9 @@ type Addition struct {
 // Edit returns the text of a settings file without the entries for some IDs, and with new ones. A new entry replaces
 // one with the same ID. All lines outside the list stay as they are.
 func Edit(text string, remove []string, add []Addition) (string, error) {
+	if !strings.Contains(text, "\n") {
+		text = strings.ReplaceAll(text, "\r", "\n") // the line endings of classic Mac OS
+	}
 	var before, after settings
 	var document yaml.Node
 	if err := cmp.Or(decode(text, &before), decode(text, &document)); err != nil {

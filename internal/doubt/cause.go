@@ -134,7 +134,9 @@ func CauseOf(kind Kind, reason string) Cause {
 	}
 	if m := missingValue.FindStringSubmatch(reason); m != nil {
 		return newCause("MISSING_VALUE", phrase.New("NO_VALUE", "the variable {0} has no value", m[1]),
-			phrase.New("SET_VARIABLE", "Set it with --var {0}=VALUE, or under variables in .headwater.yml.", m[1]))
+			phrase.New("SET_VARIABLE",
+				"If its value is always the same, set it with --var {0}=VALUE, or under variables in .headwater.yml.",
+				m[1]))
 	}
 	summary := phrase.Text(lineNumber.ReplaceAllString(reason, ""))
 	for _, r := range causeRules {

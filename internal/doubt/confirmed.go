@@ -25,14 +25,17 @@ func (f *finder) listedByCatalogs(ctx context.Context, stores ...graph.ID) (map[
 
 // dropConfirmed removes the hits of files whose job has the missing lineage from a run or from a database catalog.
 func (f *finder) dropConfirmed(ctx context.Context) error {
-	isOfFile := func(h *hit) bool { return !h.lead.Job.IsZero() && !h.isReported && len(h.nodes) > 0 }
+	isOfFile := func(h *hit) bool {
+		return !h.lead.Job.IsZero() && !h.isReported && (len(h.nodes) > 0 || f.Everything)
+	}
 	var jobs []graph.ID
 	for _, h := range f.order {
 		if isOfFile(h) {
 			jobs = append(jobs, h.lead.Job)
 		}
 	}
-	if jobs == nil {
+	const maxJobs = 5000 // reading more would take too long, so all keep their doubts
+	if jobs == nil || len(jobs) > maxJobs {
 		return nil
 	}
 	nodes, err := f.load(ctx, jobs, 0)
@@ -77,7 +80,7 @@ func (f *finder) isConfirmed(ctx context.Context, h *hit, versions []plan.Versio
 	if slices.ContainsFunc(h.lead.Mentions.Tables, func(t mention.Table) bool { return t.Sure && !named[t.Name] }) {
 		return false, nil
 	}
-	return !slices.ContainsFunc(h.nodes, func(id graph.ID) bool {
+	return len(shown) > 0 && !slices.ContainsFunc(h.nodes, func(id graph.ID) bool {
 		return !shown[id.Base()]
 	}), nil
 }

@@ -56,11 +56,11 @@ func (k *Knowledge) Find(ctx context.Context, v view.View, s Scope, withheld boo
 			return nil, err
 		}
 	}
-	if err := f.dropConfirmed(ctx); err != nil {
-		return nil, err
-	}
 	if f.Everything {
 		f.hitEverything()
+	}
+	if err := f.dropConfirmed(ctx); err != nil {
+		return nil, err
 	}
 	lapses, err := f.describeLapses(ctx)
 	if err != nil {

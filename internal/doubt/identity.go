@@ -21,6 +21,9 @@ type Origin struct {
 	// Accepted is nil unless a team has accepted this checksum. Expired is set if it has only accepted another.
 	Accepted *accept.Entry
 	Expired  bool
+
+	// namespace is that of its lead.
+	namespace string
 }
 
 func newID(parts ...string) string { return "d-" + accept.Hash(parts...) }
@@ -85,7 +88,7 @@ func checksumsOfFiles(leads []Lead) map[fileKey]string {
 
 // originOf returns the origin of a lead's doubts, without texts. The jobs of a file share the checksum of that file.
 func (f *finder) originOf(l *Lead) Origin {
-	o := Origin{ID: l.originID(), Checksum: l.Checksum}
+	o := Origin{ID: l.originID(), Checksum: l.Checksum, namespace: l.Namespace}
 	for _, p := range f.parts {
 		if sum, ok := p.checksums[fileKey{l.Namespace, l.File.Path}]; ok && l.Kind != GuessedName {
 			o.Checksum = sum

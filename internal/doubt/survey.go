@@ -21,6 +21,8 @@ type Survey struct {
 
 	graph *snapshot.Snapshot
 	byID  map[string]*SurveyedCause
+	// accepted has the IDs of accepted places.
+	accepted map[string]bool
 }
 
 // A SurveyedCause is a cause with all places in which it occurs.
@@ -31,7 +33,7 @@ type SurveyedCause struct {
 	// doubts within surveyDepth hops.
 	Open, Affected int
 
-	byOrigin map[[2]string]*Place
+	byOrigin map[[3]string]*Place
 	// starts has, for the directions upstream and downstream, the data stores from which open doubts spread that way.
 	starts map[graph.Direction][]snapshot.Node
 }
@@ -47,7 +49,7 @@ const surveyDepth, surveyBatch = 3, 1000
 
 // Survey finds the doubts of each data store in a snapshot, in the way that answers do, and groups them by cause.
 func (k *Knowledge) Survey(ctx context.Context, v view.View, g *snapshot.Snapshot) (*Survey, error) {
-	s := &Survey{graph: g, byID: map[string]*SurveyedCause{}}
+	s := &Survey{graph: g, byID: map[string]*SurveyedCause{}, accepted: map[string]bool{}}
 	if k == nil {
 		return s, nil
 	}
@@ -124,17 +126,19 @@ func (s *Survey) add(d Doubt, store snapshot.Node, spreads graph.Direction) *Sur
 	c := s.byID[d.Cause.ID]
 	if c == nil {
 		c = &SurveyedCause{
-			Cause: d.Cause, byOrigin: map[[2]string]*Place{}, starts: map[graph.Direction][]snapshot.Node{},
+			Cause: d.Cause, byOrigin: map[[3]string]*Place{}, starts: map[graph.Direction][]snapshot.Node{},
 		}
 		s.byID[c.ID] = c
 	}
-	key := [2]string{d.Origin.ID, d.Origin.Checksum}
+	key := [3]string{d.Origin.ID, d.Origin.Checksum, d.Origin.namespace}
 	p := c.byOrigin[key]
 	if p == nil {
 		p = &Place{Origin: d.Origin}
 		c.byOrigin[key] = p
 		if p.Accepted == nil {
 			c.Open++
+		} else {
+			s.accepted[p.ID] = true
 		}
 	}
 
@@ -172,6 +176,7 @@ func (s *Survey) conclude(ctx context.Context) error {
 			return cmp.Or(cmp.Compare(a.Label, b.Label), cmp.Compare(a.Checksum, b.Checksum))
 		})
 		for _, p := range c.Places {
+			p.Expired = p.Expired && !s.accepted[p.ID] // or the entry is for the same path in another repository
 			slices.Sort(p.Tables)
 			p.Tables = slices.Compact(p.Tables)
 		}

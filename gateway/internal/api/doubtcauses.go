@@ -23,7 +23,11 @@ func surveyDoubts(ctx context.Context) (*runAnalysis, inventory, *doubt.Survey, 
 	}
 	readCtx, cancel := a.readContext(ctx)
 	defer cancel()
-	survey, err := a.knowledge(ctx).Survey(readCtx, a.view.View, all.Snapshot)
+	var known *doubt.Knowledge
+	if read := a.untracked().Doubts; read != nil {
+		known = read(readCtx)
+	}
+	survey, err := known.Survey(readCtx, a.view.View, all.Snapshot)
 	return a, all, survey, err
 }
 
