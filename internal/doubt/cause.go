@@ -120,7 +120,8 @@ var causeRules = []causeRule{
 var (
 	missingPackage = regexp.MustCompile(`the package (\S+?)(?:, which)? is not installed; run (\w+ \w+)`)
 	missingValue   = regexp.MustCompile(`(?:\$\{|\{\{ ?|the variable )([\w.:-]+)(?:\}| ?\}\})? has no value`)
-	lineNumber     = regexp.MustCompile(`line \d+: `)
+	// location matches a line, or the file of a template.
+	location = regexp.MustCompile(`line \d+: | in \S+\.(?:sql|hql|j2)\b`)
 )
 
 // CauseOf returns the cause of the doubts of some kind that have a reason.
@@ -138,7 +139,7 @@ func CauseOf(kind Kind, reason string) Cause {
 				"If its value is always the same, set it with --var {0}=VALUE, or under variables in .headwater.yml.",
 				m[1]))
 	}
-	summary := phrase.Text(lineNumber.ReplaceAllString(reason, ""))
+	summary := phrase.Text(location.ReplaceAllString(reason, ""))
 	for _, r := range causeRules {
 		if slices.ContainsFunc(r.signs, func(sign string) bool { return strings.Contains(reason, sign) }) {
 			return newCause(r.kind, cmp.Or(r.summary, summary), r.remedy)
