@@ -9,6 +9,7 @@ import {Keys} from './keys'
 import {language, languages, setLanguage, t, timeZone, type Language} from './messages'
 import {Named} from './named'
 import {isId} from './nodeid'
+import {RegionBanner} from './regionbanner'
 import {Search} from './search'
 import {AccountButton} from './signin'
 import {isSite} from './site/mode'
@@ -84,7 +85,9 @@ function Page() {
         <button onClick={toggleTheme} aria-label={t('theme')} title={t('theme')}><SunMoon size={16} aria-hidden="true" /></button>
         {!isSite && <AccountButton />}
       </header>
-      <Boundary resetOn={view}><Suspense fallback={<Loading />}>{content ?? (!isSite && <Platform />)}</Suspense></Boundary>
+      <RegionBanner>
+        <Boundary resetOn={view}><Suspense fallback={<Loading />}>{content ?? (!isSite && <Platform />)}</Suspense></Boundary>
+      </RegionBanner>
     </>
   )
 }

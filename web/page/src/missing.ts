@@ -1,15 +1,14 @@
 import {isForbidden} from './api/client'
+import type {DoubtFragment} from './api/generated'
+import {groupByCause} from './doubts/causes'
 import {t, term} from './messages'
 import type {Note} from './state'
 
 /** The state of a query, as useApi returns it. */
 export interface Result {data?: {warning?: string} | undefined; error: Error | null; refetch: () => unknown}
 
-/** A reason why an answer may be short or wrong. */
-interface Doubt {kind: string; message: string; remedy: string}
-
 /** The fields with which answers report what they lack. */
-interface Completeness {complete?: boolean; truncated?: {reason: string} | null; gaps?: readonly {region: string; reason: string}[]; doubts?: readonly Doubt[]}
+interface Completeness {complete?: boolean; truncated?: {reason: string} | null; gaps?: readonly {region: string; reason: string}[]; doubts?: readonly DoubtFragment[]}
 
 /** The tag of a task that was not understood completely. */
 export const incompleteTag = 'lineage-incomplete'
@@ -17,16 +16,22 @@ export const incompleteTag = 'lineage-incomplete'
 /** The kinds of doubts that the page shows in other ways. A picture has buttons where the lineage goes on. */
 const shownOtherwise = ['GAP', 'CUT', 'DEPTH']
 
-/** Returns one note with a doubt or the number of several, which unfolds to all of them and what to do. */
-function doubtNotes(doubts: Doubt[]): Note[] {
-  const [first, ...more] = doubts
+/** Returns one warning for the open doubts. It names the doubt or the cause if there is only one. */
+function openNotes(doubts: DoubtFragment[]): Note[] {
+  const causes = groupByCause(doubts.filter(d => !d.acceptance))
+  const [first] = causes
   if (!first) return []
-  const details = doubts.flatMap((d, i) => [
-    ...(more.length > 0 ? [{text: d.message}] : []),
-    ...(d.remedy === doubts[i + 1]?.remedy ? [] : [{text: d.remedy, isRemedy: true}]),
-  ])
-  const text = more.length > 0 ? t('doubts', doubts.length) : t('doubt', first.message)
-  return [{kind: 'cut', text, details}]
+  const only = first.doubts.length > 1 ? t('causeCount', first.doubts.length, first.summary) : first.doubts[0]!.message
+  return [{kind: 'cut', text: causes.length > 1 ? t('doubtCauses', causes.length) : t('doubt', only), causes}]
+}
+
+/** Returns one quiet line for the accepted doubts, with their reasons unless these are withheld. */
+function acceptedNotes(doubts: DoubtFragment[]): Note[] {
+  const causes = groupByCause(doubts.filter(d => d.acceptance))
+  const accepted = causes.flatMap(c => c.doubts)
+  if (accepted.length === 0) return []
+  const reasons = [...new Set(accepted.flatMap(d => d.acceptance?.reason ?? []))].join(' · ')
+  return [{kind: 'info', text: t('acceptedDoubts', accepted.length) + (reasons && `: ${reasons}`), causes}]
 }
 
 /**
@@ -35,7 +40,7 @@ function doubtNotes(doubts: Doubt[]): Note[] {
  */
 export function missingFrom(...results: Result[]): Note[] {
   const notes = new Map<string, Note>()
-  const doubts = new Map<string, Doubt>()
+  const doubts: DoubtFragment[] = []
   const retry = () => results.forEach(r => { if (r.error) r.refetch() })
   for (const {data, error} of results) {
     if (error && isForbidden(error)) notes.set('forbidden', {kind: 'gap', text: `${t('forbidden')} (${error.message})`})
@@ -43,10 +48,10 @@ export function missingFrom(...results: Result[]): Note[] {
     if (data?.warning) notes.set('warning', {kind: 'gap', text: data.warning})
     for (const field of Object.values(data ?? {})) {
       const {complete, truncated, gaps = [], doubts: own = []} = (field ?? {}) as Completeness
-      for (const g of gaps) notes.set(`region ${g.region}`, {kind: 'gap', text: t('gap', g.region, g.reason)})
-      for (const d of own) if (!shownOtherwise.includes(d.kind)) doubts.set(d.message, d)
+      for (const g of gaps) notes.set(`region ${g.region}`, {kind: 'gap', text: t('gap', g.region, g.reason), region: g.region})
+      doubts.push(...own.filter(d => !shownOtherwise.includes(d.kind)))
       if (truncated || complete === false && gaps.length === 0) notes.set('cut', {kind: 'cut', text: t('truncated', term(truncated?.reason ?? 'LIMIT'))})
     }
   }
-  return [...notes.values(), ...doubtNotes([...doubts.values()])]
+  return [...notes.values(), ...openNotes(doubts), ...acceptedNotes(doubts)]
 }

@@ -142,7 +142,7 @@ export function Search({large}: {large?: boolean}) {
               </li>
             ))}
           </ul>
-          <Notes notes={missing} busy={isFetching && results.length === 0} />
+          <Notes inPlace notes={missing} busy={isFetching && results.length === 0} />
           {asked && results.length === 0 && !isFetching && missing.length === 0 && <p className="quiet">{t('noResults', asked)}</p>}
           {asked && <p><button className="link" onMouseDown={e => e.preventDefault()} onClick={showAll}>{t(more ? 'moreResults' : 'allResults')}</button></p>}
           <p className="quiet">{t('searchHint')}</p>

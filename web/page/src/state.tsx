@@ -3,7 +3,10 @@ import {CircleAlert, LoaderCircle, TriangleAlert} from 'lucide-react'
 import {useEffect, useState, type ReactNode} from 'react'
 import {ApiError, isForbidden, restartQueries} from './api/client'
 import {isComponent} from './component/mode'
+import type {Cause} from './doubts/causes'
+import {DoubtNote} from './doubts/note'
 import {t} from './messages'
+import {InBanner} from './regionbanner'
 import {Forbidden, Unauthenticated} from './signin'
 import {usePlaceState} from './place'
 
@@ -50,31 +53,35 @@ export function Failure({error, retry}: {error: Error; retry?: () => void}) {
   )
 }
 
-export interface Note {kind: 'gap' | 'cut' | 'info' | 'added' | 'gone' | 'changed' | 'legend'; text: string; title?: string; action?: () => void; details?: {text: string; isRemedy?: boolean}[]}
+export interface Note {
+  kind: 'gap' | 'cut' | 'info' | 'added' | 'gone' | 'changed' | 'legend'
+  text: string
+  title?: string
+  action?: () => void
+  /** The doubts that the note expands to. */
+  causes?: Cause[]
+  /** The missing region that the note announces. */
+  region?: string
+}
 
-/** Lists what is missing from a picture, and what its lines mean. */
-export function Notes({notes, busy}: {notes: Note[]; busy?: boolean}) {
+/** Lists what is missing from a picture, and what its lines mean. Missing regions go to the banner, unless inPlace is set. */
+export function Notes({notes, busy, inPlace}: {notes: Note[]; busy?: boolean; inPlace?: boolean}) {
   if (notes.length === 0 && !busy) return null
   return (
     <ul className="notes" aria-live="polite">
       {busy && <li><Spinner size={13} /></li>}
-      {notes.map(n => (
-        <li key={n.text} className={n.kind} title={n.title}>
-          {(n.kind === 'gap' || n.kind === 'cut') && <TriangleAlert size={13} aria-hidden="true" />}
-          {n.action ? <button onClick={n.action}>{n.text}</button> : n.details ? <Unfolding note={n} /> : n.text}
-        </li>
-      ))}
+      {notes.map(n => n.region && !inPlace
+        ? <InBanner key={n.text} region={n.region} text={n.text}><NoteItem note={n} /></InBanner>
+        : <NoteItem key={n.text} note={n} />)}
     </ul>
   )
 }
 
-function Unfolding({note}: {note: Note}) {
+function NoteItem({note: {kind, text, title, action, causes}}: {note: Note}) {
   return (
-    <details>
-      <summary>{note.text}</summary>
-      <div tabIndex={0} role="group" aria-label={note.text}>
-        {note.details?.map((d, i) => <p key={i}>{d.isRemedy ? <em>{d.text}</em> : d.text}</p>)}
-      </div>
-    </details>
+    <li className={kind} title={title}>
+      {(kind === 'gap' || kind === 'cut') && <TriangleAlert size={13} aria-hidden="true" />}
+      {action ? <button onClick={action}>{text}</button> : causes ? <DoubtNote text={text} causes={causes} /> : text}
+    </li>
   )
 }

@@ -169,6 +169,9 @@ export const showDeadlines = (deadline: string) => show({...initial, deadline})
 
 export const firstReport = '*'
 
+/** The Doubts view is listed among the reports, under this name. */
+export const doubtsReport = 'doubts'
+
 /** Shows something new, and keeps nothing of the present view. */
 export const showOnly = (view: Partial<View>, replace = false) => show({...initial, ...view}, replace)
 

@@ -78,7 +78,7 @@ test('personal data is followed from the first page to its source', {timeout: pa
 
 test('a report is filtered and sorted, and a link restores it', {timeout: patience}, async () => {
   await page.goto(demo.url)
-  await click('What can be switched off?')
+  await click('What is no longer used?')
   await page.getByRole('button', {name: 'report.category_revenue'}).waitFor()
   await click('Quality')
   await page.getByRole('combobox', {name: 'Kind'}).selectOption('owner')
@@ -108,7 +108,7 @@ test('a report that is not ready appears by itself', {timeout: patience}, async 
   await page.unrouteAll()
   await click('ads.delivery_times')
   await card('shipments').waitFor()
-  await click('Whole picture')
+  await click('Full lineage graph')
   await page.getByRole('group', {name: 'Upstream'}).waitFor()
 })
 
@@ -128,8 +128,8 @@ test('an editor adds a tag, makes an exception, and withdraws both', {timeout: 2
   await search('ads.delivery_times')
   const dot = card('delivery_times').locator('.head .sensitive')
   await dot.waitFor()
-  await correct('Make an exception from a tag', () => pane.locator('select[name=value]').selectOption('secret-plan'))
-  await pane.getByText('Exception from the tag secret-plan').waitFor()
+  await correct('Add a tag exception', () => pane.locator('select[name=value]').selectOption('secret-plan'))
+  await pane.getByText('Exception for tag secret-plan').waitFor()
   await dot.waitFor({state: 'detached'})
   await click('Withdraw')
   await dot.waitFor()
@@ -157,7 +157,7 @@ test('readers flag flows, and editors decide', {timeout: patience}, async () => 
   const flags = pane.getByRole('region', {name: 'Flagged by readers'})
   await search('report.daily_revenue')
   await openActions(page)
-  await click('Flag a wrong or missing flow')
+  await click('Flag wrong or missing lineage')
   await pane.getByRole('combobox', {name: 'Problem'}).selectOption('MISSING')
   await pane.getByLabel('Reason').fill('<i>by hand</i>')
   await expectAccessible(page, 'flag')
@@ -167,12 +167,12 @@ test('readers flag flows, and editors decide', {timeout: patience}, async () => 
   await click('Reject')
   await flags.waitFor({state: 'detached'})
   await openActions(page)
-  await click('Flag a wrong or missing flow')
+  await click('Flag wrong or missing lineage')
   await chooseSource('order_revenue')
   await click('Send')
-  await flags.getByText(/The flow from .*order_revenue is wrong/).waitFor()
+  await flags.getByText(/The edge from .*order_revenue is wrong/).waitFor()
   await click('Accept')
-  await pane.getByText(/Removed: Flow from .*order_revenue/).waitFor()
+  await pane.getByText(/Removed: Edge from .*order_revenue/).waitFor()
 })
 
 test('a restricted reader sees placeholders, and is told what is forbidden', {timeout: patience}, async () => {
@@ -197,7 +197,7 @@ test('a restricted reader sees placeholders, and is told what is forbidden', {ti
   await click('Save')
   await pane.getByText('You do not have permission').waitFor()
   await card('Restricted').locator('.head').click()
-  await pane.getByText('a tag that you may not see').waitFor()
+  await pane.getByText('restricted by a tag').waitFor()
   expect(await pane.getByText('Actions').count()).toBe(0)
   await expectAccessible(page, 'placeholder')
   await pane
@@ -208,6 +208,8 @@ test('a restricted reader sees placeholders, and is told what is forbidden', {ti
   await click('Reports')
   await page.getByRole('button', {name: 'Restricted'}).first().waitFor()
   expect(await page.content()).not.toMatch(/restricted-[0-9a-f]|\[withheld/)
+  await click('Doubts')
+  await page.getByText('You do not have permission to see this list').waitFor()
 })
 
 test('a region without a catalog has reports, but no flags', {timeout: patience}, async () => {

@@ -161,14 +161,14 @@ test('a column of many tables is one suggestion, which leads to them all', async
 
 test('the sources of a table come first, and without runs nothing is called healthy', async () => {
   await open('of=main.overdue&table=up')
-  const sources = page.getByRole('table', {name: /^Sources/}).getByRole('button')
+  const sources = page.getByRole('table', {name: /^Origins/}).getByRole('button')
   await eventually(async () => (await sources.allInnerTexts()).map(name => name.trim()).sort()).toEqual([
     'raw.loans',
     'raw.members',
     'raw.reminders',
   ])
   await open('of=main.overdue&symptom=WRONG')
-  await page.getByText(/^No change of SQL.*Failures and delays are not known/).waitFor()
+  await page.getByText(/^No SQL.*Failures and delays are unknown/).waitFor()
 })
 
 test.each([

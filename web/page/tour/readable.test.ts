@@ -81,9 +81,9 @@ describe('the demo', () => {
     const upstream = page.getByRole('group', {name: 'Upstream'})
     expect(await upstream.locator('b').innerText()).toMatch(/^1\d of 13$/)
     expect(await labelsOf(page)).not.toContain('ods.refunds')
-    await page.locator('.card', {hasText: 'public.refunds'}).getByRole('button', {name: '3 copies folded'}).click()
+    await page.locator('.card', {hasText: 'public.refunds'}).getByRole('button', {name: '3 copies collapsed'}).click()
     await eventually(() => labelsOf(page)).toEqual(expect.arrayContaining(['cdc.refunds', 'ods.refunds']))
-    await button('Fold the copies again').click()
+    await button('Collapse the copies').click()
     await eventually(() => labelsOf(page)).not.toContain('ods.refunds')
     await open(demo, 'net revenue', 'Net revenue')
     await upstream.getByRole('button', {name: 'All'}).click()
@@ -99,7 +99,7 @@ describe('the demo', () => {
     await open(demo, 'net revenue', 'Net revenue')
     await button(/^Written by orders_daily.dws_order_revenue/).click()
     const plan = page.getByRole('region', {name: 'Operators'})
-    await plan.getByText(/The way of .*net_amount/).waitFor()
+    await plan.getByText(/Path of .*net_amount/).waitFor()
     const scans = (passed: boolean) => plan.locator(`[aria-current=${passed}]`, {hasText: /^scan/}).allInnerTexts()
     expect(await scans(true)).toEqual(['scan hive.dwd.refunds r', 'scan hive.dwd.order_items i'])
     expect(await scans(false)).toEqual(['scan hive.dim.dim_user u'])
@@ -109,7 +109,7 @@ describe('the demo', () => {
   test('the pane is resized with the mouse and the keyboard, and keeps its width', async () => {
     await open(demo, 'order_revenue', 'dws.order_revenue')
     const width = async () => (await page.getByRole('complementary').boundingBox())!.width
-    const edge = page.getByRole('separator', {name: 'Width of the details'})
+    const edge = page.getByRole('separator', {name: 'Details panel width'})
     await edge.hover()
     await page.mouse.down()
     await page.mouse.move(840, 400)
@@ -128,7 +128,7 @@ describe('the demo', () => {
     await eventually(() => option('dws.order_revenue').locator('mark').allInnerTexts()).toEqual(['order', 'revenue'])
     expect(await page.getByText('No match').count()).toBe(0)
     await searchField().fill('revnue')
-    await page.getByText('No match. Did you mean').waitFor()
+    await page.getByText('No matches. Did you mean:').waitFor()
     await expectAccessible(page, 'similar names')
     await option('/revenue').click()
     await page.locator('.pane h1', {hasText: 'revenue'}).waitFor()
@@ -176,12 +176,12 @@ describe('the demo', () => {
         ...['/revenue', 'GET /api/revenue', 'GET /revenue/daily', 'report.daily_revenue'],
         ...['report.order_revenue', 'dws.order_revenue', 'dwd.order_items', 'dwd.refunds'],
       ])
-      await page.locator('.step', {hasText: 'fx/rates.csv'}).getByText('A source').waitFor()
+      await page.locator('.step', {hasText: 'fx/rates.csv'}).getByText('no known upstream lineage').waitFor()
     })
 
     question('why is the report late', async () => {
       await click(button(/cash_position will miss/))
-      await click(button('Lineage of this'))
+      await click(button('Show its lineage'))
       await click(button('Why is it late?'))
       await page.locator('.why ol li', {hasText: /dwd_settlements.*NumberFormatException/}).waitFor()
     })
@@ -201,7 +201,7 @@ describe('the demo', () => {
     })
 
     question('what can be switched off', async () => {
-      await click(button('What can be switched off?'))
+      await click(button('What is no longer used?'))
       await page.getByRole('row', {name: /weekly_visits.*no query has read it/}).waitFor()
     })
   })
@@ -270,7 +270,7 @@ describe('a warehouse with long and similar names', () => {
   test('flows among neighbours that would not fit are left out, and that is said', async () => {
     await open(server, 'marts.overview', 'marts.overview')
     await expectReadable('neighbours')
-    await button('4 flows among the neighbours left out. Show').click()
+    await button('4 edges between neighbors hidden. Show').click()
     await page.locator('.outside.left').waitFor()
   })
 
@@ -279,7 +279,7 @@ describe('a warehouse with long and similar names', () => {
     await page.locator('.card.selected').getByRole('button', {name: 'minutes'}).click()
     await page.locator('.card .lit').first().waitFor()
     await page.locator('.card.selected .gear').click()
-    await page.getByText('The way of minutes').waitFor()
+    await page.getByText('Path of minutes').waitFor()
     await page.locator('.plan [aria-current=true]', {hasText: 'filter minutes > 0'}).waitFor()
   })
 })

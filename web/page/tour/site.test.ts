@@ -57,7 +57,7 @@ const card = (name: string) => page.locator('.card').filter({has: page.getByText
 
 test('the search leads to a page, and that to the picture of a column', {timeout: patience}, async () => {
   await page.goto(url)
-  await page.getByText('Static copy of').waitFor()
+  await page.getByText('Static site generated').waitFor()
   await expectAccessible(page, 'start')
   await page.getByRole('combobox', {name: 'Search'}).fill('euros paid')
   await page.keyboard.press('Shift+Enter')

@@ -74,11 +74,11 @@ test('dormant flows are folded, and environments can be left out', {timeout: pat
     .getByText(/dormant · last run/)
     .waitFor()
   await expectAccessible(page, 'faded')
-  await click(/other environments. Leave out/)
+  await click(/other environments. Hide/)
   await cards().toBe(4)
   await page.locator('.card[title="db ods.fees"] li button').click()
   await page.locator('.card.faded .lit').waitFor()
-  await click(/Fold$/)
+  await click(/one-off edges. Hide$/)
   await cards().toBe(3)
 })
 

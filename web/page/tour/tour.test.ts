@@ -53,14 +53,14 @@ test('the night that went wrong leads from the deadline to its cause', async () 
   await page.getByRole('button', {name: 'Sign for team:finance'}).click()
   await page.getByText('Signed by').waitFor()
   await checkAccessibility('deadlines')
-  await page.getByRole('button', {name: 'Lineage of this'}).click()
+  await page.getByRole('button', {name: 'Show its lineage'}).click()
   await page.getByRole('button', {name: 'Why is it late?'}).click()
   await page.getByRole('button', {name: 'finance_nightly.dwd_settlements'}).click()
   await card('settlements').getByRole('img', {name: /NumberFormatException/}).waitFor()
   await page.locator('.pane .problem', {hasText: 'NumberFormatException'}).waitFor()
   await openActions(page)
   await page.locator('summary', {hasText: 'Watch'}).click()
-  await page.getByText('No receiver of messages is configured').waitFor()
+  await page.getByText('No notification receivers are configured').waitFor()
   await page.locator('summary', {hasText: 'Deadlines'}).click()
   await page.getByRole('button', {name: 'Mark as core'}).click()
   await page.getByRole('button', {name: /^finance_nightly.dwd_settlements-.*P2/}).waitFor()
@@ -103,7 +103,7 @@ test('a table lists its dashboards and its usage', async () => {
 }, patience)
 
 test('a link restores the picture', async () => {
-  await page.getByRole('group', {name: 'Upstream'}).getByRole('button', {name: 'One hop more'}).click()
+  await page.getByRole('group', {name: 'Upstream'}).getByRole('button', {name: 'Show one more hop'}).click()
   await card('dwd').or(card('order_revenue')).first().waitFor()
   const names = async (p: Page) => {
     await p.locator('.canvas[data-ready=true] .card').first().waitFor()
@@ -126,19 +126,19 @@ test('the difference of two days shows', async () => {
 
 test('what has changed, with its SQL', async () => {
   await page.goto(url)
-  await page.getByRole('complementary', {name: 'What changed'}).getByRole('button', {name: 'mart_cohorts'}).click()
+  await page.getByRole('complementary', {name: 'Recent changes'}).getByRole('button', {name: 'mart_cohorts'}).click()
   await page.getByRole('heading', {name: 'What changed in the SQL'}).waitFor()
   await page.locator('.cm-changedLine', {hasText: 'user_lifetime_value'}).waitFor()
   await checkAccessibility('change')
   await page.goto(url)
-  await page.getByRole('complementary', {name: 'What changed'}).getByRole('button', {name: 'dws_order_revenue'}).click()
+  await page.getByRole('complementary', {name: 'Recent changes'}).getByRole('button', {name: 'dws_order_revenue'}).click()
   await card('order_revenue').locator('li button', {hasText: 'net_amount'}).click()
   await page.locator('.sources .gone', {hasText: 'i.gross_amount'}).first().waitFor() // the expression before
 }, patience)
 
 test('the rows of what has changed can be told apart', async () => {
   await page.goto(url)
-  const changes = page.getByRole('complementary', {name: 'What changed'})
+  const changes = page.getByRole('complementary', {name: 'Recent changes'})
   await changes.getByRole('button', {name: /with at least \d+ more/}).first().waitFor()
   const labels = await changes.locator('.short').allTextContents()
   expect(labels).toEqual([...new Set(labels)])
@@ -156,10 +156,10 @@ test('the path between two tables', async () => {
   await search('daily_revenue', 'report.daily_revenue')
   await page.getByRole('group', {name: 'Upstream'}).getByRole('button', {name: 'All'}).click()
   await card('order_items').locator('.head').dispatchEvent('click') // it may be outside of the window
-  await page.getByRole('button', {name: 'Only the path between this and daily_revenue'}).click()
+  await page.getByRole('button', {name: 'Show only the path to daily_revenue'}).click()
   await card('dim_date').waitFor({state: 'detached'}) // it is not on the way
   await card('order_items').waitFor()
-  await page.getByRole('button', {name: 'Whole picture'}).click()
+  await page.getByRole('button', {name: 'Full lineage graph'}).click()
   await card('dim_date').waitFor()
 }, patience)
 
@@ -169,7 +169,7 @@ test('who is affected, by owner', async () => {
   await page.getByRole('table').filter({hasText: 'team:customers'}).first().waitFor()
   await checkAccessibility('table')
   await page.getByLabel('What if').selectOption('DATA')
-  await page.getByText('What must run again').click()
+  await page.getByText('Plan a backfill').click()
   await page.getByRole('columnheader', {name: 'Wave'}).waitFor()
   await checkAccessibility('backfill')
   await page.getByLabel('What if').selectOption('DROP')
@@ -220,7 +220,7 @@ test('a side that failed is marked, also in the saved picture', async () => {
 test('a search that failed does not say that there is nothing', () => withAnswers('query Results', refuse, async () => {
   await page.getByRole('combobox', {name: 'Search'}).fill('orders')
   await page.locator('.results .gap', {hasText: 'out of order'}).waitFor()
-  expect(await page.getByText('Nothing is called').count()).toBe(0)
+  expect(await page.getByText('No results for').count()).toBe(0)
 }), patience)
 
 test('the lineage of a column that was cut is marked, also as CSV', () => withAnswers('limit: ',
@@ -242,7 +242,7 @@ test('usage without a log is not known, and a cut list of dashboards is marked',
 test('a slow server can be asked again', async () => {
   let slow = true
   await withAnswers('query Overview', route => slow || route.continue(), async () => {
-    await page.getByText('takes longer than usual').waitFor()
+    await page.getByText('taking longer than usual').waitFor()
     slow = false
     await page.getByRole('button', {name: 'Try again'}).click()
     await card('Doris').waitFor()
@@ -255,8 +255,9 @@ test('a stopped region is a gap', async () => {
   await fetch(`${url}/demo/regions/us/stop`, {method: 'POST'})
   try {
     await page.goto(url)
-    await page.locator('.drawing .gap', {hasText: 'Region us'}).waitFor()
-    await page.locator('.changes .gap', {hasText: 'Region us'}).waitFor()
+    await page.locator('.region-banner', {hasText: 'Region us'}).waitFor()
+    await page.locator('.changes section').first().waitFor()
+    expect(await page.getByText(/^\s*Region us/).count()).toBe(1)
     await page.getByRole('combobox', {name: 'Search'}).fill('crm.users')
     await page.locator('.results .gap').waitFor()
     await page.goto(`${users}&symptom=WRONG`)
@@ -270,7 +271,7 @@ test('a server that does not answer', async () => {
   const other = await openPage()
   await other.route('**/graphql', route => route.abort())
   await other.goto(url)
-  await other.getByText('headwater does not answer').waitFor()
+  await other.getByText('Headwater is not responding').waitFor()
   await other.unroute('**/graphql')
   await other.getByRole('button', {name: 'Try again'}).click()
   await other.locator('.card').first().waitFor()
@@ -318,13 +319,13 @@ test('filters of the catalog hide tables, and notices show as text', async () =>
     await page.reload()
     await page.getByRole('note').filter({hasText: text}).waitFor()
     await card('daily_revenue').getByTitle(text).waitFor()
-    const hidden = page.getByRole('button', {name: /\d+ hidden by filters/})
+    const hidden = page.getByRole('button', {name: /\d+ hidden by Headwater catalog filters/})
     await hidden.waitFor()
     expect(await card('order_revenue').count()).toBe(0)
     await checkAccessibility('notice')
     await hidden.click()
     await card('order_revenue').locator('.head').click()
-    await page.getByText('Hidden in the lineage of others: a copy (ann)').waitFor()
+    await page.getByText('Hidden in the lineage of other nodes: a copy (ann)').waitFor()
   } finally {
     admin('filter', 'remove', 'tour')
     admin('notice', 'remove', 'tour')
@@ -346,14 +347,14 @@ test('people remove and declare flows and owners, and withdraw that', async () =
   await page.goto(url)
   await search('daily_revenue', 'report.daily_revenue')
   await card('order_revenue').waitFor()
-  await correct('Remove a flow into this', async () => {
+  await correct('Remove an incoming edge', async () => {
     await choose('order_revenue')
     await pane.getByLabel('Reason').fill('<i>retired</i>')
   })
   await card('order_revenue').waitFor({state: 'detached'})
-  await pane.getByRole('listitem').filter({hasText: /Removed: Flow from .*order_revenue.*<i>retired<\/i>/}).waitFor()
-  await correct('Add a flow into this', async () => {
-    await pane.getByLabel('Find the table').fill('order_items')
+  await pane.getByRole('listitem').filter({hasText: /Removed: Edge from .*order_revenue.*<i>retired<\/i>/}).waitFor()
+  await correct('Add an incoming edge', async () => {
+    await pane.getByLabel('Find the upstream table').fill('order_items')
     await choose('order_items')
   })
   await card('order_items').waitFor()
@@ -382,7 +383,7 @@ test('a failing source stands out, and a task shows its settings', async () => {
       await fetch(`${server.url}/api/v1/lineage?wait=applied`, {method: 'POST', headers: {'Content-Type': 'application/json'}, body: JSON.stringify({task: sent})})
     }
     await page.goto(server.url)
-    await page.getByRole('button', {name: '1 source fails'}).click()
+    await page.getByRole('button', {name: '1 source is failing'}).click()
     await page.getByText('1 problem').click()
     await page.getByText('load.sql:2').waitFor()
     await page.getByText(/Failed on .*missing/).waitFor()
@@ -396,8 +397,8 @@ test('a failing source stands out, and a task shows its settings', async () => {
     await search('odd', 'odd')
     await page.getByRole('heading', {name: 'odd'}).waitFor()
     await page.getByText('jobs/nightly.sql', {exact: true}).waitFor()
-    await page.getByText(/^Not certain, for \d+ reasons/).click()
-    await page.getByText('Mend what was not understood').first().waitFor()
+    await page.getByText(/^Not certain: \d+ causes/).click()
+    await page.locator('.notes .cause em').first().waitFor()
     await checkAccessibility('doubts')
     expect(await page.locator('.task a').count()).toBe(0)
   } finally {

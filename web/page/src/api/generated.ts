@@ -3,85 +3,94 @@ type Exact<T extends { [key: string]: unknown }> = { [K in keyof T]: T[K] };
 /** Internal type. DO NOT USE DIRECTLY. */
 export type Incremental<T> = T | { [P in keyof T]?: P extends ' $fragmentName' | '__typename' ? T[P] : never };
 import type { DocumentTypeDecoration } from '@graphql-typed-document-node/core';
-/** Whether a job or a flow still runs. It is judged by the times of events, and only by the days on which its reporter has sent any. */
+/**
+ * Whether a job or edge is still in use. Activity is based on event times, and counts only the days on which the producer
+ * sent events.
+ */
 export type Activity =
-  /** It has a definition, or recurs at its own rhythm. */
+  /** The job has a definition, or keeps running at its usual interval. */
   | 'ACTIVE'
-  /** It has missed several of its turns while other jobs of its reporter ran. */
+  /** The job has missed several expected runs, while other jobs from the same producer kept running. */
   | 'DORMANT'
-  /** The job was deleted, retired or replaced by another. Its flows are only shown with `asOf`. */
+  /** The job was deleted, retired or replaced by another. Its edges are only shown with `asOf`. */
   | 'ENDED'
-  /** It ran on one occasion, some time ago, and has no definition. */
+  /** The job ran on a single occasion some time ago, and has no definition. */
   | 'ONE_OFF';
 
-/** A kind of source. Where sources disagree, each fact is taken from the kind that knows it best. */
+/** A kind of evidence. When systems disagree, Headwater takes each fact from the kind that is most reliable for that fact. */
 export type Authority =
-  /** A person. */
+  /** A manual declaration. */
   | 'DECLARATION'
-  /** A file, a task, a dashboard or dbt's manifest. It knows the text, the owners and the description, and that a job is gone. */
+  /**
+   * A file, task definition, dashboard or dbt manifest. Authoritative for source code, owners, descriptions, and whether a
+   * job has been removed.
+   */
   | 'DEFINITION'
-  /** A query log or traces. They know that a statement ran. */
+  /** Query logs or traces, which show that a statement ran. */
   | 'OBSERVATION'
-  /** Events. They know that and when a job ran, and what it read and wrote. */
+  /** Run events. Authoritative for whether and when a job ran, and what it read and wrote. */
   | 'RUN'
-  /** The catalog of a database, or a schema registry. It knows what exists, with its columns and types. */
+  /** A database catalog or schema registry. Authoritative for what exists, including columns and types. */
   | 'STATE';
 
-/** How far a task is for one deadline. */
+/** A job's progress toward one deadline. */
 export type ChainTaskState =
-  /** It has completed. */
+  /** The job has completed. */
   | 'DONE'
-  /** Its last run failed. */
+  /** The job's last run failed. */
   | 'FAILED'
-  /** It runs. */
+  /** The job is running. */
   | 'RUNNING'
-  /** It completed before something that it needs, and has to run again. */
+  /** The job completed before one of its dependencies did, and must be rerun. */
   | 'STALE'
-  /** It has not started. */
+  /** The job has not started. */
   | 'WAITING';
 
 /** What happened to a node. */
 export type ChangeKind =
-  /** Nothing was known about it before. */
+  /** The node is new. */
   | 'ADDED'
-  /** It was deleted. */
+  /** The node was deleted. */
   | 'DELETED'
-  /** Something else is reported by it or about it. */
+  /** The information reported by or about the node has changed. */
   | 'MODIFIED';
 
-/** Whether a deadline is kept. */
+/** Whether a deadline is met. */
 export type DeadlineState =
-  /** It is expected to be late, or a task has to be run again. */
+  /** The node is expected to be late, or a job must be rerun. */
   | 'AT_RISK'
-  /** It was not ready in time. */
+  /** The node was not ready in time. */
   | 'MISSED'
   /** The node was ready in time, or is expected to be. */
   | 'SAFE'
   /** Nothing can be predicted; `reason` says why. */
   | 'UNKNOWN';
 
-/** What to do with a flow, an owner, a description or a tag. */
+/** What to do with an edge, an owner, a description or a tag. */
 export type DeclarationAction =
-  /** State that it exists. Declared owners and descriptions replace those that producers report. */
+  /** Add the item. Declared owners and descriptions replace those from producers. */
   | 'DECLARE'
-  /** Hide it, whatever producers report. Removing a flow between data stores includes those between their columns. */
+  /**
+   * Hide the item, even if producers report it. Removing an edge between two data stores also removes the edges between
+   * their columns.
+   */
   | 'REMOVE'
-  /** Take back either, so that what producers report counts again. */
+  /** Undo an earlier DECLARE or REMOVE, so that the information from producers applies again. */
   | 'WITHDRAW';
 
 /** A change for `declare`. */
 export type DeclarationInput = {
   /** What to do. */
   action?: DeclarationAction;
-  /** The data store or column where the flow begins, or the other process of a job. */
+  /** For an edge, the upstream data store or column. For JOB, the other job. */
   from?: NodeRef | null | undefined;
-  /** What it is about. */
+  /** What the declaration is about. */
   kind: DeclarationKind;
-  /** The node that has the owner, the description or the tag, or that the flow leads to. */
+  /** The node that the owner, description or tag belongs to. For an edge, the downstream node. */
   of: NodeRef;
   /** The owner, the text of the description, or the tag as `name` or `name=value`. */
   value?: string | null | undefined;
-  /** The reason, for people. */
+  /** The reason, as free text. */
   why?: string | null | undefined;
 };
 
@@ -89,18 +98,19 @@ export type DeclarationInput = {
 export type DeclarationKind =
   /** The description of a node. */
   | 'DESCRIPTION'
-  /** A flow between data stores or columns. */
+  /** An edge between data stores or columns. */
   | 'FLOW'
   /**
-   * That two processes are one job: `of` becomes another name of `from`. Removing it keeps the two apart, and without `from` it
-   * makes `of` a job of its own. Names count as they are given, even if they are one node already.
+   * Merges two jobs, so that `of` becomes another name for `from`. REMOVE keeps the two jobs separate. REMOVE without
+   * `from` makes `of` a job of its own. The names are used as you give them, even if they already resolve to the same
+   * node.
    */
   | 'JOB'
-  /** One owner of a data store or a process. */
+  /** One owner of a data store or a job. */
   | 'OWNER'
   /**
-   * One tag of a node. Declaring it defines the tag if that is not defined. Removing it makes an exception: the node and its
-   * columns do not get the tag from rules or flows, and do not pass it on.
+   * One tag on a node. Declaring an undefined tag also defines it. Removing a tag creates an exception: the node and its
+   * columns no longer get the tag from rules or propagation, and do not pass it downstream.
    */
   | 'TAG';
 
@@ -113,7 +123,7 @@ export type DependencyKind =
   | 'AGGREGATION'
   /** The input decides between several values. */
   | 'CONDITIONAL'
-  /** One process starts another or waits for it. No data is involved. */
+  /** One job starts another or waits for it. No data is involved. */
   | 'CONTROL'
   /** The input decides which rows are included. */
   | 'FILTER'
@@ -123,7 +133,7 @@ export type DependencyKind =
   | 'IDENTITY'
   /** The input is used in a join condition. */
   | 'JOIN'
-  /** A kind that only the producer defines. */
+  /** A custom kind defined by the producer. */
   | 'OTHER'
   /** The input determines the order of rows. */
   | 'SORT'
@@ -132,152 +142,213 @@ export type DependencyKind =
   /** The input partitions or orders a window. */
   | 'WINDOW';
 
-/** The direction in which to follow the flow of data. */
+/** The direction in which to follow lineage. */
 export type Direction =
   /** Both directions, each starting at the root. */
   | 'BOTH'
-  /** Towards the consumers of the data. */
+  /** Toward where the data goes. */
   | 'DOWNSTREAM'
-  /** Towards the sources of the data. */
+  /** Toward where the data comes from. */
   | 'UPSTREAM';
 
-/** Why an answer may be short or wrong. */
-export type DoubtKind =
-  /** The answer was cut at a limit of its size or its time. */
-  | 'CUT'
-  /** The lineage goes on beyond the depth that was asked for. */
-  | 'DEPTH'
-  /** A region did not respond. `gaps` has it, too. */
-  | 'GAP'
-  /** A scan has guessed the schema of a table, or the value of a variable in its name. */
+/** A kind of problem that causes doubts. */
+export type DoubtCauseKind =
+  /** A job recently stopped reading a table. */
+  | 'CHANGED_JOB'
+  /** SQL does not match the known columns of a table. */
+  | 'COLUMN_MISMATCH'
+  /** One table seems to be recorded under two names. */
+  | 'DUPLICATE'
+  /** A job has never completed a run. */
+  | 'FAILED_JOB'
+  /** A connected source is failing or stale. Such a doubt cannot be accepted. */
+  | 'FAILING_SOURCE'
+  /** A scan had to guess part of a name. */
   | 'GUESSED_NAME'
-  /** A job read the data store until lately. Whether it was changed or reads it only in some runs is not known yet. */
+  /** The answer is truncated, lacks a region, or does not include the latest events yet. */
+  | 'INCOMPLETE_ANSWER'
+  /** The column list of a table is unknown. */
+  | 'MISSING_COLUMNS'
+  /** A file or model that the code refers to was not found. */
+  | 'MISSING_FILE'
+  /** A dbt or Dataform package is not installed. */
+  | 'MISSING_PACKAGE'
+  /** A variable has no value. */
+  | 'MISSING_VALUE'
+  /** The answer needs runs, query logs or tags that Headwater does not have. */
+  | 'NOT_CONNECTED'
+  /** Any other problem. */
+  | 'OTHER'
+  /** A name or a statement is only known at run time. */
+  | 'RUNTIME_VALUE'
+  /** A statement could not be parsed. */
+  | 'SYNTAX'
+  /** A template could not be rendered completely. */
+  | 'TEMPLATE'
+  /** A query does not say which table it fills. */
+  | 'UNKNOWN_TARGET'
+  /** Headwater cannot analyze a function or library that the code uses. */
+  | 'UNSUPPORTED_CODE'
+  /** Headwater cannot analyze this type of file. */
+  | 'UNSUPPORTED_FILE';
+
+/** A doubt to accept. */
+export type DoubtInput = {
+  /** The `checksum` that you reviewed. The mutation fails if the file has changed since. Default: the current checksum. */
+  checksum?: string | null | undefined;
+  /** The `stableId` of the doubt. */
+  stableId: string;
+};
+
+/** Why an answer may be incomplete or wrong. */
+export type DoubtKind =
+  /** The answer was truncated by a size or time limit. */
+  | 'CUT'
+  /** The lineage continues beyond the requested depth. */
+  | 'DEPTH'
+  /** A region did not respond. It is also listed in `gaps`. */
+  | 'GAP'
+  /** A scan guessed a table's database schema, or the value of a variable in the table name. */
+  | 'GUESSED_NAME'
+  /**
+   * A job read the data store until recently. It is not yet known whether the job has changed or reads the data store only
+   * in some runs.
+   */
   | 'LAPSED'
-  /** The question needs a query log, and none covers the data store. */
+  /** The answer requires a query log, but no log covers the data store. */
   | 'NO_LOG'
-  /** The question needs the runs of jobs that report none, or facts about a run that were not reported or have expired. */
+  /** The query needs run data, but some jobs report no runs, or the details of a run were never reported or have expired. */
   | 'NO_RUNS'
-  /** The question needs a tag that no node has. */
+  /** The answer requires a tag that no node has. */
   | 'NO_TAGS'
-  /** A job on the way was only partly understood, what was not understood of a job mentions a node of the answer, or a job that has only failed has tried to write one. */
+  /**
+   * A job on the path was only partly analyzed, or the unanalyzed part of a job mentions a node in the answer. Also used
+   * if a job whose runs have all failed tried to write a node in the answer.
+   */
   | 'PARTLY_UNDERSTOOD'
-  /** The server has not finished working out what follows from recent reports about nodes of the answer, or looking for what it needs. */
+  /**
+   * The server is still processing recent events about nodes in the answer, or is still looking for information that the
+   * answer needs.
+   */
   | 'PENDING'
-  /** A source that may have more fails, or has not been read for long. */
+  /** A connected source that may contain more lineage is failing, or has not been read for a long time. */
   | 'SOURCE'
-  /** A data store of the answer is probably there under a second name, which has further flows. */
+  /** A data store in the answer probably has a duplicate under another name, with additional edges. */
   | 'TWIN'
-  /** A file or an object that was not understood mentions a table or a column of the answer. */
+  /** A file or object that could not be analyzed mentions a table or column in the answer. */
   | 'UNREAD';
 
-/** Something that a source can report about a node. */
+/** A type of information that a system can report about a node. */
 export type Fact =
   /** The columns of a data store. */
   | 'COLUMNS'
   /** The description. */
   | 'DESCRIPTION'
-  /** The kind of a data store or process. */
+  /** The kind of a data store or job. */
   | 'KIND'
-  /** What a process reads and writes. */
+  /** What a job reads and writes. */
   | 'LINEAGE'
   /** The owners. */
   | 'OWNERS'
-  /** The runs of a process. */
+  /** The runs of a job. */
   | 'RUNS'
-  /** The text of a process. */
+  /** A job's source code. */
   | 'SQL'
   /** Tags. */
   | 'TAGS';
 
-/** What is wrong with a node, or has changed. */
+/** The type of problem or change found on a node. */
 export type FindingKind =
-  /** A data store has lost a column, or one has another type. */
+  /** A column was removed from a data store, or its type changed. */
   | 'CHANGED_SCHEMA'
-  /** The SQL of a process computes something else. */
+  /** A job's SQL changed in a way that affects what it computes. */
   | 'CHANGED_SQL'
   /** A run failed or was aborted, and none has completed since. */
   | 'FAILED_RUN'
-  /** A test of quality failed. */
+  /** A data quality test failed. */
   | 'FAILED_TEST'
-  /** A data store had not been written, or had no new partition, when that was due. */
+  /** A data store was not written, or did not get a new partition, by its due time. */
   | 'LATE_PARTITION'
   /** No run had completed when one was due. */
   | 'MISSING_RUN'
-  /** A run wrote less than half of the usual rows. */
+  /** A run wrote fewer than half the usual number of rows. */
   | 'ROW_DROP';
 
-/** What a reader claims about a flow. */
+/** What a reader claims about an edge. */
 export type FlowFlagKind =
-  /** It exists, but the lineage lacks it. */
+  /** The edge exists in reality, but is missing from the lineage graph. */
   | 'MISSING'
-  /** The lineage has it, but it does not exist. */
+  /** The edge is in the lineage graph, but does not exist in reality. */
   | 'WRONG';
 
 /** The type of the nodes in an answer. */
 export type Granularity =
-  /** Columns. A data store appears among them if a flow is known only for the data store as a whole. */
+  /** Columns. Where only a table-level edge is known, the data store itself appears instead. */
   | 'COLUMN'
   /** Tables, topics, files, endpoints and other data stores. */
   | 'DATASTORE'
-  /** Jobs, tasks and services. Each is connected to the processes that read what it writes, and to those that it controls. */
+  /**
+   * Jobs, including tasks and services. Each job is connected to the jobs that read its output and to the jobs that it
+   * controls.
+   */
   | 'PROCESS';
 
 /** What data stores are grouped by. */
 export type GroupBy =
-  /** The application of services and their endpoints. Only for lineage. */
+  /** The application that services and their endpoints belong to. Available only in lineage results. */
   | 'APPLICATION'
-  /** The first part of the name: a database, or a folder. */
+  /** The first part of the name: a database or directory. */
   | 'DATABASE'
   /** The namespace: one Hive metastore, database server or bucket, for example. */
   | 'NAMESPACE'
-  /** The owners. Only for lineage. */
+  /** The owners. Available only in lineage results. */
   | 'OWNER'
   /** The system within the region: all Hive tables of `eu`, for example. */
   | 'PLATFORM'
   /** The region. */
   | 'REGION'
-  /** The first two parts of the name: a schema in a database, or a folder in a folder. */
+  /** The first two parts of the name: a database schema or subdirectory. */
   | 'SCHEMA'
-  /** The tags. Only for lineage. */
+  /** The tags. Available only in lineage results. */
   | 'TAG';
 
 /** Why a node is affected. */
 export type ImpactCause =
-  /** A star gives its task other columns than an INSERT or a set operation needs. */
+  /** A `SELECT *` in the node's job no longer returns the columns that an INSERT or set operation expects. */
   | 'COLUMN_COUNT'
-  /** It reads something that breaks and has no rows of its own, such as a view or a model that is rebuilt. */
+  /** The node reads an input that breaks and keeps no rows of its own, such as a view or a model that is rebuilt. */
   | 'INPUT_BREAKS'
-  /** It reads a data store that is retired or renamed. */
+  /** The node reads a data store that is retired or renamed. */
   | 'INPUT_GONE'
-  /** Its task names a column that is gone, if only in a filter. */
+  /** The node's job refers to a column that no longer exists, even if only in a filter. */
   | 'NAMES_COLUMN'
-  /** Changed data decide which rows it has. */
+  /** The changed data determines which rows the node contains. */
   | 'ROWS'
-  /** It takes over the change of a column: the column disappears, or has the new name or type. */
+  /** The node inherits the column change: its own column disappears or gets the new name or type. */
   | 'SCHEMA'
-  /** It, or something upstream, is no longer written. */
+  /** The node, or a node upstream of it, is no longer written. */
   | 'STALE'
-  /** Some of its columns are computed from changed data. */
+  /** Some of the node's columns are computed from changed data. */
   | 'VALUES'
-  /** Its task does with a column what the new type does not allow. */
+  /** The node's job uses a column in a way that the new type does not allow. */
   | 'WRONG_TYPE';
 
-/** What is done to a node. */
+/** The type of change to analyze. */
 export type ImpactChange =
-  /** The values of a column or the rows of a data store change. For a process: all that it writes. */
+  /** A column's values or a data store's rows change. For a job, everything that it writes changes. */
   | 'DATA'
-  /** A column is dropped, or a data store or a process is retired. */
+  /** A column is dropped, or a data store or a job is retired. */
   | 'DROP'
   /** A column or a data store is renamed. */
   | 'RENAME'
-  /** A column gets another type. */
+  /** A column's data type changes. */
   | 'RETYPE';
 
 /** What a change does to a node. */
 export type ImpactEffect =
-  /** Its task fails, or it cannot be read. */
+  /** The node's job fails, or the node can no longer be read. */
   | 'BREAKS'
-  /** Its task still runs, but its data or its columns differ. */
+  /** The node's job still runs, but the node's data or columns change. */
   | 'CHANGES';
 
 /** The type of a node. */
@@ -286,35 +357,43 @@ export type NodeKind =
   | 'COLUMN'
   /** A data store: anything that holds or shows data. */
   | 'DATASTORE'
-  /** A process: anything that moves data. */
+  /** A job: anything that moves data. */
   | 'PROCESS';
 
 /** Selects nodes. All fields that are not empty must match, and at least one is required. */
 export type NodePattern = {
-  /** The name, where `*` matches any number of characters. Empty: any. */
+  /** The name, where `*` matches any number of characters. An empty string matches any value. */
   name?: string;
-  /** The namespace, where `*` matches any number of characters. Empty: any. */
+  /** The namespace, where `*` matches any number of characters. An empty string matches any value. */
   namespace?: string;
-  /** The name of a tag. Empty: nodes with any tags, or none. */
+  /** A tag name. An empty string matches all nodes, with or without tags. */
   tag?: string;
 };
 
 /**
- * Identifies a node, either by `id` alone, or by `namespace` and `name`. Set `column`, `region` or `kind` if the name
- * would otherwise match several nodes, which is an AMBIGUOUS error. Aliases are resolved. If a data store has no such
- * column, the NOT_FOUND error suggests similar column names.
+ * Identifies a node, either by `id` alone or by `namespace` and `name`. A name that matches several nodes causes an
+ * AMBIGUOUS error; set `column`, `region` or `kind` to narrow it down. Aliases are resolved. If the column does not exist,
+ * the NOT_FOUND error suggests similar column names.
  *
- * In a query, `name` without `namespace` is a short name: the last parts of a name (`users`), with a column
- * (`crm.users.email`, `users#email`), a column alone, or a namespace, a space and a name. Case is ignored. It finds only
- * nodes that exist today. The extension `candidates` of the error lists the choices if there are several, and similar names
- * if there is none. Mutations take no short names.
+ * In a query, a `name` without a `namespace` is a short name. A short name can be:
+ *
+ * - The end of a name (`users`).
+ *
+ * - The end of a name, followed by a column (`crm.users.email`, `users#email`).
+ *
+ * - A column name alone.
+ *
+ * - A namespace and a name, separated by a space.
+ *
+ * Short names are case-insensitive and only match nodes that currently exist. If several nodes match, the error's
+ * `candidates` extension lists them. If no node matches, it lists similar names. Mutations do not accept short names.
  */
 export type NodeRef = {
   /** The path of a column within the data store, for example `address.city`. Case is ignored. */
   column?: string | null | undefined;
   /**
-   * The ID that another answer returned. No other field may be set with it. The ID of a node of the past means the node as
-   * it was then, unless `asOf` is set.
+   * A node ID from an earlier answer. It cannot be combined with other fields. An ID from a historical answer refers to
+   * the node as it was at that time, unless you set `asOf`.
    */
   id?: string | null | undefined;
   /** Default: COLUMN if `column` is set, otherwise DATASTORE or PROCESS, whichever exists. */
@@ -327,7 +406,7 @@ export type NodeRef = {
   region?: string | null | undefined;
 };
 
-/** What a rule for notifications can ask for. */
+/** An event that a notification rule can subscribe to. */
 export type NotificationEvent =
   /** A deadline is at risk, or was missed. */
   | 'DEADLINE_AT_RISK'
@@ -341,36 +420,42 @@ export type NotificationEvent =
   | 'LATE_PARTITION'
   /** A run was not complete when it was due. */
   | 'MISSING_RUN'
-  /** An editor has announced a change of the node or of anything upstream, whether the rule includes that or not. */
+  /**
+   * An editor announced a change to the node or to anything upstream of it, even if the rule does not include upstream
+   * nodes.
+   */
   | 'PLANNED_CHANGE'
   /** A run has written far fewer rows than usual. */
   | 'ROW_DROP'
-  /** A column was added or removed, or has another type. */
+  /** A column was added or removed, or its type changed. */
   | 'SCHEMA_CHANGE'
-  /** A process has other SQL. */
+  /** A job's SQL has changed. */
   | 'SQL_CHANGE'
   /** A tag was added or removed. */
   | 'TAG_CHANGE'
-  /** A tag has been propagated to a new place. A rule with a tag watches all places of that tag, any other rule its own nodes. */
+  /**
+   * A tag propagated to a new node. A rule that selects by tag watches every node with that tag. Other rules watch only
+   * the nodes that they select.
+   */
   | 'TAG_SPREAD';
 
-/** A rule for notifications. Set either `of`, or `match` and `owner`, of which one is enough. */
+/** A notification rule. Set either `of`, or at least one of `match` and `owner`. */
 export type NotificationRuleInput = {
   /** The events. Default: all. */
   events?: Array<NotificationEvent> | null | undefined;
-  /** The data stores and processes that match. A data store has the tags of its columns. */
+  /** Watch the data stores and jobs that match this pattern. Column tags count as tags of their data store. */
   match?: NodePattern | null | undefined;
-  /** One data store or process. The processes that write a data store count as a part of it. */
+  /** A single data store or job to watch. Watching a data store includes the jobs that write it. */
   of?: NodeRef | null | undefined;
-  /** The data stores and processes of this owner. */
+  /** Watch the data stores and jobs with this owner. */
   owner?: string | null | undefined;
   /** The name of a receiver; see `Query.notificationReceivers`. */
   receiver: string;
-  /** Whether the events of everything upstream count too. */
+  /** Whether to include events from all upstream nodes. */
   upstream?: boolean;
 };
 
-/** A value for an option of a report. */
+/** A value for a report option. */
 export type ReportOptionInput = {
   /** The name of the option. */
   name: string;
@@ -386,41 +471,44 @@ export type ReportValueType =
   | 'PERCENT'
   /** A number of seconds. */
   | 'SECONDS'
-  /** A text. */
+  /** Text. */
   | 'TEXT'
   /** A time, as the number of seconds since 1970. */
   | 'TIME';
 
-/** A condition that all changed rows satisfy, before and after the change. It has either values, or one or both ends of a range. */
+/**
+ * A condition that all changed rows satisfy, both before and after the change. Specify either a list of values, or one or
+ * both ends of a range.
+ */
 export type RowCondition = {
   /** A column of the data store that changes. */
   column: string;
-  /** Its lowest value: a number, or a day such as 2026-03-01. */
+  /** The column's lowest value: a number, or a date such as 2026-03-01. */
   from?: string | null | undefined;
-  /** Its highest value. */
+  /** The column's highest value. */
   to?: string | null | undefined;
   /** The values that the column can have. */
   values?: Array<string> | null | undefined;
 };
 
-/** How it is known that a run has used a data store. */
+/** How Headwater knows that a run used a data store. */
 export type RunDataBasis =
-  /** It is in the lineage of the job. The run has not reported its own, or was stored by an earlier release. */
+  /** The data store is in the job's lineage. The run did not report its own lineage, or was stored by an earlier release. */
   | 'JOB'
-  /** An event of the run lists it. */
+  /** One of the run's events lists the data store. */
   | 'REPORTED'
-  /** The SQL of the run names it. */
+  /** The run's SQL refers to the data store. */
   | 'SQL';
 
 /** What a link between two runs is inferred from. */
 export type RunEvidence =
-  /** The times fit, but for one of the runs only its job is known to use the data store. */
+  /** The timing matches, but one run's use of the data store is only inferred from its job's lineage. */
   | 'JOB'
   /** The writer had not completed when the reader started, so the reader may not have seen its data. */
   | 'OVERLAP'
-  /** Both name the same partition, and the reader started after it was written and before it was written again. */
+  /** Both runs name the same partition. The reader started after the partition was written and before it was overwritten. */
   | 'PARTITION'
-  /** Times alone: the reader started after the data store was written and before it was written again. */
+  /** Timing only. The reader started after the data store was written and before it was written again. */
   | 'TIME';
 
 /** What a SqlCondition does. */
@@ -432,26 +520,26 @@ export type SqlConditionKind =
 
 /** What is wrong with a node. */
 export type Symptom =
-  /** Its data has not arrived. */
+  /** The data has not arrived. */
   | 'LATE'
-  /** Its data is not right. */
+  /** The data is incorrect. */
   | 'WRONG';
 
 /**
- * A rule that tags what matches all of its conditions. With `column` or `type` it tags columns, with `description` alone both
- * columns and data stores, and with none of the three data stores. Regular expressions have the syntax of RE2, ignore case, and
- * may match any part of a text.
+ * A rule that tags every node that matches all of its conditions. A rule with `column` or `type` tags columns. A rule with
+ * only `description` tags both columns and data stores. A rule with none of these three fields tags data stores. Regular
+ * expressions use RE2 syntax, are case-insensitive, and can match anywhere in the text.
  */
 export type TagRuleInput = {
   /** A regular expression for the path of a column. `firstName` and `First Name` are also tried as `first_name`. */
   column?: string | null | undefined;
   /** A regular expression for the description. */
   description?: string | null | undefined;
-  /** A regular expression for the paths of columns that are left out. */
+  /** A regular expression for column paths to exclude. */
   except?: string | null | undefined;
   /** The data stores to look at. Default: all. */
   match?: NodePattern | null | undefined;
-  /** The name of the rule. It has the same form as the name of a region. */
+  /** The name of the rule, in the same format as a region name. */
   name: string;
   /** The name of the tag. */
   tag: string;
@@ -484,7 +572,7 @@ export type BranchesQuery = { browse: { totalCount: number, complete: boolean, n
         | { __typename: 'Column', id: string, region: string | null }
         | { __typename: 'DataStore', id: string, region: string | null, storeKind: string }
         | { __typename: 'Process', id: string, region: string | null }
-       | null }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, gaps: Array<{ region: string, reason: string }> } };
+       | null }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type FolderQueryVariables = Exact<{
   kind: NodeKind;
@@ -497,7 +585,7 @@ export type FolderQuery = { browse: { totalCount: number, complete: boolean, nod
         | { __typename: 'Column', description: string | null, path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'DataStore', description: string | null, platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'Process', description: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-       | null }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, gaps: Array<{ region: string, reason: string }> } };
+       | null }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type ResultsQueryVariables = Exact<{
   text: string;
@@ -565,7 +653,7 @@ export type NeighboursQuery = { lineage: { complete: boolean, nodes: Array<{ ups
         | { __typename: 'Column', description: string | null, path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'DataStore', description: string | null, platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'Process', description: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-       }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
+       }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
 
 export type HistoryQueryVariables = Exact<{
   of: NodeRef;
@@ -600,7 +688,7 @@ export type IncidentsQuery = { incidents: { totalCount: number, complete: boolea
           | { id: string, name: string }
           | { id: string, name: string }
           | { id: string, name: string }
-         }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, gaps: Array<{ region: string, reason: string }> } };
+         }> }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type ProblemsOfQueryVariables = Exact<{
   of: Array<string> | string;
@@ -612,7 +700,7 @@ export type ProblemsOfQuery = { health: { complete: boolean, unhealthy: Array<{ 
           | { __typename: 'Column', id: string, name: string, owners: Array<string> }
           | { __typename: 'DataStore', id: string, name: string, owners: Array<string> }
           | { __typename: 'Process', id: string, name: string, owners: Array<string> }
-         }> }>, doubts?: Array<{ kind: DoubtKind, message: string, remedy: string }>, gaps: Array<{ region: string, reason: string }> } };
+         }> }>, doubts?: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type DependentsQueryVariables = Exact<{
   of: NodeRef;
@@ -647,7 +735,7 @@ export type ComputationQuery = { lineage: { complete: boolean, nodes: Array<{ no
         | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, producers: Array<{ id: string, name: string }>, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-       }>, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, sources: Array<{ expression: string | null, kinds: Array<string>, process: { id: string, name: string, tags: Array<{ name: string }> } | null }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
+       }>, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, sources: Array<{ expression: string | null, kinds: Array<string>, process: { id: string, name: string, tags: Array<{ name: string }> } | null }> }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
 
 export type PlanOperatorFragment = { number: number, operator: string, inputs: Array<number>, snippet: string | null };
 
@@ -708,6 +796,32 @@ export type ReportersFragment =
   | Reporters_Process_Fragment
 ;
 
+export type DoubtFragment = { kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null };
+
+export type DoubtCauseFragment = { id: string, kind: DoubtCauseKind, summary: string, remedy: string };
+
+export type DoubtCausesQueryVariables = Exact<{
+  first: number;
+}>;
+
+
+export type DoubtCausesQuery = { doubtCauses: { totalCount: number, complete: boolean, causes: Array<{ affectedCount: number, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, places: Array<{ stableId: string, checksum: string, label: string, reason: string, tables: Array<string>, acceptanceExpired: boolean, file: { source: string | null } | null, acceptance: { reason: string | null, by: string | null, at: string | null, source: string | null } | null }> }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
+
+export type AcceptDoubtsMutationVariables = Exact<{
+  doubts: Array<DoubtInput> | DoubtInput;
+  reason: string;
+}>;
+
+
+export type AcceptDoubtsMutation = { acceptDoubts: { __typename: 'CatalogChange' } };
+
+export type ReopenDoubtsMutationVariables = Exact<{
+  stableIds: Array<string> | string;
+}>;
+
+
+export type ReopenDoubtsMutation = { reopenDoubts: { __typename: 'CatalogChange' } };
+
 type PathNode_Column_Fragment = { __typename: 'Column', path: string, id: string, name: string, restricted: boolean, dataStore: { id: string } };
 
 type PathNode_DataStore_Fragment = { __typename: 'DataStore', id: string, name: string, restricted: boolean, storeKind: string };
@@ -745,7 +859,7 @@ export type ReportQuery = { report: { ready: boolean, computing: boolean, time: 
         | { __typename: 'Column', path: string, id: string, name: string, restricted: boolean, dataStore: { id: string } }
         | { __typename: 'DataStore', id: string, name: string, restricted: boolean, storeKind: string }
         | { __typename: 'Process', id: string, name: string, restricted: boolean, processKind: string }
-      >, cells: Array<{ text: string | null, number: number | null, estimated: boolean }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, gaps: Array<{ region: string, reason: string }> } };
+      >, cells: Array<{ text: string | null, number: number | null, estimated: boolean }> }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type ReportValueFragment = { text: string | null, number: number | null, estimated: boolean };
 
@@ -768,7 +882,7 @@ export type TagPathsQuery = { tagged: { complete: boolean, places: Array<{ node:
         | { __typename: 'Column', path: string, id: string, name: string, restricted: boolean, dataStore: { id: string } }
         | { __typename: 'DataStore', id: string, name: string, restricted: boolean, storeKind: string }
         | { __typename: 'Process', id: string, name: string, restricted: boolean, processKind: string }
-      > }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, gaps: Array<{ region: string, reason: string }> } };
+      > }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type AwaitTagsQueryVariables = Exact<{
   of: NodeRef;
@@ -890,7 +1004,7 @@ export type RootCauseQuery = { rootCause: { suspectCount: number, examined: numb
           | { __typename: 'Column', id: string, name: string, owners: Array<string> }
           | { __typename: 'DataStore', id: string, name: string, owners: Array<string> }
           | { __typename: 'Process', id: string, name: string, owners: Array<string> }
-         }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
+         }> }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
 
 export type RunsQueryVariables = Exact<{
   of: NodeRef;
@@ -898,7 +1012,7 @@ export type RunsQueryVariables = Exact<{
 }>;
 
 
-export type RunsQuery = { runs: { complete: boolean, due: { time: string, why: string } | null, runs: Array<{ runId: string, state: string, startedAt: string, endedAt: string | null, error: string | null, rows: number | null }>, writes: Array<{ time: string, partitions: Array<string>, rows: number | null }>, tests: Array<{ passed: boolean }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, gaps: Array<{ region: string, reason: string }> } };
+export type RunsQuery = { runs: { complete: boolean, due: { time: string, why: string } | null, runs: Array<{ runId: string, state: string, startedAt: string, endedAt: string | null, error: string | null, rows: number | null }>, writes: Array<{ time: string, partitions: Array<string>, rows: number | null }>, tests: Array<{ passed: boolean }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type DeadlineListQueryVariables = Exact<{
   through?: NodeRef | null | undefined;
@@ -910,7 +1024,7 @@ export type DeadlineListQuery = { deadlines: { totalCount: number, complete: boo
         | { id: string, name: string }
         | { id: string, name: string }
         | { id: string, name: string }
-       }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, gaps: Array<{ region: string, reason: string }> } };
+       }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type DeadlineQueryVariables = Exact<{
   name: string;
@@ -977,7 +1091,7 @@ export type RunLineageQueryVariables = Exact<{
 }>;
 
 
-export type RunLineageQuery = { runLineage: { complete: boolean, run: { inputs: Array<{ nodeId: string | null, name: string, partitions: Array<string>, basis: RunDataBasis, replacedAt: string | null }>, outputs: Array<{ nodeId: string | null, name: string, partitions: Array<string>, basis: RunDataBasis, replacedAt: string | null }> }, producers: Array<{ evidence: RunEvidence, writer: { runId: string, state: string, startedAt: string, process: { id: string, name: string } }, through: { nodeId: string | null, name: string, partitions: Array<string>, basis: RunDataBasis, replacedAt: string | null } }>, consumers: Array<{ evidence: RunEvidence, reader: { runId: string, state: string, startedAt: string, outputs: Array<{ nodeId: string | null, name: string, partitions: Array<string>, basis: RunDataBasis, replacedAt: string | null }>, process: { id: string, name: string } } }>, truncated: { reason: string } | null, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, gaps: Array<{ region: string, reason: string }> } };
+export type RunLineageQuery = { runLineage: { complete: boolean, run: { inputs: Array<{ nodeId: string | null, name: string, partitions: Array<string>, basis: RunDataBasis, replacedAt: string | null }>, outputs: Array<{ nodeId: string | null, name: string, partitions: Array<string>, basis: RunDataBasis, replacedAt: string | null }> }, producers: Array<{ evidence: RunEvidence, writer: { runId: string, state: string, startedAt: string, process: { id: string, name: string } }, through: { nodeId: string | null, name: string, partitions: Array<string>, basis: RunDataBasis, replacedAt: string | null } }>, consumers: Array<{ evidence: RunEvidence, reader: { runId: string, state: string, startedAt: string, outputs: Array<{ nodeId: string | null, name: string, partitions: Array<string>, basis: RunDataBasis, replacedAt: string | null }>, process: { id: string, name: string } } }>, truncated: { reason: string } | null, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type JobActivityQueryVariables = Exact<{
   of: NodeRef;
@@ -1016,7 +1130,7 @@ export type AffectedQuery = { impact: { certain: boolean, complete: boolean, roo
         | { name: string }
         | { name: string }
         | { name: string }
-       }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
+       }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
 
 export type IfDroppedQueryVariables = Exact<{
   of: NodeRef;
@@ -1042,7 +1156,7 @@ export type BackfillQuery = { backfill: { complete: boolean, skipped: Array<{ re
         | { id: string, name: string }
         | { id: string, name: string }
         | { id: string, name: string }
-      , runs: { from: string | null, to: string | null } | null }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
+      , runs: { from: string | null, to: string | null } | null }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
 
 export type TagMarkFragment = { name: string, value: string | null, possible: boolean, level: string | null };
 
@@ -1103,7 +1217,7 @@ export type LineageQuery = { lineage: { complete: boolean, root:
         | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number, nodes: Array<{ id: string, path: string, type: string | null, restricted: boolean, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }> }> }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-       }>, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, crossRegion: boolean, viaGlobal: string | null, sources: Array<{ origin: string, provisional: boolean, process: { id: string, region: string | null, namespace: string, name: string, restricted: boolean, processKind: string, tags: Array<{ name: string }> } | null }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, truncated: { reason: string, after: string | null } | null, gaps: Array<{ region: string, reason: string }>, hidden: { temporary: number, unimportant: number, filtered: number } } };
+       }>, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, crossRegion: boolean, viaGlobal: string | null, sources: Array<{ origin: string, provisional: boolean, process: { id: string, region: string | null, namespace: string, name: string, restricted: boolean, processKind: string, tags: Array<{ name: string }> } | null }> }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, truncated: { reason: string, after: string | null } | null, gaps: Array<{ region: string, reason: string }>, hidden: { temporary: number, unimportant: number, filtered: number } } };
 
 export type ColumnLineageQueryVariables = Exact<{
   of: NodeRef;
@@ -1117,7 +1231,7 @@ export type ColumnLineageQuery = { lineage: { complete: boolean, hidden: { unimp
         | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-       }>, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ origin: string, provisional: boolean, expression: string | null, process: { id: string, region: string | null, namespace: string, name: string, restricted: boolean, tags: Array<{ name: string }> } | null }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
+       }>, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ origin: string, provisional: boolean, expression: string | null, process: { id: string, region: string | null, namespace: string, name: string, restricted: boolean, tags: Array<{ name: string }> } | null }> }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
 
 export type OverviewQueryVariables = Exact<{
   by: GroupBy;
@@ -1184,7 +1298,7 @@ export type UpstreamQuery = { lineage: { complete: boolean, hidden: { unimportan
         | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { storeKind: string }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-       }>, edges: Array<{ from: string, to: string }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
+       }>, edges: Array<{ from: string, to: string }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
 
 export type PathsQueryVariables = Exact<{
   from: NodeRef;
@@ -1197,7 +1311,7 @@ export type PathsQuery = { paths: { paths: Array<Array<string>>, complete: boole
       | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
       | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number, nodes: Array<{ id: string, path: string, type: string | null, restricted: boolean, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }> }> }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
       | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-    >, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, gaps: Array<{ region: string, reason: string }> } };
+    >, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type DashboardSummaryFragment = { id: string, name: string, kind: string, owners: Array<string>, url: string | null };
 
@@ -1247,15 +1361,15 @@ export type SiteNodeQuery = { columns:
     | { __typename: 'Column', facets: Record<string, unknown> | null, description: string | null, updatedAt: string | null, path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }> }
     | { __typename: 'DataStore', facets: Record<string, unknown> | null, url: string | null, aliases: Array<string>, description: string | null, updatedAt: string | null, platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, tests: Array<{ name: string, kind: string | null, column: string | null, columns: Array<string>, sql: string | null, arguments: Array<{ name: string, value: string }> }>, producers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, consumers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, partitions: { nodes: Array<{ name: string, createdAt: string | null, expectedBy: string | null }> }, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }>, reportedBy: Array<{ origin: string, authority: Authority, evidence: string | null, facts: Array<Fact>, overruled: Array<Fact>, since: string | null, until: string | null, name: { id: string, region: string | null, namespace: string, name: string } }>, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }> }
     | { __typename: 'Process', facets: Record<string, unknown> | null, sql: string | null, dialect: string | null, unresolved: Array<string>, provisional: boolean, description: string | null, updatedAt: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, source: { text: string, language: string } | null, lastRun: { state: string, startedAt: string | null, endedAt: string | null } | null, plan: Array<{ number: number, operator: string, inputs: Array<number>, snippet: string | null }>, reads: Array<{ id: string, namespace: string, name: string }>, writes: Array<{ id: string, namespace: string, name: string, producers: Array<{ id: string, region: string | null, namespace: string, name: string }> }>, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }>, reportedBy: Array<{ origin: string, authority: Authority, evidence: string | null, facts: Array<Fact>, overruled: Array<Fact>, since: string | null, until: string | null, name: { id: string, region: string | null, namespace: string, name: string } }> }
-   | null, tablesUp: { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { region: string | null, namespace: string, restricted: boolean, id: string } | null }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, hidden: { temporary: number }, nodes: Array<{ distance: number, node:
+   | null, tablesUp: { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { region: string | null, namespace: string, restricted: boolean, id: string } | null }> }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, hidden: { temporary: number }, nodes: Array<{ distance: number, node:
         | { id: string }
         | { id: string }
         | { id: string }
-       }> }, tablesDown: { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { region: string | null, namespace: string, restricted: boolean, id: string } | null }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, hidden: { temporary: number }, nodes: Array<{ distance: number, node:
+       }> }, tablesDown: { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { region: string | null, namespace: string, restricted: boolean, id: string } | null }> }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, hidden: { temporary: number }, nodes: Array<{ distance: number, node:
         | { id: string }
         | { id: string }
         | { id: string }
-       }> }, columnsUp: { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { region: string | null, namespace: string, restricted: boolean, id: string } | null }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, hidden: { temporary: number } }, columnsDown: { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { region: string | null, namespace: string, restricted: boolean, id: string } | null }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, hidden: { temporary: number } } };
+       }> }, columnsUp: { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { region: string | null, namespace: string, restricted: boolean, id: string } | null }> }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, hidden: { temporary: number } }, columnsDown: { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { region: string | null, namespace: string, restricted: boolean, id: string } | null }> }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, hidden: { temporary: number } } };
 
 export type DistancesFragment = { nodes: Array<{ distance: number, node:
       | { id: string }
@@ -1263,7 +1377,7 @@ export type DistancesFragment = { nodes: Array<{ distance: number, node:
       | { id: string }
      }> };
 
-export type HopFragment = { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { region: string | null, namespace: string, restricted: boolean, id: string } | null }> }>, doubts: Array<{ kind: DoubtKind, message: string, remedy: string }>, hidden: { temporary: number } };
+export type HopFragment = { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { region: string | null, namespace: string, restricted: boolean, id: string } | null }> }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, hidden: { temporary: number } };
 
 export type SourcesQueryVariables = Exact<{ [key: string]: never; }>;
 
@@ -1731,6 +1845,33 @@ export const DistancesFragmentDoc = new TypedDocumentString(`
   }
 }
     `, {"fragmentName":"Distances"}) as unknown as TypedDocumentString<DistancesFragment, unknown>;
+export const DoubtCauseFragmentDoc = new TypedDocumentString(`
+    fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}
+    `, {"fragmentName":"DoubtCause"}) as unknown as TypedDocumentString<DoubtCauseFragment, unknown>;
+export const DoubtFragmentDoc = new TypedDocumentString(`
+    fragment Doubt on Doubt {
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+    fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}`, {"fragmentName":"Doubt"}) as unknown as TypedDocumentString<DoubtFragment, unknown>;
 export const HopFragmentDoc = new TypedDocumentString(`
     fragment Hop on Lineage {
   edges {
@@ -1755,15 +1896,30 @@ export const HopFragmentDoc = new TypedDocumentString(`
   }
   complete
   doubts {
-    kind
-    message: messagePhrase
-    remedy: remedyPhrase
+    ...Doubt
   }
   hidden {
     temporary
   }
 }
-    `, {"fragmentName":"Hop"}) as unknown as TypedDocumentString<HopFragment, unknown>;
+    fragment Doubt on Doubt {
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}`, {"fragmentName":"Hop"}) as unknown as TypedDocumentString<HopFragment, unknown>;
 export const BranchesDocument = new TypedDocumentString(`
     query Branches($kind: NodeKind!, $path: [String!]!, $first: Int!) {
   browse(kind: $kind, path: $path, first: $first) {
@@ -1782,9 +1938,7 @@ export const BranchesDocument = new TypedDocumentString(`
     totalCount
     complete
     doubts {
-      kind
-      message: messagePhrase
-      remedy: remedyPhrase
+      ...Doubt
     }
     gaps {
       region
@@ -1792,7 +1946,24 @@ export const BranchesDocument = new TypedDocumentString(`
     }
   }
 }
-    `) as unknown as TypedDocumentString<BranchesQuery, BranchesQueryVariables>;
+    fragment Doubt on Doubt {
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}`) as unknown as TypedDocumentString<BranchesQuery, BranchesQueryVariables>;
 export const FolderDocument = new TypedDocumentString(`
     query Folder($kind: NodeKind!, $path: [String!]!, $first: Int!) {
   browse(kind: $kind, path: $path, first: $first) {
@@ -1806,9 +1977,7 @@ export const FolderDocument = new TypedDocumentString(`
     totalCount
     complete
     doubts {
-      kind
-      message: messagePhrase
-      remedy: remedyPhrase
+      ...Doubt
     }
     gaps {
       region
@@ -1829,6 +1998,24 @@ export const FolderDocument = new TypedDocumentString(`
       totalCount
     }
   }
+}
+fragment Doubt on Doubt {
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
 }
 fragment TagMark on Tag {
   name
@@ -2032,9 +2219,7 @@ export const NeighboursDocument = new TypedDocumentString(`
     }
     complete
     doubts {
-      kind
-      message: messagePhrase
-      remedy: remedyPhrase
+      ...Doubt
     }
     truncated {
       reason
@@ -2058,6 +2243,24 @@ export const NeighboursDocument = new TypedDocumentString(`
       totalCount
     }
   }
+}
+fragment Doubt on Doubt {
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
 }
 fragment TagMark on Tag {
   name
@@ -2157,9 +2360,7 @@ export const IncidentsDocument = new TypedDocumentString(`
     totalCount
     complete
     doubts {
-      kind
-      message: messagePhrase
-      remedy: remedyPhrase
+      ...Doubt
     }
     gaps {
       region
@@ -2167,7 +2368,25 @@ export const IncidentsDocument = new TypedDocumentString(`
     }
   }
 }
-    fragment Problem on Finding {
+    fragment Doubt on Doubt {
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}
+fragment Problem on Finding {
   kind
   since
   until
@@ -2190,9 +2409,7 @@ export const ProblemsOfDocument = new TypedDocumentString(`
     }
     complete
     doubts @include(if: $withDoubts) {
-      kind
-      message: messagePhrase
-      remedy: remedyPhrase
+      ...Doubt
     }
     gaps {
       region
@@ -2200,7 +2417,25 @@ export const ProblemsOfDocument = new TypedDocumentString(`
     }
   }
 }
-    fragment Problem on Finding {
+    fragment Doubt on Doubt {
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}
+fragment Problem on Finding {
   kind
   since
   until
@@ -2286,9 +2521,7 @@ export const ComputationDocument = new TypedDocumentString(`
     }
     complete
     doubts {
-      kind
-      message: messagePhrase
-      remedy: remedyPhrase
+      ...Doubt
     }
     truncated {
       reason
@@ -2299,7 +2532,25 @@ export const ComputationDocument = new TypedDocumentString(`
     }
   }
 }
-    fragment TagMark on Tag {
+    fragment Doubt on Doubt {
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}
+fragment TagMark on Tag {
   name
   value
   possible
@@ -2485,6 +2736,75 @@ fragment Reporters on Node {
     }
   }
 }`) as unknown as TypedDocumentString<ReportedByQuery, ReportedByQueryVariables>;
+export const DoubtCausesDocument = new TypedDocumentString(`
+    query DoubtCauses($first: Int!) {
+  doubtCauses(first: $first) {
+    causes {
+      cause {
+        ...DoubtCause
+      }
+      affectedCount
+      places {
+        stableId
+        checksum
+        label
+        reason
+        tables
+        file {
+          source
+        }
+        acceptance {
+          reason
+          by
+          at
+          source
+        }
+        acceptanceExpired
+      }
+    }
+    totalCount
+    complete
+    doubts {
+      ...Doubt
+    }
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    fragment Doubt on Doubt {
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}`) as unknown as TypedDocumentString<DoubtCausesQuery, DoubtCausesQueryVariables>;
+export const AcceptDoubtsDocument = new TypedDocumentString(`
+    mutation AcceptDoubts($doubts: [DoubtInput!]!, $reason: String!) {
+  acceptDoubts(doubts: $doubts, reason: $reason) {
+    __typename
+  }
+}
+    `) as unknown as TypedDocumentString<AcceptDoubtsMutation, AcceptDoubtsMutationVariables>;
+export const ReopenDoubtsDocument = new TypedDocumentString(`
+    mutation ReopenDoubts($stableIds: [String!]!) {
+  reopenDoubts(stableIds: $stableIds) {
+    __typename
+  }
+}
+    `) as unknown as TypedDocumentString<ReopenDoubtsMutation, ReopenDoubtsMutationVariables>;
 export const ReportListDocument = new TypedDocumentString(`
     query ReportList {
   reports {
@@ -2556,9 +2876,7 @@ export const ReportDocument = new TypedDocumentString(`
     findingCount
     complete
     doubts {
-      kind
-      message: messagePhrase
-      remedy: remedyPhrase
+      ...Doubt
     }
     gaps {
       region
@@ -2566,7 +2884,25 @@ export const ReportDocument = new TypedDocumentString(`
     }
   }
 }
-    fragment PathNode on Node {
+    fragment Doubt on Doubt {
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}
+fragment PathNode on Node {
   __typename
   id
   name
@@ -2612,9 +2948,7 @@ export const TagPathsDocument = new TypedDocumentString(`
     }
     complete
     doubts {
-      kind
-      message: messagePhrase
-      remedy: remedyPhrase
+      ...Doubt
     }
     gaps {
       region
@@ -2622,7 +2956,25 @@ export const TagPathsDocument = new TypedDocumentString(`
     }
   }
 }
-    fragment PathNode on Node {
+    fragment Doubt on Doubt {
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}
+fragment PathNode on Node {
   __typename
   id
   name
@@ -2807,9 +3159,7 @@ export const RootCauseDocument = new TypedDocumentString(`
     examined
     complete
     doubts {
-      kind
-      message: messagePhrase
-      remedy: remedyPhrase
+      ...Doubt
     }
     truncated {
       reason
@@ -2820,7 +3170,25 @@ export const RootCauseDocument = new TypedDocumentString(`
     }
   }
 }
-    fragment Problem on Finding {
+    fragment Doubt on Doubt {
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}
+fragment Problem on Finding {
   kind
   since
   until
@@ -2857,9 +3225,7 @@ export const RunsDocument = new TypedDocumentString(`
     }
     complete
     doubts {
-      kind
-      message: messagePhrase
-      remedy: remedyPhrase
+      ...Doubt
     }
     gaps {
       region
@@ -2867,7 +3233,24 @@ export const RunsDocument = new TypedDocumentString(`
     }
   }
 }
-    `) as unknown as TypedDocumentString<RunsQuery, RunsQueryVariables>;
+    fragment Doubt on Doubt {
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}`) as unknown as TypedDocumentString<RunsQuery, RunsQueryVariables>;
 export const DeadlineListDocument = new TypedDocumentString(`
     query DeadlineList($through: NodeRef, $at: DateTime) {
   deadlines(through: $through, at: $at) {
@@ -2884,9 +3267,7 @@ export const DeadlineListDocument = new TypedDocumentString(`
     totalCount
     complete
     doubts {
-      kind
-      message: messagePhrase
-      remedy: remedyPhrase
+      ...Doubt
     }
     gaps {
       region
@@ -2894,7 +3275,24 @@ export const DeadlineListDocument = new TypedDocumentString(`
     }
   }
 }
-    `) as unknown as TypedDocumentString<DeadlineListQuery, DeadlineListQueryVariables>;
+    fragment Doubt on Doubt {
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}`) as unknown as TypedDocumentString<DeadlineListQuery, DeadlineListQueryVariables>;
 export const DeadlineDocument = new TypedDocumentString(`
     query Deadline($name: String!) {
   deadlines(name: $name) {
@@ -3043,9 +3441,7 @@ export const RunLineageDocument = new TypedDocumentString(`
       reason
     }
     doubts {
-      kind
-      message: messagePhrase
-      remedy: remedyPhrase
+      ...Doubt
     }
     gaps {
       region
@@ -3053,7 +3449,25 @@ export const RunLineageDocument = new TypedDocumentString(`
     }
   }
 }
-    fragment RunData on RunData {
+    fragment Doubt on Doubt {
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}
+fragment RunData on RunData {
   nodeId
   name
   partitions
@@ -3164,9 +3578,7 @@ export const AffectedDocument = new TypedDocumentString(`
     }
     complete
     doubts {
-      kind
-      message: messagePhrase
-      remedy: remedyPhrase
+      ...Doubt
     }
     truncated {
       reason
@@ -3177,7 +3589,25 @@ export const AffectedDocument = new TypedDocumentString(`
     }
   }
 }
-    fragment TagMark on Tag {
+    fragment Doubt on Doubt {
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}
+fragment TagMark on Tag {
   name
   value
   possible
@@ -3257,9 +3687,7 @@ export const BackfillDocument = new TypedDocumentString(`
     }
     complete
     doubts {
-      kind
-      message: messagePhrase
-      remedy: remedyPhrase
+      ...Doubt
     }
     truncated {
       reason
@@ -3270,7 +3698,24 @@ export const BackfillDocument = new TypedDocumentString(`
     }
   }
 }
-    `) as unknown as TypedDocumentString<BackfillQuery, BackfillQueryVariables>;
+    fragment Doubt on Doubt {
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}`) as unknown as TypedDocumentString<BackfillQuery, BackfillQueryVariables>;
 export const SearchColumnsDocument = new TypedDocumentString(`
     query SearchColumns($text: String!, $tag: String, $owner: String, $type: String, $region: String) {
   search(
@@ -3446,9 +3891,7 @@ export const LineageDocument = new TypedDocumentString(`
     }
     complete
     doubts {
-      kind
-      message: messagePhrase
-      remedy: remedyPhrase
+      ...Doubt
     }
     truncated {
       reason
@@ -3465,7 +3908,25 @@ export const LineageDocument = new TypedDocumentString(`
     }
   }
 }
-    fragment TagMark on Tag {
+    fragment Doubt on Doubt {
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}
+fragment TagMark on Tag {
   name
   value
   possible
@@ -3554,9 +4015,7 @@ export const ColumnLineageDocument = new TypedDocumentString(`
     }
     complete
     doubts {
-      kind
-      message: messagePhrase
-      remedy: remedyPhrase
+      ...Doubt
     }
     truncated {
       reason
@@ -3567,7 +4026,25 @@ export const ColumnLineageDocument = new TypedDocumentString(`
     }
   }
 }
-    fragment TagMark on Tag {
+    fragment Doubt on Doubt {
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}
+fragment TagMark on Tag {
   name
   value
   possible
@@ -3971,9 +4448,7 @@ export const UpstreamDocument = new TypedDocumentString(`
     }
     complete
     doubts {
-      kind
-      message: messagePhrase
-      remedy: remedyPhrase
+      ...Doubt
     }
     truncated {
       reason
@@ -3984,7 +4459,25 @@ export const UpstreamDocument = new TypedDocumentString(`
     }
   }
 }
-    fragment TagMark on Tag {
+    fragment Doubt on Doubt {
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}
+fragment TagMark on Tag {
   name
   value
   possible
@@ -4045,9 +4538,7 @@ export const PathsDocument = new TypedDocumentString(`
     }
     complete
     doubts {
-      kind
-      message: messagePhrase
-      remedy: remedyPhrase
+      ...Doubt
     }
     gaps {
       region
@@ -4055,7 +4546,25 @@ export const PathsDocument = new TypedDocumentString(`
     }
   }
 }
-    fragment TagMark on Tag {
+    fragment Doubt on Doubt {
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}
+fragment TagMark on Tag {
   name
   value
   possible
@@ -4346,6 +4855,24 @@ fragment Reporters on Node {
     }
   }
 }
+fragment Doubt on Doubt {
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}
 fragment TagMark on Tag {
   name
   value
@@ -4509,9 +5036,7 @@ fragment Hop on Lineage {
   }
   complete
   doubts {
-    kind
-    message: messagePhrase
-    remedy: remedyPhrase
+    ...Doubt
   }
   hidden {
     temporary

@@ -61,12 +61,13 @@ export function Tiles({kind, tiles}: {kind: TreeKind; tiles: Tile[]}): ReactNode
 const mostOpened = 24
 const mostTiles = 200
 
+const sizeOf = (tiles: Tile[]) => tiles.reduce((sum, {count}) => sum + count, 0)
+
 /** Replaces a folder by those in it, if they have most of its data stores. */
 async function opened(tile: Tile): Promise<Tile[]> {
   const {browse} = await request(BranchesDocument, {kind: 'DATASTORE', path: tile.path, first: mostTiles})
   const inner = browse.nodes.flatMap(({name, count, node}) => (node ? [] : {path: [...tile.path, name], count}))
-  const covered = inner.reduce((sum, {count}) => sum + count, 0)
-  return browse.totalCount <= mostTiles && 2 * covered > tile.count ? inner : [tile]
+  return browse.totalCount <= mostTiles && 2 * sizeOf(inner) > tile.count ? inner : [tile]
 }
 
 async function schemasOf(servers: Tile[]): Promise<Tile[]> {
@@ -82,7 +83,6 @@ async function schemasOf(servers: Tile[]): Promise<Tile[]> {
 export function Schemas({servers}: {servers: Tile[]}): ReactNode {
   const {data = servers, isLoading} = useQuery({queryKey: ['schemas', servers], queryFn: () => schemasOf(servers)})
   if (isLoading) return <Loading />
-  const sizeOf = (tiles: Tile[]) => tiles.reduce((sum, {count}) => sum + count, 0)
   const databases = [...groupBy(data, tile => JSON.stringify(tile.path.slice(0, -1)))]
   return databases
     .sort(([, a], [, b]) => sizeOf(b) - sizeOf(a))

@@ -88,7 +88,10 @@ export function useLineage(view: View, show: Show) {
   const path = useColumnLineage(column, view.compare ? '' : view.at, view)
   const earlierPath = useColumnLineage(view.compare && view.at ? column : '', view.at, view)
   const fullPath = useColumnLineage(path.data ? column : '', view.compare ? '' : view.at, {...view, direct: false})
-  const indirect = path.data && fullPath.data && countIndirect(path.data.lineage, fullPath.data.lineage)
+  const indirect = useMemo(
+    () => path.data && fullPath.data && countIndirect(path.data.lineage, fullPath.data.lineage),
+    [path.data, fullPath.data],
+  )
 
   // Data flow only one way, but which?
   const ends = [{id: view.of}, {id: view.path}] as const,
@@ -169,8 +172,10 @@ export function useLineage(view: View, show: Show) {
     openGroups = view.open.filter(isGroup)
   const notes: Note[] = [
     ...missing,
-    ...(earlier && missing.length > 0 ? [{kind: 'gap' as const, text: t('uncertainDifference')}] : []),
-    ...(indirect ? indirectNotes(indirect, fullPath.data.lineage.complete, show) : []),
+    ...(earlier && missing.some(n => n.kind !== 'info')
+      ? [{kind: 'gap' as const, text: t('uncertainDifference')}]
+      : []),
+    ...(indirect && fullPath.data ? indirectNotes(indirect, fullPath.data.lineage.complete, show) : []),
     ...(hasDots ? [{kind: 'legend' as const, text: t('dotLegend')}] : []),
     ...omissionNotes(picture, view, depth, show),
     ...(view.path || onTrail

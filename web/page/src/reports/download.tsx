@@ -21,7 +21,7 @@ export function Download({variables, notes}: Props): ReactNode {
     const {report} = await request(ReportDocument, variables)
     if (!report.ready) throw new Error(t('computing'))
     const left = report.totalCount - report.rows.length
-    const missing = notes.filter(n => n.kind !== 'info').map(n => n.text)
+    const missing = notes.filter(n => n.kind !== 'info' || n.causes).map(n => n.text)
     const rows = [
       ...csvRows(report),
       ...[...missing, ...(left > 0 ? [t('omittedRows', left)] : [])].map(text => [text]),

@@ -3,12 +3,13 @@ import {LoaderCircle} from 'lucide-react'
 import {useState} from 'react'
 import {useApi} from '../api/client'
 import {ReportDocument, ReportListDocument, type ReportQuery} from '../api/generated'
+import {Doubts} from '../doubts/doubts'
 import {formatDuration} from '../health/format'
 import {formatTime, t} from '../messages'
 import {missingFrom, type Result} from '../missing'
 import {Failure, Loading, Notes, type Note} from '../state'
 import {useTitle} from '../title'
-import {firstReport, showReport, useView} from '../view'
+import {doubtsReport, firstReport, showReport, useView} from '../view'
 import {Download} from './download'
 import {Filters, TagFilter} from './filters'
 import {wordsOf, type ReportInfo} from './questions'
@@ -23,6 +24,7 @@ export function Reports() {
   const {data, error, refetch} = useApi(ReportListDocument, {})
   if (error && !data) return <Failure error={error} retry={() => void refetch()} />
   if (!data) return <Loading />
+  const showsDoubts = view.report === doubtsReport
   const chosen = view.report === firstReport ? data.reports[0] : data.reports.find(r => r.name === view.report)
   return (
     <main className="list reports">
@@ -37,8 +39,17 @@ export function Reports() {
             {wordsOf(r).title}
           </button>
         ))}
+        <button aria-current={showsDoubts} onClick={() => showReport(doubtsReport)}>
+          {t('doubts')}
+        </button>
       </nav>
-      {chosen ? <ReportView key={chosen.name} info={chosen} /> : <p className="empty">{t('noReport')}</p>}
+      {showsDoubts ? (
+        <Doubts />
+      ) : chosen ? (
+        <ReportView key={chosen.name} info={chosen} />
+      ) : (
+        <p className="empty">{t('noReport')}</p>
+      )}
     </main>
   )
 }

@@ -1,10 +1,10 @@
 // The texts that only reports need: English, Japanese, Chinese.
-import {language, languages} from '../messages'
+import {translator} from '../messages'
 
-const words = {
+export const word = translator({
   otherFigures: ['Other figures', 'その他の指標', '其他指标'],
   understood: [
-    'Written tables with sources and no doubt',
+    'Written tables with known inputs and no doubts',
     'ソースが判明し疑義のない書き込み先テーブル',
     '来源明确且无疑点的被写入表',
   ],
@@ -13,12 +13,12 @@ const words = {
   possible: ['possible', '可能性あり', '可能'],
   lookForMore: ['Look for more personal data', 'ほかの個人データを探す', '查找更多个人数据'],
   untick: [
-    'Untick a column to make an exception: it then neither gets the tag nor passes it on.',
+    'Clear a checkbox to exclude that column. It will not get the tag or pass it downstream.',
     'チェックを外したカラムは例外になり、タグは付かず、下流にも伝わりません。',
     '取消勾选即设为例外：该字段不会获得标签，也不会向下游传递。',
   ],
   suggestions: [
-    'These may be personal data too, by their names or descriptions. Tick those that are.',
+    'Judging by their names or descriptions, these columns may also hold personal data. Select the ones that do.',
     '名前や説明から、次も個人データの可能性があります。該当するものを選んでください。',
     '从名称或描述看，以下字段也可能是个人数据。请勾选确属的字段。',
   ],
@@ -27,7 +27,5 @@ const words = {
     'ほかに個人データらしい名前や説明はありません。',
     '没有其他名称或描述像个人数据。',
   ],
-  accept: ['Tag the ticked columns', '選んだカラムにタグを付ける', '标记勾选的字段'],
-} as const
-
-export const word = (key: keyof typeof words): string => words[key][Object.keys(languages).indexOf(language)]!
+  accept: ['Tag the selected columns', '選んだカラムにタグを付ける', '标记勾选的字段'],
+})

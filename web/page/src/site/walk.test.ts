@@ -17,7 +17,7 @@ async function doubtsOf(from: string, linked: string, direction: 'UPSTREAM' | 'D
   return doubts.map(doubt => doubt.message)
 }
 
-const skipped = ['a saved site does not follow lineage between a column and its fields']
+const skipped = ['a static site does not follow lineage between a column and its fields']
 
 test.each([
   ['member', 'member.email', skipped],

@@ -41,10 +41,20 @@ function narrowed(edge: Edge, dependencies: Question['dependencies']): Edge | un
   return isFollowed(edge.kinds) ? {...edge, sources} : undefined
 }
 
+const fieldsCause = {
+  id: 'skipped-fields',
+  kind: 'INCOMPLETE_ANSWER',
+  summary: 'a static site does not follow lineage between a column and its fields',
+  remedy: 'Run headwater scan without --html to see this lineage.',
+} as const
+
 const skippedFields = {
   kind: 'PARTLY_UNDERSTOOD',
-  message: 'a saved site does not follow lineage between a column and its fields',
-  remedy: 'scan the folder into a server, and ask there',
+  message: fieldsCause.summary,
+  remedy: fieldsCause.remedy,
+  rank: 1,
+  cause: fieldsCause,
+  acceptance: null,
 } as const
 
 /** Returns whether one of two columns of a data store is a field of the other. */
