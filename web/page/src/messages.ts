@@ -184,7 +184,7 @@ const messages = {
   version: ['Version', 'バージョン', '版本'],
   doubt: ['Not certain: {0}', '不確実: {0}', '不确定：{0}'],
   doubtCauses: ['Not certain: {0} causes', '不確実です（原因は {0} 件）', '不确定，共 {0} 个原因'],
-  causeCount: ['{1} ({0} doubts)', '{1}（疑義 {0} 件）', '{1}（{0} 个疑点）'],
+  causeCount: ['{1} ({0} {doubt|doubts})', '{1}（疑義 {0} 件）', '{1}（{0} 个疑点）'],
   acceptedDoubts: ['{0} accepted {doubt|doubts}', '承認済みの疑義 {0} 件', '{0} 个已接受的疑点'],
   allDoubts: ['Review all doubts', 'すべての疑義を確認', '查看全部疑点'],
   doubts: ['Doubts', '疑義', '疑点'],

@@ -1,6 +1,6 @@
 import {isForbidden} from './api/client'
 import type {DoubtFragment} from './api/generated'
-import {groupByCause} from './doubts/causes'
+import {countDoubts, groupByCause} from './doubts/causes'
 import {t, term} from './messages'
 import type {Note} from './state'
 
@@ -21,7 +21,7 @@ function openNotes(doubts: DoubtFragment[]): Note[] {
   const causes = groupByCause(doubts.filter(d => !d.acceptance))
   const [first] = causes
   if (!first) return []
-  const only = first.doubts.length > 1 ? t('causeCount', first.doubts.length, first.summary) : first.doubts[0]!.message
+  const only = first.doubts.length > 1 ? t('causeCount', countDoubts(first.doubts), first.summary) : first.doubts[0]!.message
   return [{kind: 'cut', text: causes.length > 1 ? t('doubtCauses', causes.length) : t('doubt', only), causes}]
 }
 
@@ -31,7 +31,7 @@ function acceptedNotes(doubts: DoubtFragment[]): Note[] {
   const accepted = causes.flatMap(c => c.doubts)
   if (accepted.length === 0) return []
   const reasons = [...new Set(accepted.flatMap(d => d.acceptance?.reason ?? []))].join(' · ')
-  return [{kind: 'info', text: t('acceptedDoubts', accepted.length) + (reasons && `: ${reasons}`), causes}]
+  return [{kind: 'info', text: t('acceptedDoubts', countDoubts(accepted)) + (reasons && `: ${reasons}`), causes}]
 }
 
 /**

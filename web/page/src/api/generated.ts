@@ -572,7 +572,7 @@ export type BranchesQuery = { browse: { totalCount: number, complete: boolean, n
         | { __typename: 'Column', id: string, region: string | null }
         | { __typename: 'DataStore', id: string, region: string | null, storeKind: string }
         | { __typename: 'Process', id: string, region: string | null }
-       | null }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
+       | null }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type FolderQueryVariables = Exact<{
   kind: NodeKind;
@@ -585,7 +585,7 @@ export type FolderQuery = { browse: { totalCount: number, complete: boolean, nod
         | { __typename: 'Column', description: string | null, path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'DataStore', description: string | null, platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'Process', description: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-       | null }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
+       | null }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type ResultsQueryVariables = Exact<{
   text: string;
@@ -653,7 +653,7 @@ export type NeighboursQuery = { lineage: { complete: boolean, nodes: Array<{ ups
         | { __typename: 'Column', description: string | null, path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'DataStore', description: string | null, platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'Process', description: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-       }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
+       }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
 
 export type HistoryQueryVariables = Exact<{
   of: NodeRef;
@@ -688,7 +688,7 @@ export type IncidentsQuery = { incidents: { totalCount: number, complete: boolea
           | { id: string, name: string }
           | { id: string, name: string }
           | { id: string, name: string }
-         }> }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
+         }> }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type ProblemsOfQueryVariables = Exact<{
   of: Array<string> | string;
@@ -700,7 +700,7 @@ export type ProblemsOfQuery = { health: { complete: boolean, unhealthy: Array<{ 
           | { __typename: 'Column', id: string, name: string, owners: Array<string> }
           | { __typename: 'DataStore', id: string, name: string, owners: Array<string> }
           | { __typename: 'Process', id: string, name: string, owners: Array<string> }
-         }> }>, doubts?: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
+         }> }>, doubts?: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type DependentsQueryVariables = Exact<{
   of: NodeRef;
@@ -735,7 +735,7 @@ export type ComputationQuery = { lineage: { complete: boolean, nodes: Array<{ no
         | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, producers: Array<{ id: string, name: string }>, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-       }>, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, sources: Array<{ expression: string | null, kinds: Array<string>, process: { id: string, name: string, tags: Array<{ name: string }> } | null }> }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
+       }>, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, sources: Array<{ expression: string | null, kinds: Array<string>, process: { id: string, name: string, tags: Array<{ name: string }> } | null }> }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
 
 export type PlanOperatorFragment = { number: number, operator: string, inputs: Array<number>, snippet: string | null };
 
@@ -796,7 +796,7 @@ export type ReportersFragment =
   | Reporters_Process_Fragment
 ;
 
-export type DoubtFragment = { kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null };
+export type DoubtFragment = { stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null };
 
 export type DoubtCauseFragment = { id: string, kind: DoubtCauseKind, summary: string, remedy: string };
 
@@ -805,7 +805,7 @@ export type DoubtCausesQueryVariables = Exact<{
 }>;
 
 
-export type DoubtCausesQuery = { doubtCauses: { totalCount: number, complete: boolean, causes: Array<{ affectedCount: number, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, places: Array<{ stableId: string, checksum: string, label: string, reason: string, tables: Array<string>, acceptanceExpired: boolean, file: { source: string | null } | null, acceptance: { reason: string | null, by: string | null, at: string | null, source: string | null } | null }> }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
+export type DoubtCausesQuery = { doubtCauses: { totalCount: number, complete: boolean, causes: Array<{ affectedCount: number, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, places: Array<{ stableId: string, checksum: string, label: string, reason: string, tables: Array<string>, acceptanceExpired: boolean, file: { source: string | null } | null, acceptance: { reason: string | null, by: string | null, at: string | null, source: string | null } | null }> }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type AcceptDoubtsMutationVariables = Exact<{
   doubts: Array<DoubtInput> | DoubtInput;
@@ -859,7 +859,7 @@ export type ReportQuery = { report: { ready: boolean, computing: boolean, time: 
         | { __typename: 'Column', path: string, id: string, name: string, restricted: boolean, dataStore: { id: string } }
         | { __typename: 'DataStore', id: string, name: string, restricted: boolean, storeKind: string }
         | { __typename: 'Process', id: string, name: string, restricted: boolean, processKind: string }
-      >, cells: Array<{ text: string | null, number: number | null, estimated: boolean }> }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
+      >, cells: Array<{ text: string | null, number: number | null, estimated: boolean }> }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type ReportValueFragment = { text: string | null, number: number | null, estimated: boolean };
 
@@ -882,7 +882,7 @@ export type TagPathsQuery = { tagged: { complete: boolean, places: Array<{ node:
         | { __typename: 'Column', path: string, id: string, name: string, restricted: boolean, dataStore: { id: string } }
         | { __typename: 'DataStore', id: string, name: string, restricted: boolean, storeKind: string }
         | { __typename: 'Process', id: string, name: string, restricted: boolean, processKind: string }
-      > }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
+      > }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type AwaitTagsQueryVariables = Exact<{
   of: NodeRef;
@@ -1004,7 +1004,7 @@ export type RootCauseQuery = { rootCause: { suspectCount: number, examined: numb
           | { __typename: 'Column', id: string, name: string, owners: Array<string> }
           | { __typename: 'DataStore', id: string, name: string, owners: Array<string> }
           | { __typename: 'Process', id: string, name: string, owners: Array<string> }
-         }> }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
+         }> }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
 
 export type RunsQueryVariables = Exact<{
   of: NodeRef;
@@ -1012,7 +1012,7 @@ export type RunsQueryVariables = Exact<{
 }>;
 
 
-export type RunsQuery = { runs: { complete: boolean, due: { time: string, why: string } | null, runs: Array<{ runId: string, state: string, startedAt: string, endedAt: string | null, error: string | null, rows: number | null }>, writes: Array<{ time: string, partitions: Array<string>, rows: number | null }>, tests: Array<{ passed: boolean }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
+export type RunsQuery = { runs: { complete: boolean, due: { time: string, why: string } | null, runs: Array<{ runId: string, state: string, startedAt: string, endedAt: string | null, error: string | null, rows: number | null }>, writes: Array<{ time: string, partitions: Array<string>, rows: number | null }>, tests: Array<{ passed: boolean }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type DeadlineListQueryVariables = Exact<{
   through?: NodeRef | null | undefined;
@@ -1024,7 +1024,7 @@ export type DeadlineListQuery = { deadlines: { totalCount: number, complete: boo
         | { id: string, name: string }
         | { id: string, name: string }
         | { id: string, name: string }
-       }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
+       }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type DeadlineQueryVariables = Exact<{
   name: string;
@@ -1091,7 +1091,7 @@ export type RunLineageQueryVariables = Exact<{
 }>;
 
 
-export type RunLineageQuery = { runLineage: { complete: boolean, run: { inputs: Array<{ nodeId: string | null, name: string, partitions: Array<string>, basis: RunDataBasis, replacedAt: string | null }>, outputs: Array<{ nodeId: string | null, name: string, partitions: Array<string>, basis: RunDataBasis, replacedAt: string | null }> }, producers: Array<{ evidence: RunEvidence, writer: { runId: string, state: string, startedAt: string, process: { id: string, name: string } }, through: { nodeId: string | null, name: string, partitions: Array<string>, basis: RunDataBasis, replacedAt: string | null } }>, consumers: Array<{ evidence: RunEvidence, reader: { runId: string, state: string, startedAt: string, outputs: Array<{ nodeId: string | null, name: string, partitions: Array<string>, basis: RunDataBasis, replacedAt: string | null }>, process: { id: string, name: string } } }>, truncated: { reason: string } | null, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
+export type RunLineageQuery = { runLineage: { complete: boolean, run: { inputs: Array<{ nodeId: string | null, name: string, partitions: Array<string>, basis: RunDataBasis, replacedAt: string | null }>, outputs: Array<{ nodeId: string | null, name: string, partitions: Array<string>, basis: RunDataBasis, replacedAt: string | null }> }, producers: Array<{ evidence: RunEvidence, writer: { runId: string, state: string, startedAt: string, process: { id: string, name: string } }, through: { nodeId: string | null, name: string, partitions: Array<string>, basis: RunDataBasis, replacedAt: string | null } }>, consumers: Array<{ evidence: RunEvidence, reader: { runId: string, state: string, startedAt: string, outputs: Array<{ nodeId: string | null, name: string, partitions: Array<string>, basis: RunDataBasis, replacedAt: string | null }>, process: { id: string, name: string } } }>, truncated: { reason: string } | null, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type JobActivityQueryVariables = Exact<{
   of: NodeRef;
@@ -1130,7 +1130,7 @@ export type AffectedQuery = { impact: { certain: boolean, complete: boolean, roo
         | { name: string }
         | { name: string }
         | { name: string }
-       }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
+       }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
 
 export type IfDroppedQueryVariables = Exact<{
   of: NodeRef;
@@ -1156,7 +1156,7 @@ export type BackfillQuery = { backfill: { complete: boolean, skipped: Array<{ re
         | { id: string, name: string }
         | { id: string, name: string }
         | { id: string, name: string }
-      , runs: { from: string | null, to: string | null } | null }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
+      , runs: { from: string | null, to: string | null } | null }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
 
 export type TagMarkFragment = { name: string, value: string | null, possible: boolean, level: string | null };
 
@@ -1217,7 +1217,7 @@ export type LineageQuery = { lineage: { complete: boolean, root:
         | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number, nodes: Array<{ id: string, path: string, type: string | null, restricted: boolean, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }> }> }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-       }>, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, crossRegion: boolean, viaGlobal: string | null, sources: Array<{ origin: string, provisional: boolean, process: { id: string, region: string | null, namespace: string, name: string, restricted: boolean, processKind: string, tags: Array<{ name: string }> } | null }> }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, truncated: { reason: string, after: string | null } | null, gaps: Array<{ region: string, reason: string }>, hidden: { temporary: number, unimportant: number, filtered: number } } };
+       }>, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, crossRegion: boolean, viaGlobal: string | null, sources: Array<{ origin: string, provisional: boolean, process: { id: string, region: string | null, namespace: string, name: string, restricted: boolean, processKind: string, tags: Array<{ name: string }> } | null }> }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, truncated: { reason: string, after: string | null } | null, gaps: Array<{ region: string, reason: string }>, hidden: { temporary: number, unimportant: number, filtered: number } } };
 
 export type ColumnLineageQueryVariables = Exact<{
   of: NodeRef;
@@ -1231,7 +1231,7 @@ export type ColumnLineageQuery = { lineage: { complete: boolean, hidden: { unimp
         | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-       }>, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ origin: string, provisional: boolean, expression: string | null, process: { id: string, region: string | null, namespace: string, name: string, restricted: boolean, tags: Array<{ name: string }> } | null }> }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
+       }>, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ origin: string, provisional: boolean, expression: string | null, process: { id: string, region: string | null, namespace: string, name: string, restricted: boolean, tags: Array<{ name: string }> } | null }> }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
 
 export type OverviewQueryVariables = Exact<{
   by: GroupBy;
@@ -1298,7 +1298,7 @@ export type UpstreamQuery = { lineage: { complete: boolean, hidden: { unimportan
         | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { storeKind: string }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-       }>, edges: Array<{ from: string, to: string }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
+       }>, edges: Array<{ from: string, to: string }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
 
 export type PathsQueryVariables = Exact<{
   from: NodeRef;
@@ -1311,7 +1311,7 @@ export type PathsQuery = { paths: { paths: Array<Array<string>>, complete: boole
       | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
       | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number, nodes: Array<{ id: string, path: string, type: string | null, restricted: boolean, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }> }> }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
       | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-    >, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
+    >, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type DashboardSummaryFragment = { id: string, name: string, kind: string, owners: Array<string>, url: string | null };
 
@@ -1361,15 +1361,15 @@ export type SiteNodeQuery = { columns:
     | { __typename: 'Column', facets: Record<string, unknown> | null, description: string | null, updatedAt: string | null, path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }> }
     | { __typename: 'DataStore', facets: Record<string, unknown> | null, url: string | null, aliases: Array<string>, description: string | null, updatedAt: string | null, platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, tests: Array<{ name: string, kind: string | null, column: string | null, columns: Array<string>, sql: string | null, arguments: Array<{ name: string, value: string }> }>, producers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, consumers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, partitions: { nodes: Array<{ name: string, createdAt: string | null, expectedBy: string | null }> }, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }>, reportedBy: Array<{ origin: string, authority: Authority, evidence: string | null, facts: Array<Fact>, overruled: Array<Fact>, since: string | null, until: string | null, name: { id: string, region: string | null, namespace: string, name: string } }>, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }> }
     | { __typename: 'Process', facets: Record<string, unknown> | null, sql: string | null, dialect: string | null, unresolved: Array<string>, provisional: boolean, description: string | null, updatedAt: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, source: { text: string, language: string } | null, lastRun: { state: string, startedAt: string | null, endedAt: string | null } | null, plan: Array<{ number: number, operator: string, inputs: Array<number>, snippet: string | null }>, reads: Array<{ id: string, namespace: string, name: string }>, writes: Array<{ id: string, namespace: string, name: string, producers: Array<{ id: string, region: string | null, namespace: string, name: string }> }>, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }>, reportedBy: Array<{ origin: string, authority: Authority, evidence: string | null, facts: Array<Fact>, overruled: Array<Fact>, since: string | null, until: string | null, name: { id: string, region: string | null, namespace: string, name: string } }> }
-   | null, tablesUp: { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { region: string | null, namespace: string, restricted: boolean, id: string } | null }> }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, hidden: { temporary: number }, nodes: Array<{ distance: number, node:
+   | null, tablesUp: { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { region: string | null, namespace: string, restricted: boolean, id: string } | null }> }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, hidden: { temporary: number }, nodes: Array<{ distance: number, node:
         | { id: string }
         | { id: string }
         | { id: string }
-       }> }, tablesDown: { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { region: string | null, namespace: string, restricted: boolean, id: string } | null }> }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, hidden: { temporary: number }, nodes: Array<{ distance: number, node:
+       }> }, tablesDown: { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { region: string | null, namespace: string, restricted: boolean, id: string } | null }> }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, hidden: { temporary: number }, nodes: Array<{ distance: number, node:
         | { id: string }
         | { id: string }
         | { id: string }
-       }> }, columnsUp: { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { region: string | null, namespace: string, restricted: boolean, id: string } | null }> }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, hidden: { temporary: number } }, columnsDown: { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { region: string | null, namespace: string, restricted: boolean, id: string } | null }> }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, hidden: { temporary: number } } };
+       }> }, columnsUp: { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { region: string | null, namespace: string, restricted: boolean, id: string } | null }> }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, hidden: { temporary: number } }, columnsDown: { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { region: string | null, namespace: string, restricted: boolean, id: string } | null }> }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, hidden: { temporary: number } } };
 
 export type DistancesFragment = { nodes: Array<{ distance: number, node:
       | { id: string }
@@ -1377,7 +1377,7 @@ export type DistancesFragment = { nodes: Array<{ distance: number, node:
       | { id: string }
      }> };
 
-export type HopFragment = { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { region: string | null, namespace: string, restricted: boolean, id: string } | null }> }>, doubts: Array<{ kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, hidden: { temporary: number } };
+export type HopFragment = { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { region: string | null, namespace: string, restricted: boolean, id: string } | null }> }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, hidden: { temporary: number } };
 
 export type SourcesQueryVariables = Exact<{ [key: string]: never; }>;
 
@@ -1855,6 +1855,7 @@ export const DoubtCauseFragmentDoc = new TypedDocumentString(`
     `, {"fragmentName":"DoubtCause"}) as unknown as TypedDocumentString<DoubtCauseFragment, unknown>;
 export const DoubtFragmentDoc = new TypedDocumentString(`
     fragment Doubt on Doubt {
+  stableId
   kind
   message: messagePhrase
   remedy: remedyPhrase
@@ -1903,6 +1904,7 @@ export const HopFragmentDoc = new TypedDocumentString(`
   }
 }
     fragment Doubt on Doubt {
+  stableId
   kind
   message: messagePhrase
   remedy: remedyPhrase
@@ -1947,6 +1949,7 @@ export const BranchesDocument = new TypedDocumentString(`
   }
 }
     fragment Doubt on Doubt {
+  stableId
   kind
   message: messagePhrase
   remedy: remedyPhrase
@@ -2000,6 +2003,7 @@ export const FolderDocument = new TypedDocumentString(`
   }
 }
 fragment Doubt on Doubt {
+  stableId
   kind
   message: messagePhrase
   remedy: remedyPhrase
@@ -2245,6 +2249,7 @@ export const NeighboursDocument = new TypedDocumentString(`
   }
 }
 fragment Doubt on Doubt {
+  stableId
   kind
   message: messagePhrase
   remedy: remedyPhrase
@@ -2369,6 +2374,7 @@ export const IncidentsDocument = new TypedDocumentString(`
   }
 }
     fragment Doubt on Doubt {
+  stableId
   kind
   message: messagePhrase
   remedy: remedyPhrase
@@ -2418,6 +2424,7 @@ export const ProblemsOfDocument = new TypedDocumentString(`
   }
 }
     fragment Doubt on Doubt {
+  stableId
   kind
   message: messagePhrase
   remedy: remedyPhrase
@@ -2533,6 +2540,7 @@ export const ComputationDocument = new TypedDocumentString(`
   }
 }
     fragment Doubt on Doubt {
+  stableId
   kind
   message: messagePhrase
   remedy: remedyPhrase
@@ -2774,6 +2782,7 @@ export const DoubtCausesDocument = new TypedDocumentString(`
   }
 }
     fragment Doubt on Doubt {
+  stableId
   kind
   message: messagePhrase
   remedy: remedyPhrase
@@ -2885,6 +2894,7 @@ export const ReportDocument = new TypedDocumentString(`
   }
 }
     fragment Doubt on Doubt {
+  stableId
   kind
   message: messagePhrase
   remedy: remedyPhrase
@@ -2957,6 +2967,7 @@ export const TagPathsDocument = new TypedDocumentString(`
   }
 }
     fragment Doubt on Doubt {
+  stableId
   kind
   message: messagePhrase
   remedy: remedyPhrase
@@ -3171,6 +3182,7 @@ export const RootCauseDocument = new TypedDocumentString(`
   }
 }
     fragment Doubt on Doubt {
+  stableId
   kind
   message: messagePhrase
   remedy: remedyPhrase
@@ -3234,6 +3246,7 @@ export const RunsDocument = new TypedDocumentString(`
   }
 }
     fragment Doubt on Doubt {
+  stableId
   kind
   message: messagePhrase
   remedy: remedyPhrase
@@ -3276,6 +3289,7 @@ export const DeadlineListDocument = new TypedDocumentString(`
   }
 }
     fragment Doubt on Doubt {
+  stableId
   kind
   message: messagePhrase
   remedy: remedyPhrase
@@ -3450,6 +3464,7 @@ export const RunLineageDocument = new TypedDocumentString(`
   }
 }
     fragment Doubt on Doubt {
+  stableId
   kind
   message: messagePhrase
   remedy: remedyPhrase
@@ -3590,6 +3605,7 @@ export const AffectedDocument = new TypedDocumentString(`
   }
 }
     fragment Doubt on Doubt {
+  stableId
   kind
   message: messagePhrase
   remedy: remedyPhrase
@@ -3699,6 +3715,7 @@ export const BackfillDocument = new TypedDocumentString(`
   }
 }
     fragment Doubt on Doubt {
+  stableId
   kind
   message: messagePhrase
   remedy: remedyPhrase
@@ -3909,6 +3926,7 @@ export const LineageDocument = new TypedDocumentString(`
   }
 }
     fragment Doubt on Doubt {
+  stableId
   kind
   message: messagePhrase
   remedy: remedyPhrase
@@ -4027,6 +4045,7 @@ export const ColumnLineageDocument = new TypedDocumentString(`
   }
 }
     fragment Doubt on Doubt {
+  stableId
   kind
   message: messagePhrase
   remedy: remedyPhrase
@@ -4460,6 +4479,7 @@ export const UpstreamDocument = new TypedDocumentString(`
   }
 }
     fragment Doubt on Doubt {
+  stableId
   kind
   message: messagePhrase
   remedy: remedyPhrase
@@ -4547,6 +4567,7 @@ export const PathsDocument = new TypedDocumentString(`
   }
 }
     fragment Doubt on Doubt {
+  stableId
   kind
   message: messagePhrase
   remedy: remedyPhrase
@@ -4856,6 +4877,7 @@ fragment Reporters on Node {
   }
 }
 fragment Doubt on Doubt {
+  stableId
   kind
   message: messagePhrase
   remedy: remedyPhrase

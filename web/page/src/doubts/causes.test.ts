@@ -1,8 +1,9 @@
 import {expect, test} from 'vitest'
 import type {DoubtFragment} from '../api/generated'
-import {groupByCause} from './causes'
+import {countDoubts, groupByCause} from './causes'
 
 const doubt = (id: string, rank: number, message: string): DoubtFragment => ({
+  stableId: 'd-1',
   kind: 'UNREAD',
   message,
   remedy: `fix ${message}`,
@@ -24,6 +25,11 @@ test('each cause is listed once, in rank order', () => {
 test('a cause has its general remedy only if the remedies of its doubts differ', () => {
   const causes = groupByCause([doubt('syntax', 1, 'a'), doubt('package', 2, 'b'), doubt('package', 2, 'c')])
   expect(causes.map(c => c.remedy)).toEqual(['fix a', 'fix all'])
+})
+
+test('messages about one file count as one doubt', () => {
+  const first = doubt('syntax', 1, 'a')
+  expect(countDoubts([first, {...first, message: 'b'}, {...first, stableId: 'd-2'}])).toBe(2)
 })
 
 test('a doubt from two answers counts once, with its best rank', () => {

@@ -19,3 +19,6 @@ export function groupByCause(doubts: readonly DoubtFragment[]): Cause[] {
     doubts: [...new Map(group.map(d => [d.message, d])).values()],
   }))
 }
+
+/** Counts doubts as the Doubts view does: several messages about one file are one doubt. */
+export const countDoubts = (doubts: readonly DoubtFragment[]): number => new Set(doubts.map(d => d.stableId)).size

@@ -8,7 +8,6 @@ import {t} from '../messages'
 import {missingFrom} from '../missing'
 import {Failure, Loading, Notes, Paged} from '../state'
 import {useTitle} from '../title'
-import './doubts.css'
 import {Accept, PlaceItem, type RankedCause} from './places'
 import {word} from './words'
 

@@ -5,7 +5,7 @@ import {Link} from '../link'
 import {t} from '../messages'
 import {isSite} from '../site/mode'
 import {doubtsReport} from '../view'
-import type {Cause} from './causes'
+import {countDoubts, type Cause} from './causes'
 
 /** These causes depend on the question, so the list for the whole graph leaves them out. */
 const unlisted: Cause['kind'][] = ['NOT_CONNECTED', 'INCOMPLETE_ANSWER']
@@ -19,12 +19,12 @@ export function DoubtNote({text, causes}: {text: string; causes: Cause[]}): Reac
         {causes.map(cause => (
           <CauseDetails key={cause.id} cause={cause} isOnly={causes.length === 1} />
         ))}
-        {isListed && (
-          <p>
-            <Link to={{report: doubtsReport}}>{t('allDoubts')}</Link>
-          </p>
-        )}
       </div>
+      {isListed && (
+        <p>
+          <Link to={{report: doubtsReport}}>{t('allDoubts')}</Link>
+        </p>
+      )}
     </details>
   )
 }
@@ -59,7 +59,7 @@ function CauseDetails({cause: {summary, remedy, doubts}, isOnly}: {cause: Cause;
         messages
       ) : (
         <details>
-          <summary>{t('causeCount', doubts.length, summary)}</summary>
+          <summary>{t('causeCount', countDoubts(doubts), summary)}</summary>
           {messages}
         </details>
       )}

@@ -49,6 +49,7 @@ const fieldsCause = {
 } as const
 
 const skippedFields = {
+  stableId: fieldsCause.id,
   kind: 'PARTLY_UNDERSTOOD',
   message: fieldsCause.summary,
   remedy: fieldsCause.remedy,
