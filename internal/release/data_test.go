@@ -24,11 +24,23 @@ func sameAnswers(t *testing.T, s *server, release, of string) error {
 		if err := s.query(want.Query, &got); err != nil {
 			return err
 		}
+		sortMatches(want.Data)
+		sortMatches(got)
 		if diff := cmp.Diff(want.Data, got); diff != "" {
 			return fmt.Errorf("%s (-release +now):\n%s", want.Query, diff)
 		}
 	}
 	return nil
+}
+
+// sortMatches sorts the nodes of a search by ID. Their order changes once the server has computed heat in the background.
+func sortMatches(data any) {
+	field := func(v any, name string) any {
+		object, _ := v.(map[string]any)
+		return object[name]
+	}
+	nodes, _ := field(field(data, "search"), "nodes").([]any)
+	slices.SortStableFunc(nodes, func(a, b any) int { return strings.Compare(fmt.Sprint(field(a, "id")), fmt.Sprint(field(b, "id"))) })
 }
 
 // lostRows returns the key spaces in which the graph of a stopped region has fewer rows than a release wrote.
