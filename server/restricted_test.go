@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -315,8 +316,8 @@ func (c *policyCluster) checkPage() {
 	}
 	schema := querygen.New(c.t, "../schema.graphql", nil, nil).Schema
 	for _, operation := range document.Operations {
-		// Like a mutation, the preview of rules for tags and the lineage of a run are sent on a click, and the page shows their refusal.
-		if operation.Operation != ast.Query || operation.Name == "StarterPreview" || operation.Name == "RunLineage" {
+		// Like a mutation, some queries are sent on a click, and the page shows their refusal.
+		if operation.Operation != ast.Query || slices.Contains([]string{"StarterPreview", "RunLineage", "DoubtCauses"}, operation.Name) {
 			continue
 		}
 		variables := map[string]any{}
