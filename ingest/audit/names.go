@@ -27,7 +27,9 @@ type tableList struct{ All, Written []graph.Name }
 
 func hasTable(tables []graph.Name, n graph.Name) bool {
 	return slices.ContainsFunc(tables, func(other graph.Name) bool {
-		return other.Namespace == n.Namespace && strings.EqualFold(other.Name, n.Name)
+		ignoresCase := n.Namespace != "bigquery"
+		return other.Namespace == n.Namespace &&
+			(other.Name == n.Name || ignoresCase && strings.EqualFold(other.Name, n.Name))
 	})
 }
 

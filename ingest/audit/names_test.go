@@ -92,6 +92,8 @@ func TestOrderOfEvidence(t *testing.T) {
 			"CREATE TEMP TABLE orders AS SELECT id FROM a;\n" + insert},
 		"table_behind_a_view": {bigQuery("p.dw.totals", "p.raw.orders"), "", insert,
 			"INSERT INTO `p`.`dw`.totals SELECT id FROM `p`.`dw`.orders"},
+		"names_that_differ_in_case": {bigQuery("p.d.items", "p.d.Items"), "",
+			"INSERT INTO p.d.items SELECT x FROM Items", "INSERT INTO p.d.items SELECT x FROM `p`.`d`.Items"},
 		"listed_namesakes": {bigQuery("", "p.a.orders", "p.b.orders"), "",
 			"INSERT INTO a.t SELECT id FROM orders, a.orders o",
 			"INSERT INTO a.t SELECT id FROM `p`.`b`.orders, a.orders o"},

@@ -1,6 +1,7 @@
 package sql
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
@@ -42,10 +43,17 @@ func (r *resolver) addGuard(x *syntax.Block, condition syntax.Expr) {
 // describesDatabase reports whether a table is one in which scripts look up whether an object exists.
 func describesDatabase(t *Table) bool {
 	return catalogNames[strings.ToUpper(t.Database)] || catalogNames[strings.ToUpper(t.Name)] ||
-		strings.HasPrefix(lower(t.Name), "pg_")
+		postgresCatalog.MatchString(t.Name)
 }
 
-var catalogNames = wordSet(`SYS INFORMATION_SCHEMA SYSOBJECTS SYSCOLUMNS SYSINDEXES SYSDATABASES`)
+// postgresCatalog matches the system tables that scripts name without pg_catalog. User tables may begin with pg_ too.
+var postgresCatalog = regexp.MustCompile(`(?i)^pg_(attrdef|attribute|auth_members|authid|available_extensions|cast|` +
+	`class|collation|constraint|database|depend|description|enum|event_trigger|extension|foreign_\w+|group|` +
+	`index(es)?|inherits|language|locks|matviews|namespace|operator|partitioned_table|partitions|polic(y|ies)|proc|` +
+	`publication\w*|replication_slots|roles|rules|sequences?|settings|shadow|stat_\w+|stats|subscription|table_def|` +
+	`tables|tablespace|trigger|ts_\w+|type|user|user_mappings?|views)$`)
+
+var catalogNames = wordSet(`PG_CATALOG SYS INFORMATION_SCHEMA SYSOBJECTS SYSCOLUMNS SYSINDEXES SYSDATABASES`)
 
 // applyGuards adds those of the current statement to what it writes. A look at the target itself is no flow.
 func (r *resolver) applyGuards(t *Target) {

@@ -273,7 +273,8 @@ func (r *resolver) resolveUse(x *syntax.Use) {
 		// In these dialects, a database contains schemas.
 		if n == 1 && r.rules.databaseHasSchemas {
 			r.currentCatalog, r.currentDatabase = database, ""
-			if r.rules.name == "tsql" && r.defaults.Database != "" { // names have a schema before USE, so they keep one
+			// Snowflake selects PUBLIC. In T-SQL, names that had a schema before USE keep one.
+			if r.rules.name == "snowflake" || r.rules.name == "tsql" && r.defaults.Database != "" {
 				r.currentDatabase = r.rules.defaultSchema
 			}
 			return

@@ -44,6 +44,9 @@ var operationPrefixes = []struct {
 // administrativeAPIs are the groups of Elasticsearch's operations that neither return nor store documents.
 var administrativeAPIs = wordSet(`CAT CLUSTER ILM INDICES INGEST LICENSE NODES SECURITY SNAPSHOT TASKS`)
 
+// copyingAPIs are the exceptions in those groups: they fill an index with existing documents.
+var copyingAPIs = wordSet(`INDICES.CLONE INDICES.DOWNSAMPLE INDICES.SHRINK INDICES.SPLIT SNAPSHOT.RESTORE`)
+
 // definition matches the operations whose object is no data, such as createIndexes or read_all_triggers.
 var definition = regexp.MustCompile(`^(CREATE|DELETE|GET|PUT|QUERY|READ|READALL|REPLACE|UPDATE|UPSERT)` +
 	`(BACKUP|CLIENTENCRYPTIONKEY|COLLECTION|CONFLICT|CONTAINER|CONTINUOUSBACKUPS|DATABASE|GLOBALTABLE|INDEX|` +
@@ -54,6 +57,9 @@ var withoutSeparators = strings.NewReplacer("_", "", " ", "", "-", "")
 // directionOf returns what an operation such as "BATCH INSERT", "patch_item" or "JSON.SET" does.
 func directionOf(operation string) direction {
 	name := withoutSeparators.Replace(strings.ToUpper(operation))
+	if copyingAPIs[name] {
+		return unclear
+	}
 	if group, member, ok := strings.Cut(name, "."); administrativeAPIs[group] || definition.MatchString(name) {
 		return movesNothing
 	} else if ok && group != "ASYNCSEARCH" {

@@ -14,7 +14,7 @@ func TestDirections(t *testing.T) {
 			"async_search.submit,BatchGetItem,Scan,HGETALL,GEODIST,EVAL_RO,FT.SEARCH",
 		readingAndWriting: "findAndModify,findOneAndUpdate,EVALSHA",
 		movesNothing:      "createIndexes,create_trigger,DescribeTable,indices.create,cat.aliases,CREATE TABLE",
-		unclear:           "BATCH,execute_batch,EXECUTE,reindex,COPY,frobnicate,",
+		unclear:           "BATCH,execute_batch,EXECUTE,reindex,COPY,indices.clone,indices.split,frobnicate,",
 	} {
 		for name := range strings.SplitSeq(names, ",") {
 			if got := directionOf(name); got != want {

@@ -16,6 +16,8 @@ func TestWhichNamesAreUncertain(t *testing.T) {
 		{"snowflake", "use schema identifier($target)", 1},
 		{"snowflake", "use schema identifier($target);use schema sales", 0},
 		{"snowflake", "use database identifier($target);use schema sales", 2},
+		{"duckdb", "use a.main;set search_path='b.main'", 2},
+		{"duckdb", "set search_path='a,b'", 1},
 		{"tsql", "execute as user = 'etl'", 1},
 		{"tsql", "execute as user = 'etl';revert", 0},
 		{"postgres", "set work_mem = '1GB'", 0},

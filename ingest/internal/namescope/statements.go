@@ -186,11 +186,14 @@ var (
 	// placeholder matches one of format, psql or a shell in a search path.
 	placeholder = regexp.MustCompile(`(?:^|, )[%:&]|\$\(|\|\|`)
 	// listInString matches a path of DuckDB that package pgsession takes for one schema.
-	listInString = regexp.MustCompile(`^'[^']*[,.]`)
+	listInString = regexp.MustCompile(`^'[^']*,`)
 )
 
 // ofPath returns the effect of a command that package pgsession follows. That also tracks a value that is hidden.
 func ofPath(dialect string, c pgsession.Command) Effect {
+	if dialect == "duckdb" && strings.Contains(c.Value, ".") { // an entry may name a catalog
+		return Effect{Doubts: Catalog | Path, Cause: "SET search_path"}
+	}
 	if placeholder.MatchString(c.Value) || dialect == "duckdb" && listInString.MatchString(c.Value) {
 		return Effect{Doubts: Path, Cause: "SET search_path"}
 	}

@@ -84,7 +84,7 @@ func Parse(statement string) Command {
 		if m[3] != "" {
 			value = Hidden
 		}
-		return set(m[1], value, local[0] == 't' || local == "on")
+		return set(m[1], value, local[0] == 't' || local[0] == 'y' || local == "1" || local == "on")
 	}
 	if m := control.FindStringSubmatch(statement); m != nil {
 		if m[3] != "" {

@@ -21,6 +21,8 @@ func TestSession(t *testing.T) {
 		"set session authorization bob; set role ann; set role none":   "bob public",
 		"set role ann; reset session authorization":                    "me public",
 		"begin; set local role ann; commit":                            "me public",
+		a + "begin; select set_config('search_path', 'b', 'yes'); end": "a",
+		a + "begin; select set_config('search_path', 'b', '1'); end":   "a",
 		"set role ann; discard all":                                    "me public",
 	} {
 		var s Session
