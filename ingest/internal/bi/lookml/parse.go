@@ -217,9 +217,10 @@ func merged(base, top *node) *node {
 		return top
 	}
 	result := &node{key: top.key, text: top.text, file: top.file, line: top.line}
-	// A field has either sql or case, so each overrides the other.
+	// A field has either sql or case, and a derived table either sql or explore_source, so each overrides the other.
 	result.children = slices.DeleteFunc(slices.Clone(base.children), func(p *node) bool {
-		return p.key == "sql" && top.get("case") != nil || p.key == "case" && top.get("sql") != nil
+		return p.key == "sql" && top.get("case") != nil ||
+			(p.key == "case" || p.key == "explore_source") && top.get("sql") != nil
 	})
 	result.problems, result.missingBase = slices.Concat(base.problems, top.problems), cmp.Or(top.missingBase, base.missingBase)
 	blocks := map[[2]string]int{}
@@ -234,10 +235,22 @@ func merged(base, top *node) *node {
 			text := before + base.value(p.key) + strings.ReplaceAll(after, "${EXTENDED}", "NULL")
 			result.children = append(result.children, &node{key: p.key, text: text, file: p.file, line: p.line})
 		} else {
-			result.children = append(result.children, p)
+			result.children = append(result.children, extendList(p, base))
 		}
 	}
 	return result
+}
+
+// extendList returns a list with the items that the base block has for it in place of EXTENDED*.
+func extendList(list, base *node) *node {
+	isMarker := func(item *node) bool { return item.text == "EXTENDED*" }
+	if !slices.ContainsFunc(list.children, isMarker) || base.get(list.key) == nil {
+		return list
+	}
+	extended := *list
+	own := slices.DeleteFunc(slices.Clone(list.children), isMarker)
+	extended.children = slices.Concat(base.get(list.key).children, own)
+	return &extended
 }
 
 // place returns the file and the line of a parameter, or an empty string if no file has it.

@@ -226,7 +226,12 @@ func evaluate(text string, v *view, database bi.Database, find scope, p *project
 			}
 		}
 		if v != nil {
-			variant = qualifier.ReplaceAllStringFunc(variant, func(m string) string { return strings.Replace(m, v.name+".", ownTable+".", 1) })
+			variant = qualifier.ReplaceAllStringFunc(variant, func(m string) string {
+				if qualifier.FindStringSubmatch(m)[1] != v.name {
+					return m
+				}
+				return strings.TrimSuffix(m, v.name+".") + ownTable + "."
+			})
 			inner[ownTable], from = v.table(), from+", "+ownTable
 		}
 		value.Add(database.Expression(variant, from, inner), graph.Identity)
