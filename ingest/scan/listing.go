@@ -41,6 +41,8 @@ func (s *scanner) list(projects []*project) {
 	s.doubtBundleTargets()
 	s.doubtSeparateConnections()
 	s.doubtSharedTables()
+	s.doubtFileSystems()
+	s.doubtCopiedColumns()
 	tasks := s.tasks()
 	for _, j := range s.jobs {
 		l.Problems = append(l.Problems, j.problems...)

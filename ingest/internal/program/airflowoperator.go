@@ -270,8 +270,21 @@ const returnValue = "return_value"
 // pull is xcom_pull.
 func (o *operator) pull(a eval.Args) eval.Value {
 	key := either(a.Get(-1, "key"), returnValue)
+	ids, ok := a.Get(0, "task_ids").(*eval.List)
+	if !ok {
+		return o.pullFrom(a.Get(0, "task_ids"), key)
+	}
+	results := &eval.List{}
+	for _, id := range o.r.flat(ids) {
+		results.Items = append(results.Items, o.pullFrom(id, key))
+	}
+	return results
+}
+
+// pullFrom returns what a task has pushed under a key. If the task is unknown, it may be any upstream one.
+func (o *operator) pullFrom(taskID, key eval.Value) eval.Value {
 	from := o.upstream
-	if id, ok := a.Get(0, "task_ids").(string); ok && o.dag != nil && o.dag.operators[id] != nil {
+	if id, ok := taskID.(string); ok && o.dag != nil && o.dag.operators[id] != nil {
 		from = []*operator{o.dag.operators[id]}
 	}
 	for _, other := range from {

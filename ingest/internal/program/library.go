@@ -156,6 +156,11 @@ func (r *reader) Call(callee *eval.Unknown, a eval.Args) (eval.Value, bool) {
 	if list, ok := callee.Of.(*eval.List); ok && (name == "toDF" || name == "toDS") {
 		return r.frameOver(list, r.fieldNames(eval.ListOf(a.List...))), true
 	}
+	hasFrame := func(rows eval.Rows) bool { return isFrame(rows) }
+	if (name == "foreach" || name == "foreachPartition") && slices.ContainsFunc(callee.Rows, hasFrame) {
+		r.forEachRow(callee.Of, a)
+		return nil, true
+	}
 	if name < "[" && a.Get(-1, "task_id") != nil && r.mentions("airflow") && (a.Get(-1, "dag") != nil || r.airflow.dags != nil) {
 		return (&operatorType{r: r, class: name}).Call(r.m, a), true
 	}

@@ -69,6 +69,10 @@ func (c *connection) bind(t *Transfer, sql string, arguments []eval.Value) {
 		for _, rows := range m.RowsOf(v) {
 			p.From = append(p.From, slices.Index(all, rows))
 		}
+		if c.r.hasUnknownOrigin(v) {
+			reach := Reach{Confined: Confined{Writes: c.filled}, ColumnsOnly: true}
+			c.r.problemWithin(m.Line(), unknownColumnOrigin, reach)
+		}
 		p.Key = eval.FieldOf(v)
 		parameters = append(parameters, p)
 		return "(SELECT " + p.Name + " FROM " + ParameterTable + ")"

@@ -108,6 +108,10 @@ func (repo *Repository) Read(env Env, p Program) *Result {
 		reached, whole, err = r.runAll(source)
 		line = r.m.Line()
 		r.finishTasks()
+		r.reportUnknownOrigins(&r.result.Work)
+		for _, t := range r.result.Tasks {
+			r.reportUnknownOrigins(&t.Work)
+		}
 		r.reportMistakes(source)
 		repo.record(p.Path, reached, r.Traces)
 		if !whole && len(r.result.Scripts)+len(r.result.Transfers)+len(r.result.Tasks) > 0 {
@@ -160,6 +164,8 @@ type pathState struct {
 	airflow                          airflowState
 	// flinkTables counts those that have been given a name.
 	flinkTables int
+	// copies counts the transfers from one data store to another, including repeated ones.
+	copies int
 }
 
 // Begin implements eval.Host.

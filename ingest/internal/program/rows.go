@@ -27,6 +27,8 @@ type Transfer struct {
 	Statement  Source
 	Parameters []Parameter
 	ByPosition bool
+	// isGenerated is set if the program lists the rows or makes them up.
+	isGenerated bool
 }
 
 // A Source is a data store, or else a query. It is one kind of eval.Rows, and a DataFrame of Spark is the other.
@@ -101,6 +103,10 @@ func (r *reader) transfer(t Transfer, values ...eval.Value) {
 		u, ok := v.(*eval.Unknown)
 		return ok && u.Unchanged
 	})
+	if t.From != nil && t.To.Name != "" {
+		r.copies++
+	}
+	t.isGenerated = t.From == nil && r.m.IsGenerated(values...)
 	if r.work.isNew(t) {
 		t.Line = r.m.Line()
 		r.work.Transfers = append(r.work.Transfers, t)

@@ -81,6 +81,9 @@ func withOwnPath(s task.Step, earlier []task.Step) task.Step {
 func (r *reader) configureSpark(a eval.Args) {
 	set := func(key, value eval.Value) {
 		name, ok := eval.Known(key).(string)
+		if strings.TrimPrefix(name, "spark.hadoop.") == "fs.defaultFS" {
+			r.spark.fileSystem = fileSystemURL.FindString(r.location(value))
+		}
 		if !ok || !strings.HasPrefix(name, "spark.") {
 			return
 		}
@@ -101,4 +104,14 @@ func (r *reader) configureSpark(a eval.Args) {
 			set(key, value)
 		}
 	}
+}
+
+var fileSystemURL = regexp.MustCompile(`^\w+://[^/]+`)
+
+// onFileSystem returns a location as Spark resolves it: an absolute path is on the default file system.
+func (r *reader) onFileSystem(location string) string {
+	if strings.HasPrefix(location, "/") {
+		return r.spark.fileSystem + location
+	}
+	return location
 }

@@ -52,6 +52,8 @@ type sparkState struct {
 	stored   map[*frame.Frame]bool
 	// isProbing is set once the program has asked for columns that are not known. It may then use one only if that exists.
 	isProbing bool
+	// fileSystem is the URL in fs.defaultFS, or empty.
+	fileSystem string
 	// handoffs are those that have not been reported yet.
 	handoffs []*handoff
 	// adopted has the frame that each unknown value has turned out to be. sources has the declaration of each view of a data source.
@@ -100,12 +102,7 @@ func init() {
 		},
 		"range": func(r *reader, _ eval.Args) eval.Value { return r.wrap(frame.Opaque(r.m.Line(), nil, []string{"id"})) },
 		"createDataFrame createDataset": func(r *reader, a eval.Args) eval.Value {
-			data := a.Get(0, "data")
-			df := r.frameOver(data, r.fieldNames(a.Get(1, "schema")))
-			if origin := originOf(data); origin != "" && !df.Reads() {
-				return r.wrap(df.Doubted(frame.Doubt{Line: r.m.Line(), Reason: "the rows of a DataFrame come from " + origin + ", which is not followed"}))
-			}
-			return df
+			return r.frameOver(a.Get(0, "data"), r.fieldNames(a.Get(1, "schema")))
 		},
 		"registerDataFrameAsTable": func(r *reader, a eval.Args) eval.Value {
 			r.defineView(r.text(a.Get(1, "tableName")), r.frameOf(a.Get(0, "df")))
@@ -170,6 +167,8 @@ func (r *reader) sparkSQL(a eval.Args) eval.Value {
 	text = r.withoutSessionSchemas(text)
 	if mountedPath.MatchString(text) && r.settings().isDatabricks {
 		text = m.Rewritten(mountedPath.ReplaceAllString(text, "${1}dbfs:/"), text)
+	} else if r.spark.fileSystem != "" {
+		text = m.Substitute(text, mountedPath, func(groups []string) string { return groups[1] + r.onFileSystem("/") })
 	}
 	result := frame.Opaque(m.Line(), nil, nil)
 	for _, statement := range r.splitStatements(text) {

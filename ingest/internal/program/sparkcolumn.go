@@ -146,7 +146,11 @@ func (r *reader) literal(v eval.Value) *column {
 	if r.m.RowsOf(v) != nil && !isFrame(v) {
 		return r.column(r.collected(v))
 	}
-	return r.column(frame.Operand(cmp.Or(text, r.withoutSecrets(frame.String(r.text(v))))))
+	c := frame.Operand(cmp.Or(text, r.withoutSecrets(frame.String(r.text(v)))))
+	if r.hasUnknownOrigin(v) {
+		c = c.Doubted(frame.Doubt{Line: r.m.Line(), Reason: unknownColumnOrigin, ColumnsOnly: true, OfOrigin: true})
+	}
+	return r.column(c)
 }
 
 func (r *reader) literals(values ...eval.Value) (list []*column) {

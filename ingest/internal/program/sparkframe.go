@@ -326,7 +326,7 @@ func toDF(m *eval.Machine, df dataFrame, a eval.Args) eval.Value {
 	case !ok:
 		return df.doubted("toDF")
 	case len(old) != len(names):
-		return df.r.frameOver(map[bool]eval.Value{true: df}[df.Reads()], names)
+		return df.r.frameOver(map[bool]eval.Value{true: df}[df.Reads() || len(df.Doubts()) > 0], names)
 	}
 	items := make([]*frame.Column, len(names))
 	for i, name := range names {

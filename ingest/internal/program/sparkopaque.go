@@ -28,7 +28,7 @@ func (r *reader) frameOver(v eval.Value, names []string) dataFrame {
 	if from != nil {
 		f = f.Doubted(frame.Doubt{Line: r.m.Line(), Reason: "the columns of a DataFrame are computed by code that is not followed"})
 	}
-	return r.wrap(f)
+	return r.withOriginDoubt(r.wrap(f), v)
 }
 
 // framesIn returns a frame for each source of the rows in a value.
@@ -47,20 +47,14 @@ func (r *reader) framesIn(v eval.Value) []*frame.Frame {
 	return from
 }
 
-// generators are the packages whose values are made up, and come from nowhere.
-var generators = strings.Fields("random faker numpy datetime uuid itertools dbldatagen")
-
-// originOf returns what has made some rows, or an empty string if the program itself lists them or makes them up.
+// originOf returns the name of what has made some rows.
 func originOf(rows eval.Value) string {
 	if list, ok := rows.(*eval.List); ok && len(list.Items) > 0 {
 		rows = list.Items[0]
-		if row, ok := rows.(*eval.Unknown); ok && row.Callee != nil && row.Callee.Member == "Row" {
-			return ""
-		}
 	}
 	u, ok := rows.(*eval.Unknown)
 	if !ok {
-		return ""
+		return "other code"
 	}
 
 	// The first of the calls that lead to the value tells most, as requests.get does in requests.get(url).json().
@@ -75,9 +69,6 @@ func originOf(rows eval.Value) string {
 		} else {
 			break
 		}
-	}
-	if top, _, _ := strings.Cut(u.Path, "."); slices.Contains(generators, top) {
-		return ""
 	}
 	return cmp.Or(u.Path, u.Name, "code")
 }

@@ -83,7 +83,11 @@ func (o *sparkOptions) database(path eval.Value) (task.Database, string) {
 
 // pathName returns the SQL for files, or false after it has reported that they are not known.
 func (r *reader) pathName(format string, path eval.Value) (string, bool) {
-	location := r.location(path)
+	return locationName(format, r.onFileSystem(r.location(path)))
+}
+
+// locationName is pathName for a location that is already resolved.
+func locationName(format, location string) (string, bool) {
 	if !IsNamed(location, true) {
 		return "", false
 	}
@@ -111,7 +115,7 @@ func (r *reader) sparkNameOf(ref task.Ref) (name, declaration string) {
 		return name, ""
 	case naming.IsStorage(ref.Namespace) || ref.Namespace == "file" || ref.Namespace == "dbfs":
 		prefix := cmp.Or(map[string]string{"dbfs": "dbfs:"}[ref.Namespace], ref.Namespace+"/")
-		name, _ = r.pathName("", strings.TrimPrefix(prefix, "file/")+ref.Name)
+		name, _ = locationName("", r.location(strings.TrimPrefix(prefix, "file/")+ref.Name))
 		return name, ""
 	}
 

@@ -106,7 +106,7 @@ func (w *sparkWriter) toTable(table eval.Value, replaces, byName bool) {
 			w.r.evidence.add(name, column)
 		}
 	}
-	switch location := w.r.location(w.options["path"]); {
+	switch location := w.r.onFileSystem(w.r.location(w.options["path"])); {
 	case !ok:
 		w.r.observe(w.rows.Frame)
 	case replaces && IsNamed(location, true):

@@ -77,6 +77,19 @@ func init() {
 				}
 				return rows
 			},
+			"get_key get": func(r *reader, of *eval.Unknown, a eval.Args) eval.Value {
+				bucket, key := 1, 0
+				if a.Name == "get" { // of an Object of boto3
+					if of.Callee == nil || of.Callee.Member != "Object" {
+						return nil
+					}
+					a, bucket, key = withBucket(of, of.Args, 0), 0, 1
+				}
+				if !dataFile.MatchString(r.text(a.Get(key, "key"))) {
+					return nil
+				}
+				return r.m.Derived(r.rowsIn(s3(r, a, bucket, key)))
+			},
 			"upload_from_filename upload_from_file upload_from_string": func(r *reader, of *eval.Unknown, a eval.Args) eval.Value {
 				return upload(r, blob(r, of), a.Get(0, "filename", "file_obj", "data"), a.Name != "upload_from_string")
 			},

@@ -134,8 +134,11 @@ var (
 	lookingPackages = strings.Fields(`
 		IPython chispa collections dbutils gc great_expectations logging loguru matplotlib mlflow numpy pandas
 		pandera plotly pprint pydeequ pyspark pytest queue seaborn sklearn streamlit structlog sys unittest warnings`)
-	// keepingMethods are those of containers and models.
-	keepingMethods = strings.Fields("append add extend put fit evaluate")
+	// keepingMethods are those of containers. On an object of another library they may store rows.
+	keepingMethods = strings.Fields("append add extend put")
+	containerClass = regexp.MustCompile(`^(\w*$|(asyncio|collections|multiprocessing|queue|java|scala)\.)`)
+	// savingFunction matches those with which the libraries for arrays and frames write.
+	savingFunction = regexp.MustCompile(`^(numpy|pandas|pyspark|scipy)\.(save|tofile|to_)`)
 	qualifiedTable = regexp.MustCompile(`^\w+(\.\w+){1,2}$`)
 )
 
@@ -165,6 +168,32 @@ func callChain(callee *eval.Unknown) (chain []*eval.Unknown, arguments []eval.Va
 	return chain, arguments
 }
 
+// mayStore reports whether the name of the last function in a call chain suggests that a library writes what it gets.
+func mayStore(chain []*eval.Unknown) bool {
+	name, root := chain[0].Member, chain[len(chain)-1]
+	top, _, _ := strings.Cut(root.Path, ".")
+	if !slices.Contains(keepingMethods, name) {
+		return savingFunction.MatchString(top + "." + name)
+	}
+	object, _ := chain[0].Of.(*eval.Unknown)
+	return object != nil && object.Callee != nil && !containerClass.MatchString(object.Callee.Path) &&
+		(!slices.Contains(lookingPackages, top) || object.Callee.Member == "HDFStore")
+}
+
+// forEachRow follows foreach or foreachPartition. It reports the rows unless the function is seen to store them.
+func (r *reader) forEachRow(of eval.Value, a eval.Args) {
+	f, rows, before := a.Get(0, "f"), r.m.Derived(of), r.copies
+	rows.Unchanged = isFrame(of)
+	if u, ok := f.(*eval.Unknown); !ok {
+		r.m.Call(f, eval.Positional(rows))
+	} else if u.Name == "print" || u.Name == "println" {
+		return
+	}
+	if r.copies == before {
+		r.Consumed(a.Name, eval.Positional(of))
+	}
+}
+
 // noteHandoff records a call of unknown code if it is one.
 func (r *reader) noteHandoff(callee *eval.Unknown, a eval.Args) {
 	if r.m.Importing() || isFrame(callee.Of) || !slices.ContainsFunc(r.flat(a.Values()...), isFrame) {
@@ -176,7 +205,8 @@ func (r *reader) noteHandoff(callee *eval.Unknown, a eval.Args) {
 	isBuiltIn := callee.Path != "" && !strings.Contains(callee.Path, ".")
 	isOfSpark := strings.HasPrefix(chain[len(chain)-1].Path, "org.apache.spark.")
 	mayOnlyLook := isBuiltIn || isOfSpark || slices.Contains(lookingPackages, top) ||
-		callee.Path == "" && (frameMethods[a.Name] != nil || slices.Contains(keepingMethods, a.Name))
+		callee.Path == "" && (frameMethods[a.Name] != nil || a.Name == "fit" || a.Name == "evaluate" ||
+			slices.Contains(keepingMethods, a.Name) && !mayStore(chain))
 	if !mayOnlyLook || isBuiltIn && tablesNamed(values) != nil {
 		r.spark.handoffs = append(r.spark.handoffs, &handoff{line: r.m.Line(), callee: callee, values: values})
 	}
@@ -218,6 +248,9 @@ func (r *reader) Discarded(call *eval.Unknown) {
 		return
 	}
 	chain, arguments := callChain(call)
+	if mayStore(chain[1:]) {
+		r.Consumed(call.Callee.Member, eval.Positional(append(arguments, call)...))
+	}
 	r.m.Budget.Step(len(r.spark.handoffs))
 	for _, h := range r.spark.handoffs {
 		if slices.Contains(chain, h.callee) {

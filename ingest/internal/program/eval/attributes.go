@@ -145,7 +145,7 @@ func (m *Machine) setAttribute(of Value, name string, v Value) {
 			x.class.members.Put(name, v)
 			return
 		}
-		x.Fields.Put(name, v)
+		x.Fields.Put(name, m.assignedValue(x, name, v))
 	case *Class:
 		if object := x.object(); object != nil {
 			m.setAttribute(m.singleton(object), name, v)
@@ -251,7 +251,7 @@ func (m *Machine) Item(of, key Value) Value {
 			return m.Item(x, key)
 		}
 		if isName && x.Open && settingName.MatchString(name) {
-			return m.Setting(name, nil)
+			return m.settingOf(&Unknown{isGenerated: m.IsGenerated(x.keys...)}, name, nil)
 		}
 	case *Instance:
 		if method, ok := m.member(x, "__getitem__"); ok {
@@ -270,7 +270,7 @@ func (m *Machine) Item(of, key Value) Value {
 			return m.settingOf(x, name, nil)
 		}
 		if position, ok := key.(int); ok && x.IsSetting {
-			return m.Setting(x.Name+"_"+strconv.Itoa(position), nil)
+			return m.settingOf(x, x.Name+"_"+strconv.Itoa(position), nil)
 		}
 	case Indexable:
 		return x.Item(m, key)
@@ -314,6 +314,10 @@ func (m *Machine) setItem(of, key, v Value) {
 		}
 	case *Unknown:
 		x.assignColumns(key)
+		if !m.IsGenerated(v) {
+			foreign(x)
+			foreign(x.Of) // as with df.loc[row] = value
+		}
 		if name, ok := key.(string); ok && x.Path == "os.environ" && m.environ != nil {
 			m.put(m.environ, name, v)
 		} else if ok && x.Path == "os.environ" {

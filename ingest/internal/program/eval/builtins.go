@@ -196,14 +196,14 @@ func rangeOf(m *Machine, a Args) Value {
 	for i, v := range a.List[:min(len(a.List), len(bounds))] {
 		n, ok := Known(v).(int)
 		if !ok {
-			return m.Derived()
+			return m.Derived(0) // only counts
 		}
 		bounds[i+1/len(a.List)] = n // one argument is the end
 	}
 	list := &List{}
 	for n := bounds[0]; bounds[2] > 0 && n < bounds[1] || bounds[2] < 0 && n > bounds[1]; n += bounds[2] {
 		if len(list.Items) == maxRounds {
-			return m.Derived()
+			return m.Derived(n)
 		}
 		list.Items = append(list.Items, n)
 	}

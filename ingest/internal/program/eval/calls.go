@@ -54,7 +54,7 @@ func (m *Machine) runFunction(f *Function, a Args, open bool) Value {
 		blind, recursion = m.frame.blind, 0
 	}
 	if calls > maxCalls || blind > maxBlindCalls || recursion > maxRecursion || m.costs[f.node] > maxIdleSteps {
-		return m.Derived(a.Values()...)
+		return foreign(m.Derived(a.Values()...))
 	}
 
 	inner := &frame{caller: m.frame, module: f.module, function: f, scope: m.bind(f, a, open), blind: blind}
@@ -160,7 +160,7 @@ func (m *Machine) openParameter(p syntax.Param, fallback, spread Value) Value {
 		return given
 	}
 	u := m.Derived(spread)
-	u.Name, u.Type = p.Name, p.Type
+	u.Name, u.Type, u.isGenerated = p.Name, p.Type, false
 	switch x := fallback.(type) {
 	case nil, *Unknown:
 	case string, int, bool, float64:

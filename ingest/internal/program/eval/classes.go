@@ -62,6 +62,8 @@ type Instance struct {
 	Base Value
 	// isRecord is set if it has no constructor of its own, and hasArguments if it has got values that an entry would not have.
 	isRecord, hasArguments bool
+	// markers has the calls that describe each field of a finished record. See [Machine.markers].
+	markers map[string][]*Unknown
 }
 
 // ClassName returns the name of its class.

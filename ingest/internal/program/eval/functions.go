@@ -219,7 +219,7 @@ func (m *Machine) Call(callee Value, a Args) Value {
 	case *Unknown:
 		return m.callUnknown(c, a)
 	}
-	return m.Derived(a.Values()...)
+	return foreign(m.Derived(a.Values()...))
 }
 
 // callUnknown returns the result of a function that is not modelled. It has the rows of all that the function has got.
@@ -256,6 +256,7 @@ func (m *Machine) callUnknown(callee *Unknown, a Args) Value {
 		}
 		if slices.Contains(mutators, name) || name == "pop" || a.Get(-1, "inplace") == true {
 			receiver.Rows, receiver.Unchanged = result.Rows, false
+			receiver.isGenerated = result.isGenerated
 		}
 	}
 	return result

@@ -86,6 +86,7 @@ func (m *Machine) fillRecord(i *Instance, a Args) {
 	i.isRecord = true
 	m.constructBase(i, a)
 	m.finishRecord(i)
+	i.markers = markers
 }
 
 // recordFrom makes an instance with the entries of a dictionary as its arguments.

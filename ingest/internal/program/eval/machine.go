@@ -97,6 +97,10 @@ type Machine struct {
 	*state
 	// defining is the class whose hooks are running, or nil.
 	defining *Class
+	// envFiles caches the results of envFile.
+	envFiles Dict
+	// foreignPlaceholders has the placeholders of values that are not generated.
+	foreignPlaceholders map[string]bool
 }
 
 // A state is that of one path through the program.

@@ -168,6 +168,7 @@ func (m *Machine) external(path string) Value {
 	if top, _, _ := strings.Cut(path, "."); slices.Contains([]string{"datetime", "time", "pendulum", "LocalDate", "LocalDateTime"}, top) {
 		u.Name = dateName
 	}
+	u.isGenerated = generator.MatchString(path) && !fileReader.MatchString(path)
 	return u
 }
 

@@ -204,6 +204,12 @@ func (m *Machine) placeholderOf(u *Unknown) string {
 		name = u.Callee.Member
 	}
 	text := openMark + map[bool]string{true: settingMark}[u.IsSetting] + name + closeMark
+	if !u.isGenerated {
+		if m.foreignPlaceholders == nil {
+			m.foreignPlaceholders = map[string]bool{}
+		}
+		m.foreignPlaceholders[text] = true
+	}
 	if u.Rows != nil {
 		m.origins[text] = Origin{rows: m.RowsOf(u, text)}
 	}

@@ -97,6 +97,16 @@ func (m *Machine) validate(i *Instance, hook, v Value, wraps bool) Value {
 	if f, ok := hook.(*Function); ok {
 		info := &Unknown{Fields: map[string]Value{"data": i.Fields}}
 		hook, a.Keywords = m.bound(f, i), []Keyword{{"values", i.Fields}, {"info", info}}
+
+		// Version 2 passes the info to the next required parameter, whatever its name is.
+		if f.validator == nil || f.validator.calledName() != "validator" {
+			a.Keywords = nil
+			for _, p := range f.node.Params {
+				if p.Default == nil && p.Stars == 0 {
+					a.Keywords = append(a.Keywords, Keyword{p.Name, info})
+				}
+			}
+		}
 	}
 	m.Try(func() { v = m.Call(hook, a) })
 	return v
@@ -126,7 +136,7 @@ func (m *Machine) fieldValue(i *Instance, at int, name string, markers []*Unknow
 	v := a.Get(at, keys...)
 	isChecked := v != nil || checksDefault == true
 	if v == nil {
-		v = m.fieldDefault(c.find(name, nil), name)
+		v = m.overriddenByEnvFile(c, keys, m.fieldDefault(c.find(name, nil), name))
 	}
 	if _, isText := Known(v).(string); isText && c.hasOtherFieldOption(markers) {
 		return &Unknown{Name: name}
@@ -155,6 +165,56 @@ func (m *Machine) fieldValue(i *Instance, at int, name string, markers []*Unknow
 	}
 	run(after)
 	return v
+}
+
+// assignedValue returns what a field holds after an assignment, which Pydantic may validate.
+func (m *Machine) assignedValue(i *Instance, name string, v Value) Value {
+	markers, isField := i.markers[name]
+	if !isField || v == nil || !i.class.extends("pydantic") || i.class.setting("validate_assignment") != true {
+		return v
+	}
+	if before, after := i.class.validators(""); before != nil || after != nil {
+		u := m.Derived(v)
+		u.Name = name
+		return u
+	}
+	return m.fieldValue(i, 0, name, markers, Positional(v))
+}
+
+// overriddenByEnvFile returns the default of a field with some names, or a setting if the env_file of its class
+// has another value. The host supplies that value, unless it is a secret.
+func (m *Machine) overriddenByEnvFile(c *Class, names []string, fallback Value) Value {
+	if !c.extends("pydantic") || c.setting("env_file") == nil {
+		return fallback
+	}
+	files := []Value{c.setting("env_file")}
+	if list, ok := files[0].(*List); ok {
+		files = list.Items
+	}
+	prefix, _ := c.setting("env_prefix").(string)
+	for _, path := range files {
+		entries := m.envFile(m.Text(path))
+		for at, name := range names {
+			if at == len(names)-1 { // the others are aliases, which have no prefix
+				name = prefix + name
+			}
+			name = strings.ToUpper(name)
+			value, ok := cmp.Or(entries.At(name), entries.At("EXPORT "+name)).(string)
+			if ok && strings.Trim(value, `"'`) != m.Text(fallback) {
+				return m.Setting(name, nil)
+			}
+		}
+	}
+	return fallback
+}
+
+// envFile returns the entries of a file, or nil if it is missing. Each file is read once.
+func (m *Machine) envFile(name string) *Dict {
+	if _, ok := m.envFiles.Get(name); !ok {
+		m.envFiles.Put(name, m.readProperties(&file{name}))
+	}
+	entries, _ := m.envFiles.At(name).(*Dict)
+	return entries
 }
 
 // finishRecord calls the hooks that run when all fields are set.

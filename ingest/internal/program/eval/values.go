@@ -225,6 +225,8 @@ type Unknown struct {
 	// IsExamined is set once the program has compared it, or has looked at a part of it.
 	IsExamined bool
 
+	// isGenerated is set if it holds no data from outside the program. See [Machine.IsGenerated].
+	isGenerated bool
 	// test is the condition that it is the result of, or nil. assumed is what the current path takes it for.
 	test    *test
 	assumed assumption
@@ -240,6 +242,7 @@ func (m *Machine) Derived(from ...Value) *Unknown {
 	const size = 300 // bytes, about
 	m.Budget.Retain(size)
 	u := &Unknown{Rows: m.RowsOf(from...)}
+	u.isGenerated = u.Rows == nil && len(from) > 0 && m.IsGenerated(from...)
 	for _, v := range from {
 		if x, ok := v.(*Unknown); ok && x.Name == dateName {
 			u.Name = dateName
@@ -313,7 +316,7 @@ func (m *Machine) Setting(name string, fallback Value) Value {
 	}
 	u := m.settings[name]
 	if u == nil {
-		u = &Unknown{Name: name, IsSetting: true}
+		u = &Unknown{Name: name, IsSetting: true, isGenerated: true}
 		m.settings[name] = u
 	}
 	if fallback = Known(fallback); fallback != nil && fallback != "" && !IsUnknown(fallback) {
@@ -325,6 +328,9 @@ func (m *Machine) Setting(name string, fallback Value) Value {
 
 // settingOf is Setting for a key of some value. The environment does not have the Parameters.
 func (m *Machine) settingOf(holder *Unknown, name string, fallback Value) Value {
+	if holder.Path == "" && !holder.isGenerated { // it may as well be a field of a response
+		return foreign(m.Setting(name, fallback))
+	}
 	if all := m.Parameters; strings.HasPrefix(holder.Path, "os.") {
 		if m.environ != nil {
 			if v, ok := m.environ.Get(name); ok {

@@ -44,6 +44,8 @@ type Doubt struct {
 	InFilter bool
 	// ColumnsOnly is set if it hides no table.
 	ColumnsOnly bool
+	// OfOrigin is set if values come from an unknown place. That matters only where a column has no other source.
+	OfOrigin bool
 }
 
 var namePart = regexp.MustCompile("`(?:[^`]|``)*`|[^.`]+")
@@ -334,3 +336,8 @@ var escapes = strings.NewReplacer(`\`, `\\`, `'`, `\'`, "\n", `\n`)
 
 // String returns a literal of SQL.
 func String(text string) string { return "'" + escapes.Replace(text) + "'" }
+
+func (c *Column) hasReferences() (found bool) {
+	c.each(func(*reference) { found = true })
+	return found
+}

@@ -38,9 +38,9 @@ func (f *Frame) Needs(found func(table, column string)) {
 	if f.op != selectOp && f.op != groupOp && f.op != withOp && f.op != filterOp {
 		return
 	}
-	for _, c := range f.expressions() {
+	for i, c := range f.expressions() {
 		c.each(func(r *reference) {
-			if len(r.path) > 1 || r.isWord || r.path[0] == "*" {
+			if len(r.path) > 1 || r.isWord || r.path[0] == "*" || f.mayBeLateral(i, r) {
 				return
 			}
 			if origin := f.in.originOf(r.path[0]); origin.op == tableOp {
@@ -48,6 +48,12 @@ func (f *Frame) Needs(found func(table, column string)) {
 			}
 		})
 	}
+}
+
+// mayBeLateral reports whether a reference in the item at a position may mean the alias of an earlier item.
+func (f *Frame) mayBeLateral(position int, r *reference) bool {
+	defines := func(c *Column) bool { return indexOf(c.names, r.path[0]) >= 0 }
+	return r.of == nil && position < len(f.items) && slices.ContainsFunc(f.items[:position], defines)
 }
 
 // Listed returns the columns that the last operation of the frame names for its result.

@@ -98,12 +98,17 @@ func (f *Frame) then(line int, next Frame) *Frame {
 		next.inherit(next.other)
 	}
 	for _, c := range next.expressions() {
+		before := next.doubts
 		for _, sub := range c.subqueries {
 			next.inherit(sub)
 		}
 		for _, d := range c.doubts {
 			d.InFilter = d.Rows != nil && next.op == filterOp
 			next.doubts = addDoubts(next.doubts, d)
+		}
+		if len(next.doubts) > len(before) && (c == next.cond || c.hasReferences()) {
+			added := slices.DeleteFunc(slices.Clone(next.doubts[len(before):]), func(d Doubt) bool { return d.OfOrigin })
+			next.doubts = addDoubts(before, added...)
 		}
 	}
 	return &next

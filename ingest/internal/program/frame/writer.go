@@ -107,8 +107,11 @@ func newWriter(root *Frame, known Catalog, b *budget.Budget) *writer {
 
 // noteShown records the columns that an operation needs. To drop or rename one that is missing is no error.
 func (w *writer) noteShown(f *Frame) {
-	for _, c := range f.expressions() {
+	for i, c := range f.expressions() {
 		c.each(func(r *reference) {
+			if f.mayBeLateral(i, r) {
+				return
+			}
 			if len(r.path) == 1 && (r.of != nil || f.op != joinOp && f.op != dropOp && f.op != renameOp) {
 				of := cmp.Or(r.of, f.in)
 				w.shown[of] = append(w.shown[of], r.path[0])
