@@ -51,6 +51,9 @@ var narrowCases = map[string]struct {
 			"create temporary table t as select x from a.two b jion a.three;\ninsert into a.late select x from t;\n"},
 		[]string{"up a.sound", "down a.one"}, []string{"up a.late", "down a.two"},
 	},
+	"cut_off": {
+		map[string]string{"o.sql": "create table o.t (x int);\ninsert into o.t select"}, nil, []string{"up o.t"},
+	},
 	"definition": {
 		map[string]string{
 			"b.sql":  "create table b.t (x int, y int frob nicate 3);\n",

@@ -294,7 +294,9 @@ func (r *resolver) resolveUse(x *syntax.Use) {
 // @t as temporary.
 func (r *resolver) resolveTable(t *syntax.Table) int32 {
 	id := r.internTableRef(t)
-	if name := r.tables[id].Name; strings.HasPrefix(name, "#") || r.rules.name == "tsql" && strings.HasPrefix(t.In(r.text), "@") {
+	// A table variable has no qualifier, so the @db in @db.s.t is a placeholder.
+	isVariable := r.rules.name == "tsql" && len(t.Name.Parts) <= 1 && strings.HasPrefix(t.In(r.text), "@")
+	if isVariable || strings.HasPrefix(r.tables[id].Name, "#") {
 		r.tables[id].Temporary = true
 	}
 	if r.listsReferences {

@@ -14,6 +14,9 @@ func (p *parser) selectList(s *Select) {
 		s.Transform = p.transform()
 		return
 	}
+	if p.tok().kind == tEnd && !p.d.PostgresSyntax { // PostgreSQL allows an empty list
+		p.warn(Span{p.prevEnd(), p.prevEnd()}, "missing expression")
+	}
 	if p.is("FROM") && !p.atAhead(1, ',') || p.is("INTO") || p.atEnd() || p.atCloser() {
 		return
 	}
