@@ -62,6 +62,7 @@ func (k *Knowledge) Find(ctx context.Context, v view.View, s Scope, withheld boo
 	if err := f.dropConfirmed(ctx); err != nil {
 		return nil, err
 	}
+	f.dropRepeated()
 	lapses, err := f.describeLapses(ctx)
 	if err != nil {
 		return nil, err

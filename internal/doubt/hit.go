@@ -88,3 +88,21 @@ func (f *finder) hitEverything() {
 		}
 	}
 }
+
+// dropRepeated removes the hit of a job that only repeats the problems of its file, if the hit of that file covers it.
+// The two are separate when several jobs in one file have problems.
+func (f *finder) dropRepeated() {
+	ofFiles := map[string][]*hit{}
+	for _, h := range f.order {
+		if l := h.lead; l.Job.IsZero() && l.File.Source != "" && l.Kind == PartlyUnderstood && !l.ColumnsOnly {
+			ofFiles[l.File.Path] = append(ofFiles[l.File.Path], h)
+		}
+	}
+	f.order = slices.DeleteFunc(f.order, func(h *hit) bool {
+		covers := func(file *hit) bool {
+			lacks := func(id graph.ID) bool { return !slices.Contains(file.nodes, id) }
+			return file.lead.Namespace == h.lead.Namespace && !slices.ContainsFunc(h.nodes, lacks)
+		}
+		return h.lead.OfDefinition && !h.isReported && slices.ContainsFunc(ofFiles[h.lead.File.Path], covers)
+	})
+}

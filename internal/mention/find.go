@@ -154,7 +154,7 @@ func (f *finder) readName(t *token) {
 	isKey := f.token(1).mark == ':' || f.token(1).mark == '='
 	isSubscript := f.token(-1).mark == '[' && (f.token(-2).isName() && f.token(-2).text != "in" || f.token(-2).mark == ')' || f.token(-2).mark == ']')
 	switch use := f.announced(t); {
-	case isCodeFile(t) && f.language != BrokenSQL:
+	case isCodeFile(t) && f.language != BrokenSQL, f.isCode() && f.isConnectionSetting():
 	case use != 0 && !isKey:
 		table.Use, table.Sure, f.readsElsewhere = use, true, f.readsElsewhere || use&Reads != 0
 		f.tables = append(f.tables, table)
@@ -216,4 +216,21 @@ func (f *finder) isSecret() bool {
 	}
 	key := strings.ToLower(f.token(-2).text)
 	return f.token(1).mark == '@' || slices.ContainsFunc([]string{"passw", "pwd", "secret", "token", "key"}, func(s string) bool { return strings.Contains(key, s) })
+}
+
+// connectionKey matches the keys and options whose values say where to connect.
+var connectionKey = regexp.MustCompile(`(?i)(^|[_-]|db|pg)(host|host_?name|user_?name|db_?name|database)$`)
+
+// isConnectionSetting reports whether the current token is the value of a key or an option such as host.
+func (f *finder) isConnectionSetting() bool {
+	if t := f.token(0); !t.quoted && !t.qualified {
+		return false
+	}
+	back := -1
+	for strings.IndexByte(":=>", f.token(back).mark) >= 0 {
+		back--
+	}
+	key := f.token(back)
+	isValue := back < -1 || f.token(back-1).mark == '-'
+	return isValue && key.line == f.token(0).line && connectionKey.MatchString(key.text)
 }

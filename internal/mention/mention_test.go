@@ -62,6 +62,7 @@ func TestFind(t *testing.T) {
 		{"common table expressions", Program, `"with a as (select x from staff), b as (select 1) select x from a join b"`, "staff:r"},
 		{"FROM in functions", Program, `"select extract(year from born), a is distinct from b from staff, unnest(x)"`, "staff:r"},
 		{"MERGE and UPDATE", Program, `"merge into pay p using staff s on x when matched then update set a = 1; update teams set a = 2"`, "pay:w staff:r teams:w"},
+		{"a connection", Program, `open(host: "db.example", :dbname => "my_shop", ghost: "hr.staff")`, "hr.staff:rw?"},
 		{"a password", Program, `connect(password="very_secret")`, ""},
 		{"keys", Config, "source_table: hr.staff\ntarget-table: pay\nname: pay_runs\nmutable: yes", "hr.staff:r pay:w"},
 		{"SQL in XML", Config, `<select id="a">select a from staff where id = #{id}</select>`, "staff:r"},
@@ -95,12 +96,13 @@ func TestFind(t *testing.T) {
 func TestColumns(t *testing.T) {
 	for text, want := range map[string]string{
 		`"select s.born, count(*), a * 2 from staff s where address.city = 1"`: "born address.zip",
-		`"select * from staff"`:                    "born pay address.zip",
-		`"select s.* from staff s"`:                "born pay address.zip",
-		`f"select {columns} from staff"`:           "born pay address.zip",
-		`"select " + columns + " from staff"`:      "born pay address.zip",
-		`spark.table("staff").select("born")`:      "born pay address.zip",
-		`"select born from staff"; f("hr.others")`: "born pay address.zip",
+		`host: "a.b"; "select born from staff"`:                                "born",
+		`"select * from staff"`:                                                "born pay address.zip",
+		`"select s.* from staff s"`:                                            "born pay address.zip",
+		`f"select {columns} from staff"`:                                       "born pay address.zip",
+		`"select " + columns + " from staff"`:                                  "born pay address.zip",
+		`spark.table("staff").select("born")`:                                  "born pay address.zip",
+		`"select born from staff"; f("hr.others")`:                             "born pay address.zip",
 	} {
 		s := Find(text, Program)
 		used := slices.DeleteFunc([]string{"born", "pay", "address.zip"}, func(c string) bool { return !s.MayUse(c) })
