@@ -119,6 +119,7 @@ func (s *scanner) analyzeJob(j *job) {
 		}
 		script.derived = derived
 		lineOf := script.LineFinder()
+		j.stars = append(j.stars, analyzed.openStars(lineOf)...)
 		report := func(offset int32, reason string, r reach) {
 			p := ingest.Problem{Where: j.File, Line: lineOf(int(offset)), Reason: reason}
 			j.report(p)

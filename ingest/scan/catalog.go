@@ -80,6 +80,9 @@ func (s *scanner) readDDL() {
 		for end, more := strings.ToLower(n.Name), true; more; _, end, more = strings.Cut(end, ".") {
 			c.byEnd[end] = append(c.byEnd[end], t)
 		}
+	}
+	s.locateManagedTables()
+	for n, t := range c.declared {
 		if t.Location != "" {
 			c.folders[metadata.At(t.Location).Name] = n
 		}
@@ -150,7 +153,7 @@ func (c *catalog) knownColumns(n graph.Name) ([]string, bool) {
 // appendMissing appends the names that some columns lack, ignoring case.
 func appendMissing(columns, names []string) []string {
 	for _, name := range names {
-		if !slices.ContainsFunc(columns, func(other string) bool { return strings.EqualFold(name, other) }) {
+		if !containsFold(columns, name) {
 			columns = append(columns, name)
 		}
 	}

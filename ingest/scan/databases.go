@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"headwater/ingest/internal/procedures"
+	"headwater/internal/mention"
 )
 
 // A localName is that of a table within a database of SQL Server.
@@ -251,7 +252,8 @@ func (g *databaseGuesser) choose(units []*unit, database, why string, scope doub
 			folder = path.Dir(folder)
 		}
 	}
-	guess := fmt.Sprintf("the database of the SQL in %s is %s, %s (schema: DATABASE.dbo in %s)", path.Join(g.name, folder), database, why, SettingsFile)
+	guess := fmt.Sprintf(guessedDatabase+"%s is %s, %s (schema: DATABASE.dbo in %s)",
+		path.Join(g.name, folder), database, why, SettingsFile)
 	g.guess("%s", guess)
 	var names []string
 	for _, u := range units {
@@ -269,5 +271,37 @@ func (g *databaseGuesser) choose(units []*unit, database, why string, scope doub
 	}
 	if len(names) > 0 {
 		g.guessNames(folder, guess, names...)
+	}
+}
+
+// guessedDatabase begins the guess of a current database.
+const guessedDatabase = "the database of the SQL in "
+
+// spareSourceTables limits the doubt about a guessed database to the readers of a table if no job fills it from
+// another one. It has no upstream lineage in either database.
+func (s *scanner) spareSourceTables() {
+	var all reach
+	for _, j := range s.jobs {
+		for _, step := range j.steps {
+			if len(step.Inputs) > 0 {
+				all.addSteps(step)
+			}
+		}
+		for w := range j.derivedWrites {
+			if isSourced(w) {
+				all.writes = append(all.writes, w.Name)
+			}
+		}
+	}
+	written := map[mention.Word][]mention.Table{}
+	for _, t := range mentionsOfNames(all.writes, 0) {
+		written[t.Name] = append(written[t.Name], t)
+	}
+	for reason, u := range s.guessedNames {
+		if strings.HasPrefix(reason, guessedDatabase) {
+			limitToReading(&u.Mentions, func(t mention.Table) bool {
+				return !slices.ContainsFunc(written[t.Name], t.Matches)
+			})
+		}
 	}
 }

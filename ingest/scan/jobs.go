@@ -40,6 +40,8 @@ type job struct {
 	problems []ingest.Problem
 	// reaches has what each problem can change, where that is known.
 	reaches map[ingest.Problem][]reach
+	// stars are those in its SQL that could not be expanded.
+	stars []openStar
 	// modelProblem and modelLacks are those of its model, if it has one.
 	modelProblem string
 	modelLacks   models.Lack

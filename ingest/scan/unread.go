@@ -40,7 +40,9 @@ func Unread(ctx context.Context, files Files, o Options) ([]ingest.Unread, error
 		return nil, err
 	}
 	s.read()
-	isKnown := func(u ingest.Unread) bool { return u.Extent == ingest.UnreadNames || u.Reason == unreadTarget }
+	isKnown := func(u ingest.Unread) bool {
+		return u.Extent == ingest.UnreadNames || u.Reason == unreadTarget || u.Reason == unreadStar
+	}
 	return append(slices.DeleteFunc(s.listing.Unread, isKnown), s.hiddenColumns()...), ctx.Err()
 }
 
@@ -164,6 +166,7 @@ func (s *scanner) listUnread(tasks map[*job]bool, projects []*project) {
 	s.loosenSchemas()
 	s.spareWrittenTables()
 	s.doubtDefaultSchemas()
+	s.spareSourceTables()
 	s.listGuesses()
 }
 

@@ -1,0 +1,81 @@
+package server
+
+import (
+	"strings"
+	"testing"
+)
+
+// wantUpstream waits until the upstream lineage of a column has a column of some table.
+func (c *policyCluster) wantUpstream(column, table string) {
+	c.t.Helper()
+	query := `{ ` + lineageOf(column, "depth: 9, direction: UPSTREAM, granularity: COLUMN") +
+		` { nodes { node { ... on Column { name } } } } }`
+	eventually(c.t, column+" comes from "+table, func() bool { return strings.Contains(c.ask("reader", query), table) })
+}
+
+func TestColumnsBehindAStarHaveASourceOrADoubt(t *testing.T) {
+	t.Parallel()
+	forEachDeployment(t, func(t *testing.T, c *policyCluster) {
+		c.sendFolder("eu", map[string]string{
+			"dbt_project.yml":  "name: shop",
+			"models/raw.yml":   "sources: [{name: raw, tables: [{name: trips, columns: [{name: id}]}]}]",
+			"models/copy.sql":  "select * from {{ source('raw', 'trips') }}",
+			"models/again.sql": "select *, 1 as one from {{ ref('copy') }}",
+			"models/piers.sql": "select pier, one from {{ ref('again') }}",
+			"models/paid.sql":  "select *, net + tax as gross from raw.fares",
+			"models/sums.sql":  "select tip, gross from {{ ref('paid') }}",
+		})
+		c.wantUpstream("shop.piers#pier", "raw.trips")
+		c.wantCertain(true, "up shop.piers#pier", "up shop.piers#one", "up shop.sums#gross", "up shop.sums")
+		c.wantCertain(false, "up shop.sums#tip")
+	})
+}
+
+func TestAWarehouseDirectoryIsItsHiveTable(t *testing.T) {
+	t.Parallel()
+	forEachDeployment(t, func(t *testing.T, c *policyCluster) {
+		c.sendFolder("eu", map[string]string{
+			"sums.hql": "create table dm.sums (x int); insert into dm.sums select x from ods.trips;",
+			"export.sh": "sqoop export --connect jdbc:mysql://db:3306/app --table totals --columns y " +
+				"--export-dir /user/hive/warehouse/dm.db/sums/dt=1\n",
+		})
+		c.wantUpstream("app.totals#y", "ods.trips")
+	})
+}
+
+func TestGuessesAboutTSQLLoseNoSource(t *testing.T) {
+	t.Parallel()
+	forEachDeployment(t, func(t *testing.T, c *policyCluster) {
+		c.sendFolder("eu", map[string]string{
+			".headwater.yml": "dialect: tsql",
+			"load.sql":       "insert into dw.sums (x) select x from src.trips join src.fares on 1 = 1",
+			"piers.sql":      "insert into dw.piers (x) select x from src.trips",
+			"params.sql":     "insert into dw.ships (x) select x from @p.@d.fleet",
+			"other/fill.sql": "insert into ferry.src.trips (x) select 1; " +
+				"insert into ferry.src.fares (y) select y from old.dbo.prices",
+		})
+		c.wantUpstream("ferry.dw.ships#x", "fleet")
+		c.wantCertain(false, "up ferry.dw.sums", "down ferry.src.trips")
+		c.wantCertain(true, "up ferry.dw.piers")
+	})
+}
+
+func TestATaskAndItsFileMakeOneDoubt(t *testing.T) {
+	t.Parallel()
+	forEachDeployment(t, func(t *testing.T, c *policyCluster) {
+		c.sendFolder("eu", map[string]string{"e.py": `from airflow import DAG
+from airflow.operators.python import PythonOperator
+import house, pandas
+def a(): pandas.read_csv(house.one).to_sql("t", "mysql://db/e")
+def b(): pandas.read_csv(house.two).to_sql("u", "mysql://db/e")
+with DAG("e"):
+    PythonOperator(task_id="a", python_callable=a)
+    PythonOperator(task_id="b", python_callable=b)
+`})
+		c.wantCertain(false, "up e.t")
+		answer := c.ask("reader", `{ `+lineageOf("e.t", "depth: 9, direction: UPSTREAM")+` { doubts { kind } } }`)
+		if strings.Count(answer, "PARTLY_UNDERSTOOD") != 1 {
+			t.Errorf("got %s, want one doubt", answer)
+		}
+	})
+}
