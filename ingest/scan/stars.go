@@ -80,7 +80,8 @@ func (s *scanner) newStarGraph() *starGraph {
 				add(g.written, w.Name, w.Lineage.Columns[i].Column)
 			}
 			w.Lineage.EachSource(func(from *graph.Source) {
-				if table := from.Name.DataStore(); from.Name.Column != "" {
+				if from.Name.Column != "" {
+					table := from.Name.DataStore()
 					add(g.read, table, from.Name.Column)
 					g.hasColumnEdge[[2]graph.Name{table, w.Name}] = true
 				}
