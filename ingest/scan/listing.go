@@ -43,7 +43,6 @@ func (s *scanner) list(projects []*project) {
 	s.doubtSeparateConnections()
 	s.doubtSharedTables()
 	s.doubtFileSystems()
-	s.doubtCopiedColumns()
 	tasks := s.tasks()
 	for _, j := range s.jobs {
 		l.Problems = append(l.Problems, j.problems...)
