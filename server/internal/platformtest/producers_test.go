@@ -128,7 +128,7 @@ func TestViewOfPostgreSQLFollowsARename(t *testing.T) {
 	s, p := newSite(t), newPlatform("db")
 	s.send(batch(p.sqlTask("001.sql", "create table app.trips (fare int); create view stage.trips as select fare from app.trips")))
 	s.settle()
-	s.expect("follow a new name", `{ impact(of: {name: "ferry.app.trips", column: "fare"}, change: RENAME) { affected { doubt } } }`)
+	s.expect("updates views after a rename", `{ impact(of: {name: "ferry.app.trips", column: "fare"}, change: RENAME) { affected { doubt } } }`)
 }
 
 func TestJobThatReadsItsOwnTableRecovers(t *testing.T) {
