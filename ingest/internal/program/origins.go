@@ -16,6 +16,9 @@ const unknownColumnOrigin = "a column gets its value from code that is not follo
 
 // reportUnknownOrigins reports the data stores that some work fills only with rows of unknown origin.
 func (r *reader) reportUnknownOrigins(w *Work) {
+	if w.hasUnnamedStore {
+		return
+	}
 	isExplained := map[task.Ref]bool{{}: true}
 	for _, t := range w.Transfers {
 		isExplained[t.To] = isExplained[t.To] || t.From != nil

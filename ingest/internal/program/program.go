@@ -73,6 +73,8 @@ type Work struct {
 	// statements are those of the current path, and seen has all that the work has had.
 	statements []statement
 	seen       map[string]bool
+	// hasUnnamedStore is set if a problem says that the name of a data store is unknown. That concerns all its tables.
+	hasUnnamedStore bool
 }
 
 // A Command is a line for a shell, or another program that is started.

@@ -166,6 +166,7 @@ func (r *reader) checked(what, name string) bool {
 	switch {
 	case !IsNamed(name, what == "path"):
 		r.problem("the %s %s depends on a value that is only known at run time", what, name)
+		r.work.hasUnnamedStore = r.work.hasUnnamedStore || !r.m.Importing()
 		return false
 	case isUnknown(name) && !r.m.Importing() && r.work.isNew(variable.FindString(name)):
 		r.problem("%s has no value, so a table is called %s", variable.FindString(name), name)
