@@ -4,6 +4,10 @@ import "strings"
 
 // acceptedMisses are the cases whose result differs from the expected one, by ID, each with the reason.
 var acceptedMisses = parseReasons(`
+openlineage-sql/test_use/use_snowflake_with_single_id
+	wrong expectation: in Snowflake, using a database also selects its schema PUBLIC
+openlineage-sql/test_use/use_snowflake_with_database_keyword
+	wrong expectation: in Snowflake, using a database also selects its schema PUBLIC
 sqllineage/test_column_select_union/test_union_where_later_branch_introduces_new_output_columns
 	wrong expectation: it matches the columns of UNION ALL by name instead of by position
 datahub-goldens/test_dialect_specific_operators/test_dialect_specific_operators
