@@ -46,11 +46,7 @@ func limitToReading(s *mention.Set, matches func(mention.Table) bool) {
 // table's writer. Only its tool writes a model. Other tables are spared by exports, and by strings in programs that
 // have no word for writing.
 func (s *scanner) spareWrittenTables() {
-	known := map[mention.Word][]mention.Table{}
-	for n := range s.tables() {
-		t := mention.Named(n.Name, 0)
-		known[t.Name] = append(known[t.Name], t)
-	}
+	known := s.tablesByName()
 	writers := map[mention.Table][]*job{}
 	for _, j := range s.jobs {
 		var own reach

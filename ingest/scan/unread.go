@@ -282,11 +282,7 @@ func (a *account) leftOver(name string, found mention.Set) []ingest.Unread {
 // loosenSchemas removes the schema from a mention if the folder has that table only in other schemas. Programs often name another
 // environment, or the real schema where the scan has guessed one.
 func (s *scanner) loosenSchemas() {
-	known := map[mention.Word][]mention.Table{}
-	for n := range s.tables() {
-		t := mention.Named(n.Name, 0)
-		known[t.Name] = append(known[t.Name], t)
-	}
+	known := s.tablesByName()
 	for i := range s.listing.Unread {
 		tables := s.listing.Unread[i].Mentions.Tables
 		for j, t := range tables {
@@ -295,4 +291,14 @@ func (s *scanner) loosenSchemas() {
 			}
 		}
 	}
+}
+
+// tablesByName returns the tables of the folder as mentions, by their unqualified names.
+func (s *scanner) tablesByName() map[mention.Word][]mention.Table {
+	known := map[mention.Word][]mention.Table{}
+	for n := range s.tables() {
+		t := mention.Named(n.Name, 0)
+		known[t.Name] = append(known[t.Name], t)
+	}
+	return known
 }
