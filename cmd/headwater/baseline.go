@@ -23,7 +23,7 @@ import (
 type baseline map[string]baselineEntry
 
 type baselineEntry struct {
-	// Place tells readers of the file what the ID stands for.
+	// Place is the path or label of the doubt, for people who read the file.
 	Place string `json:"place"`
 	// Sources tell files with the same path apart, at a server that has several repositories.
 	Sources []string `json:"sources,omitempty"`

@@ -33,7 +33,7 @@ func Read(text string) ([]Entry, error) {
 	return s.Entries, Check(s.Entries)
 }
 
-// An Addition is a new entry, with a comment that says what its ID stands for.
+// An Addition is a new entry, with a comment that names its file.
 type Addition struct {
 	Entry
 	Comment string

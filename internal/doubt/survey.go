@@ -142,7 +142,7 @@ func (s *Survey) add(d Doubt, store snapshot.Node, spreads graph.Direction) *Sur
 		}
 	}
 
-	// A file has a line for each table. The first stands for all, and those of a scan are more exact than a job's.
+	// A file has a line for each table. Keep the first, and prefer the lines of a scan to those of a job.
 	if len(d.Files) > 0 && d.Kind != Twin {
 		if f := d.Files[0]; p.File.Source == "" || f.Source != "" && f.Line > 0 && f.Line < p.File.Line {
 			p.File, p.Label, p.Reason = f, d.Origin.Label, d.Origin.Reason

@@ -41,7 +41,7 @@ func (r *reader) hasUnknownOrigin(v eval.Value) bool {
 	return ok && u.Rows == nil && u.Path == "" && (u.Callee != nil || u.Of != nil || u.IsSetting) && !r.m.IsGenerated(u)
 }
 
-// withOriginDoubt returns a frame that was made of some data, with a doubt if the origin of that data is unknown.
+// withOriginDoubt returns a frame built from some data, with a doubt if the origin of that data is unknown.
 func (r *reader) withOriginDoubt(df dataFrame, data eval.Value) dataFrame {
 	if u, ok := data.(*eval.Unknown); ok && u.Callee != nil {
 		if slices.Contains([]string{"parallelize", "makeRDD", "emptyRDD"}, u.Callee.Member) {

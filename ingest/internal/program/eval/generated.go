@@ -18,7 +18,7 @@ var fileReader = regexp.MustCompile(`^numpy\.(load|genfromtxt|fromfile|fromregex
 // IsGenerated reports whether all values are known to consist of literals, settings, the time and random numbers. Any
 // other value may hold data from outside the program.
 func (m *Machine) IsGenerated(values ...Value) bool {
-	remaining := 500 // the start of a long list stands for the rest, and a list may contain itself
+	remaining := 500 // only the start of a long list is checked, and a list may contain itself
 	var isForeign func(v Value) bool
 	isForeign = func(v Value) bool {
 		remaining--
