@@ -1,7 +1,6 @@
 package main
 
 import (
-	"archive/zip"
 	"bytes"
 	"context"
 	"errors"
@@ -10,6 +9,8 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
+	"strings"
 )
 
 // A comparison runs benchmarks of this source tree and of another revision, each in a process of its own.
@@ -35,29 +36,24 @@ func (c *comparison) run(ctx context.Context, names []string) (err error) {
 	if c.Dir == "" {
 		c.Dir = work
 	}
-	ours, err := os.Executable()
-	if err != nil {
-		return err
-	}
-	c.log("building the benchmarks of %s", c.revision)
-	theirs, err := buildRevision(ctx, c.revision, work)
-	if err != nil {
-		return err
-	}
-
 	for _, name := range names {
+		theirs, ours, err := c.commands(ctx, name)
+		if err != nil {
+			return fmt.Errorf("-against %s: %w", c.revision, err)
+		}
 		var before, now figures
+		var printed strings.Builder
 		for round := range c.rounds {
 			c.log("%s: round %d of %d", name, round+1, c.rounds)
-			// Each side has its own platforms, since the formats of stores may differ.
-			if err := c.measure(ctx, theirs, c.path("against", filepath.Base(c.revision)), name, &before); err != nil {
+			if err := c.measure(ctx, theirs, name, &before, &printed); err != nil {
 				return fmt.Errorf("%s: %w", c.revision, err)
 			}
-			if err := c.measure(ctx, ours, c.Dir, name, &now); err != nil {
+			if err := c.measure(ctx, ours, name, &now, &printed); err != nil {
 				return err
 			}
 		}
 		fmt.Fprintf(c.Out, "%s: this tree against %s, medians of %d rounds\n", name, c.revision, c.rounds)
+		c.compareDigests(printed.String())
 		if c.compareFigures(before, now) == 0 {
 			return fmt.Errorf("%s prints no rate, time or size that it also prints in %s", name, c.revision)
 		}
@@ -69,10 +65,10 @@ func (c *comparison) run(ctx context.Context, names []string) (err error) {
 }
 
 // measure runs a benchmark once, and adds what it prints to the figures.
-func (c *comparison) measure(ctx context.Context, program, dir, name string, to *figures) error {
+func (c *comparison) measure(ctx context.Context, command []string, name string, to *figures, printed io.Writer) error {
 	var out, log bytes.Buffer
-	cmd := exec.CommandContext(ctx, program, append(c.flags[:len(c.flags):len(c.flags)], "-dir", dir, name)...)
-	cmd.Stdout, cmd.Stderr = io.MultiWriter(&out, c.Log), &log
+	cmd := exec.CommandContext(ctx, command[0], slices.Concat(c.flags, command[1:], []string{name})...)
+	cmd.Stdout, cmd.Stderr = io.MultiWriter(&out, printed, c.Log), &log
 	// Requirements are absolute, and say nothing about the comparison.
 	if err := cmd.Run(); err != nil && !bytes.Contains(log.Bytes(), []byte(ErrMissed.Error())) {
 		return fmt.Errorf("%s: %w\n%s", name, err, &log)
@@ -81,33 +77,40 @@ func (c *comparison) measure(ctx context.Context, program, dir, name string, to 
 	return nil
 }
 
-// buildRevision builds this command as a revision of the current repository has it, and returns its path.
-func buildRevision(ctx context.Context, revision, dir string) (string, error) {
-	run := func(in string, args ...string) ([]byte, error) {
-		cmd := exec.CommandContext(ctx, args[0], args[1:]...)
-		cmd.Dir = in
-		out, err := cmd.Output()
-		if exit, ok := errors.AsType[*exec.ExitError](err); ok {
-			err = fmt.Errorf("-against %s: %s %s: %s", revision, args[0], args[1], bytes.TrimSpace(exit.Stderr))
-		}
-		return out, err
-	}
-	root, err := run("", "git", "rev-parse", "--show-toplevel")
+// commands returns the command lines that run a benchmark on the other revision and on this tree. Each side has its own
+// directory, since the formats of stores may differ.
+func (c *comparison) commands(ctx context.Context, name string) (theirs, ours []string, err error) {
+	self, err := os.Executable()
 	if err != nil {
-		return "", err
+		return nil, nil, err
 	}
-	archive, err := run(string(bytes.TrimSpace(root)), "git", "archive", "--format=zip", "--end-of-options", revision)
+	hash, err := output(ctx, "", "git", "rev-parse", "--short=12", "--verify", "--end-of-options", c.revision)
 	if err != nil {
-		return "", err
+		return nil, nil, err
 	}
-	files, err := zip.NewReader(bytes.NewReader(archive), int64(len(archive)))
-	if err != nil {
-		return "", err
+	dir := c.path("against", string(bytes.TrimSpace(hash)))
+	if !slices.Contains(external, name) {
+		binary := filepath.Join(dir, "bench.exe")
+		return []string{binary, "-dir", dir}, []string{self, "-dir", c.Dir}, c.buildOnce(ctx, binary, buildBenchmarks)
 	}
-	source, program := filepath.Join(dir, "source"), filepath.Join(dir, "bench.exe")
-	if err := os.CopyFS(source, files); err != nil {
-		return "", err
+	binary := filepath.Join(dir, "headwater.exe")
+	if err := c.buildOnce(ctx, binary, buildCommand); err != nil {
+		return nil, nil, err
 	}
-	_, err = run(source, "go", "build", "-buildvcs=false", "-o", program, "./internal/bench")
-	return program, err
+	program, err := c.program(ctx)
+	return []string{self, "-dir", dir, "-program", binary}, []string{self, "-dir", c.Dir, "-program", program}, err
+}
+
+// buildOnce builds a binary from the other revision, unless an earlier run has left it there.
+func (c *comparison) buildOnce(ctx context.Context, binary string, build func(context.Context, string, string) error) error {
+	if _, err := os.Stat(binary); err == nil {
+		return nil
+	}
+	c.log("building %s", c.revision)
+	source := binary + ".source"
+	err := errors.Join(os.RemoveAll(source), extractRevision(ctx, c.revision, source))
+	if err == nil {
+		err = build(ctx, source, binary)
+	}
+	return errors.Join(err, os.RemoveAll(source))
 }

@@ -42,8 +42,12 @@ type Options struct {
 	Control string
 	// Marquez is the URL of a Marquez with an empty database, and MarquezPIDs has its processes, separated by commas.
 	Marquez, MarquezPIDs string
-	// Program is the command that frontend measures; by default it is built. Baseline is another to compare it with.
+	// Program is the command to measure; by default it is built. Baseline is another one for frontend to compare it with.
 	Program, Baseline string
+	// Plain leaves SQL, descriptions, earlier runs and further sources out of the platform of the external benchmarks.
+	Plain bool
+	// Profile is the prefix of the files for the profiles of server processes. If it is empty, none are taken.
+	Profile string
 	// Roots is the number of tables that frontend asks about. Default: 500.
 	Roots int
 	// Results go to Out, progress to Log.
@@ -72,7 +76,8 @@ var benchmarks = []benchmark{
 	{"nested", "flows of a struct with 2,000 fields that is copied 100 times, and walks on flat tables beside it", (*suite).nested},
 	{"memory", "bytes of memory per flow and node", (*suite).memory},
 	{"queries", "GraphQL queries per second over HTTP, and their latency", (*suite).queries},
-	{"ingest", "events per second, new and unchanged, and events per fsync", (*suite).ingest},
+	{"ingest", "events per second: new, unchanged and with SQL", (*suite).ingest},
+	{"storage", "keys and bytes per event in each key space, and what unchanged events add", (*suite).storage},
 	{"year", "how right the lineage of 2,000 changing jobs is on each tenth day of a year", (*suite).year},
 	{"spans", "spans per second, from OTLP to the flows of applications, and memory over an hour", (*suite).spans},
 	{"scan", "time and memory until a folder of scripts can be queried", (*suite).scan},
@@ -112,6 +117,13 @@ var benchmarks = []benchmark{
 
 // optional are the benchmarks that only run if they are named, because they take long or need other software.
 var optional = []string{"frontend", "year", "doubts", "sizing", "sources", "history", "aging", "temporary", "replay", "nebula", "storageds", "footprint", "faults", "marquez", "postgres"}
+
+// external are the benchmarks that use only the headwater command and HTTP, so they can put the same load on any
+// revision. For the others, -against runs the other revision's own benchmark.
+var external = []string{
+	"queries", "ingest", "sources",
+	"catalog",
+}
 
 // ErrMissed is returned if a result does not meet its requirement.
 var ErrMissed = errors.New("requirements missed")

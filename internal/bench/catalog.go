@@ -20,8 +20,9 @@ const catalogSchemas, tablesInSchema, columnsInTable = 200, 500, 12
 
 // catalog measures `headwater scan` of a simulated account of Snowflake that answers at once, and a second scan of it.
 func (r *suite) catalog(ctx context.Context) error {
-	binary, data := r.path("headwater"), r.path("catalog")
-	if err := buildCommand(ctx, binary); err != nil {
+	data := r.path("catalog")
+	binary, err := r.program(ctx)
+	if err != nil {
 		return err
 	}
 	var statements atomic.Int64
@@ -38,7 +39,7 @@ func (r *suite) catalog(ctx context.Context) error {
 	var seconds [2]float64
 	var revisions [2]string
 	var ofScan float64
-	ofServer, _, err := r.serving(ctx, binary, []string{"--data", data}, func(c *client) error {
+	ofServer, _, err := r.serving(ctx, []string{"--data", data}, func(c *client) error {
 		for i := range seconds {
 			scan := exec.CommandContext(ctx, binary, "scan", "--server", c.url, "snowflake://:token@acme-prod?history=0&endpoint="+account.URL)
 			var out bytes.Buffer

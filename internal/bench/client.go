@@ -11,6 +11,7 @@ import (
 	"net"
 	"net/http"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"time"
@@ -204,4 +205,18 @@ func (s *benchServer) use(f func(*benchServer, *client) error) error {
 	err := f(s, c)
 	c.close()
 	return errors.Join(err, s.Stop())
+}
+
+// metrics returns the server's metrics whose names have a prefix, by the rest of the name.
+func (c *client) metrics(ctx context.Context, prefix string) (map[string]float64, error) {
+	var text bytes.Buffer
+	err := c.send(ctx, http.MethodGet, "/metrics", nil, &text)
+	values := map[string]float64{}
+	for line := range strings.Lines(text.String()) {
+		if rest, ok := strings.CutPrefix(strings.TrimSpace(line), prefix); ok {
+			name, value, _ := strings.Cut(rest, " ")
+			values[name], _ = strconv.ParseFloat(value, 64)
+		}
+	}
+	return values, err
 }

@@ -17,8 +17,9 @@ const dbtModels, dbtLayers, dbtColumns, dbtMacros = 5000, 10, 20, 500
 
 // dbt measures a scan of a large project of dbt beside dbt parse, if that is installed, and the impact of a commit with one file.
 func (r *suite) dbt(ctx context.Context) error {
-	binary, folder := r.path("headwater"), r.path("dbt-project")
-	if err := buildCommand(ctx, binary); err != nil {
+	folder := r.path("dbt-project")
+	binary, err := r.program(ctx)
+	if err != nil {
 		return err
 	}
 	timed := func(args ...string) (seconds float64, out []byte, err error) {

@@ -25,7 +25,7 @@ var (
 	decoration = regexp.MustCompile(`^\s*(ok|MISSED)?\s+| \(required: .*\)$| \([\d. ]+\)`)
 	number     = regexp.MustCompile(`\b\d+(\.\d+)?`)
 	// measured matches a number with the unit of a rate, or else of a time or a size.
-	measured = regexp.MustCompile(`\b(\d+(?:\.\d+)?)(?:((?: \w+)?(?:/s| per second| a second))| (?:µs|ms|s|bytes|KB|MiB))\b`)
+	measured = regexp.MustCompile(`\b(\d+(?:\.\d+)?)(?:((?: \w+)?(?:/s| per second| a second))| (?:µs|ms|s|bytes|KB|MiB|allocations))\b`)
 )
 
 // read adds the figures in the output of one round.
@@ -60,33 +60,22 @@ func (all figures) find(label string) *figure {
 	return nil
 }
 
-const (
-	// maxLoss is by how much a figure may be worse than that of the other revision.
-	maxLoss = 0.1
-	// afterStart begins a line with a rate right after the start of a server. That is compared with the other revision's
-	// steady rate, and may lose maxLossAfterStart.
-	afterStart        = "in the first ten seconds, "
-	maxLossAfterStart = 0.3
-)
+// maxLoss is by how much a figure may be worse than that of the other revision.
+const maxLoss = 0.1
 
 // compareFigures prints each figure beside that of another revision, and returns how many both have.
 func (r *suite) compareFigures(before, now figures) (compared int) {
 	for _, f := range now {
-		allowed := maxLoss
-		label, early := strings.CutPrefix(f.label, afterStart)
-		if early {
-			allowed = maxLossAfterStart
-		}
-		other := before.find(label)
+		other := before.find(f.label)
 		if other == nil || median(other.values) == 0 {
 			r.report("%s: %s, with nothing to compare it with", f.label, formatNumber(median(f.values)))
 			continue
 		}
 		compared++
 		ratio := median(f.values) / median(other.values)
-		ok, bound := ratio <= 1+allowed, fmt.Sprintf("at most %.2f", 1+allowed)
+		ok, bound := ratio <= 1+maxLoss, fmt.Sprintf("at most %.2f", 1+maxLoss)
 		if f.isRate {
-			ok, bound = ratio >= 1-allowed, fmt.Sprintf("at least %.2f", 1-allowed)
+			ok, bound = ratio >= 1-maxLoss, fmt.Sprintf("at least %.2f", 1-maxLoss)
 		}
 		r.check(ok, bound, "%s: %s against %s, ratio %.2f", f.label, spread(f.values, "%g"), spread(other.values, "%g"), ratio)
 	}

@@ -11,6 +11,7 @@ const released = `queries: GraphQL queries per second over HTTP, 5 ms or less
   MISSED  new events applied: 8000 (8000)/s (required: at least 10,000)
           10000 tasks: 1.00 s
           100000 tasks: 7.00 s
+          IDs, per operation: CPU 300 µs, 40 allocations, 2.5 KB
 `
 
 func TestCompareFigures(t *testing.T) {
@@ -23,8 +24,7 @@ func TestCompareFigures(t *testing.T) {
 		{"a rate without a noun", "8000 (", "7000 (", "new events applied: #/s: 7000"},
 		{"a longer time", "8.00 ms", "9.00 ms", "p99 # ms: 9 (9) against 8 (8), ratio 1.12"},
 		{"the second size", "7.00 s", "9.00 s", "# tasks: # s [2]: 9"},
-		{"a good start", "\n", "\n          " + afterStart + "IDs: 1500 queries/s\n", ""},
-		{"a slow start", "\n", "\n          " + afterStart + "IDs: 1300 queries/s\n", "ratio 0.65 (required: at least 0.70)"},
+		{"more allocations", "40 allocations", "50 allocations", "CPU # µs, # allocations: 50"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			var before, now figures
@@ -36,5 +36,20 @@ func TestCompareFigures(t *testing.T) {
 				t.Errorf("%d compared, %d missed, want %q:\n%s", n, r.missed, c.want, &out)
 			}
 		})
+	}
+}
+
+func TestCompareDigests(t *testing.T) {
+	for _, c := range []struct {
+		other  []any
+		missed int
+	}{{[]any{"b", "a"}, 0}, {[]any{"a"}, 1}, {[]any{"a", "b", "b"}, 1}} {
+		var out strings.Builder
+		r := &suite{Options: Options{Out: &out}}
+		r.reportAnswers("IDs", map[string]any{"nodes": []any{"a", "b"}})
+		r.reportAnswers("IDs", map[string]any{"nodes": c.other})
+		if r.compareDigests(out.String()); r.checks != 1 || r.missed != c.missed {
+			t.Errorf("%v: %d missed, want %d:\n%s", c.other, r.missed, c.missed, &out)
+		}
 	}
 }

@@ -30,12 +30,9 @@ type frontendRate struct {
 
 // frontend measures what the web UI and services ask a gateway while events arrive, and the same with Options.Baseline.
 func (r *suite) frontend(ctx context.Context) error {
-	program := r.Program
-	if program == "" {
-		program = r.path("headwater")
-		if err := buildCommand(ctx, program); err != nil {
-			return err
-		}
+	program, err := r.program(ctx)
+	if err != nil {
+		return err
 	}
 	ours, err := r.frontendRates(ctx, program, "")
 	if err != nil {
@@ -114,12 +111,12 @@ func (s *site) warmUp(ctx context.Context, c *client, mix []requestKind) error {
 
 // measureMix sends all kinds of requests equally often, while events arrive.
 func (s *site) measureMix(ctx context.Context, c *client, mix []requestKind, label string) (frontendRate, error) {
-	before, err := s.answerCounts(ctx)
+	before, err := s.admin.metrics(ctx, "headwater_answers_")
 	if err != nil {
 		return frontendRate{}, err
 	}
 	s.log("%s: measuring", label)
-	began, used, sent := time.Now(), s.processorTime(), s.sent
+	began, used, sent := time.Now(), processorTimeOf(s.processes...), s.sent
 	end := began.Add(time.Duration(s.Seconds) * time.Second)
 	counts, took := make([]atomic.Int64, len(mix)), make([]atomic.Int64, len(mix))
 	g, running := errgroup.WithContext(ctx)
@@ -142,8 +139,8 @@ func (s *site) measureMix(ctx context.Context, c *client, mix []requestKind, lab
 	if err := g.Wait(); err != nil {
 		return frontendRate{}, err
 	}
-	seconds, used := time.Since(began).Seconds(), s.processorTime()-used
-	after, err := s.answerCounts(ctx)
+	seconds, used := time.Since(began).Seconds(), processorTimeOf(s.processes...)-used
+	after, err := s.admin.metrics(ctx, "headwater_answers_")
 
 	// Report the rate, where the time has gone, and why requests have missed.
 	var requests float64

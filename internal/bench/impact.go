@@ -59,6 +59,15 @@ type impactCase struct {
 	column        bool
 }
 
+// root returns the node of a table that changes, as a NodeRef.
+func (c impactCase) root(t synthetic.Table) map[string]any {
+	root := map[string]any{"namespace": t.Namespace, "name": t.Name}
+	if c.column {
+		root["column"] = t.Columns[len(t.Columns)/2]
+	}
+	return root
+}
+
 // compareImpact returns the median times of both queries for a root, and how many data stores the change reaches.
 func (r *suite) compareImpact(ctx context.Context, c *client, t synthetic.Table, change impactCase) (
 	impact, lineage time.Duration, nodes int, err error,
@@ -89,10 +98,7 @@ func (r *suite) compareImpact(ctx context.Context, c *client, t synthetic.Table,
 		}
 		return median(times[1:]), len(answer.Data.Answer.Nodes), nil
 	}
-	root := of
-	if change.column {
-		root = map[string]any{"namespace": t.Namespace, "name": t.Name, "column": t.Columns[len(t.Columns)/2]}
-	}
+	root := change.root(t)
 	if impact, nodes, err = measure(impactQuery, map[string]any{"of": root, "change": change.change, "limit": impactLimit}); err != nil {
 		return 0, 0, 0, err
 	}

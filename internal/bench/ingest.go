@@ -1,12 +1,12 @@
 package main
 
 import (
-	"bytes"
 	"context"
-	"fmt"
+	"errors"
 	"os"
 	"runtime"
-	"sync"
+	"slices"
+	"strings"
 	"time"
 
 	"headwater/internal/synthetic"
@@ -15,65 +15,119 @@ import (
 // ingest sends batches of events with realistic sizes: most have few columns, some have many. A batch is acknowledged
 // when it is durable.
 func (r *suite) ingest(ctx context.Context) error {
-	const perBody, senders = 500, 4
-	events := r.Tasks
-	var durable, created, unchanged, syncs, growths []float64
+	created, unchanged, withSQL := intake{name: "new events"}, intake{name: "unchanged events"}, intake{name: "new events with SQL"}
 	var sizes []int
+	var answers []any
 	for n := range r.Runs {
-		p := r.platform(events)
-		// Runs that are older than the retention would not be added to the history.
-		p.Narrow, p.Seed, p.FirstDay = true, uint64(100+n), time.Now().AddDate(0, 0, -3)
-		first, rerun := bodies(p, 0, perBody, &sizes), bodies(p, 1, perBody, nil)
-		dir := r.path(fmt.Sprintf("ingest-%d", n))
-		err := r.withServer(ctx, dir, func(s *benchServer, c *client) error {
-			acked, applied, err := r.sendAll(ctx, s, c, first, senders)
-			if err != nil {
+		p := r.intakePlatform(n)
+		err := r.serveEmpty(ctx, func(s *process) error {
+			if err := created.measure(ctx, r, s, r.Tasks, bodies(p, 0, eventsPerBody, &sizes)); err != nil {
 				return err
 			}
-			r.log("new events: %.0f/s acknowledged, %.0f/s applied",
-				float64(events)/acked.Seconds(), float64(events)/applied.Seconds())
-			durable = append(durable, float64(events)/acked.Seconds())
-			created = append(created, float64(events)/applied.Seconds())
-			before, err := compactedState(ctx, s)
-			if err != nil {
-				return err
-			}
-			synced := s.Syncs()
-			acked, applied, err = r.sendAll(ctx, s, c, rerun, senders)
-			if err != nil {
-				return err
-			}
-			r.log("unchanged events: %.0f/s acknowledged, %.0f/s applied",
-				float64(events)/acked.Seconds(), float64(events)/applied.Seconds())
-			unchanged = append(unchanged, float64(events)/applied.Seconds())
-			syncs = append(syncs, float64(events)/float64(s.Syncs()-synced))
-			after, err := compactedState(ctx, s)
-			if err != nil {
-				return err
-			}
-			if after.revision != before.revision {
-				return fmt.Errorf("unchanged events changed the revision from %d to %d",
-					before.revision, after.revision)
-			}
-			growths = append(growths, float64(after.bytes)/float64(before.bytes))
-			return nil
+			return unchanged.measure(ctx, r, s, r.Tasks, bodies(p, 1, eventsPerBody, nil))
 		})
 		if err != nil {
 			return err
 		}
-		if err := os.RemoveAll(dir); err != nil {
+		err = r.serveEmpty(ctx, func(s *process) error {
+			err := withSQL.measure(ctx, r, s, r.Tasks, sqlBodies(p, 0))
+			for i := 0; i < r.Tasks && err == nil; i += r.Tasks / 100 {
+				var answer any
+				query := strings.Replace(shapeQuery, "depth: 3", "depth: 3, direction: UPSTREAM", 1)
+				err = s.ask(ctx, query, nodeVariables(tableID(p.Table(i))), &answer)
+				answers = append(answers, answer)
+			}
+			return err
+		})
+		if err != nil {
 			return err
 		}
 	}
 	r.report("%d events per run in batches of %d from %d clients; event size p50 %d bytes, p99 %d bytes",
-		events, perBody, senders, percentile(sizes, 0.5), percentile(sizes, 0.99))
-	r.check(median(durable) >= 10_000, "at least 10,000", "new events acknowledged: %s/s", spread(durable, "%.0f"))
-	r.check(median(created) >= 10_000, "at least 10,000", "new events applied: %s/s", spread(created, "%.0f"))
-	r.check(median(unchanged) >= 20_000, "at least 20,000", "unchanged events applied: %s/s", spread(unchanged, "%.0f"))
-	r.check(median(syncs) >= 50, "at least 50", "unchanged events per fsync: %s", spread(syncs, "%.0f"))
-	r.check(median(growths) <= 1.15, "at most 1.15",
-		"store size after unchanged events: %s times the size before", spread(growths, "%.2f"))
+		r.Tasks, eventsPerBody, eventSenders, percentile(sizes, 0.5), percentile(sizes, 0.99))
+	r.check(median(created.acknowledged) >= 10_000, "at least 10,000", "new events acknowledged: %s/s", spread(created.acknowledged, "%.0f"))
+	r.check(median(created.applied) >= 10_000, "at least 10,000", "new events applied: %s/s", spread(created.applied, "%.0f"))
+	created.report(r)
+	r.check(median(unchanged.applied) >= 20_000, "at least 20,000", "unchanged events applied: %s/s", spread(unchanged.applied, "%.0f"))
+	unchanged.report(r)
+	r.report("%s applied: %s/s", withSQL.name, spread(withSQL.applied, "%.0f"))
+	withSQL.report(r)
+	r.reportAnswers(withSQL.name, answers)
 	return nil
+}
+
+const eventsPerBody, eventSenders = 500, 4
+
+// intakePlatform returns a different platform for each run of a benchmark.
+func (r *suite) intakePlatform(run int) *synthetic.Platform {
+	p := r.platform(r.Tasks)
+	// Runs that are older than the retention would not be added to the history.
+	p.Narrow, p.Seed, p.FirstDay = true, uint64(100+run), time.Now().AddDate(0, 0, -3)
+	return p
+}
+
+// serveEmpty calls f with a server whose data is deleted afterwards.
+func (r *suite) serveEmpty(ctx context.Context, f func(*process) error) error {
+	dir := r.path("empty")
+	return errors.Join(os.RemoveAll(dir), r.serve(ctx, dir, f), os.RemoveAll(dir))
+}
+
+// An intake collects the results of sending one kind of events.
+type intake struct {
+	name string
+	// The rates are in events per second, one for each run.
+	acknowledged, applied, settled []float64
+	// used is what the server consumed for all events until it had settled.
+	used   usage
+	events int
+}
+
+// measure sends bodies with a number of events, and waits until the server has settled.
+func (in *intake) measure(ctx context.Context, r *suite, p *process, events int, bodies [][]byte) error {
+	runtime.GC() // don't measure the garbage of the generator
+	used, err := r.usageOf(ctx, in.name, func() error {
+		began := time.Now()
+		rate := func(end time.Time) float64 { return float64(events) / end.Sub(began).Seconds() }
+		if err := p.sendBatches(ctx, "", slices.Values(bodies), eventSenders); err != nil {
+			return err
+		}
+		in.acknowledged = append(in.acknowledged, rate(time.Now()))
+		if err := p.awaitApplied(ctx); err != nil {
+			return err
+		}
+		in.applied = append(in.applied, rate(time.Now()))
+		end, err := settle(ctx, p)
+		in.settled = append(in.settled, rate(end))
+		return err
+	}, p)
+	in.used.add(used)
+	in.events += events
+	if err == nil && r.Profile != "" {
+		_, err = r.liveHeap(ctx, in.name, p)
+	}
+	return err
+}
+
+func (in *intake) report(r *suite) {
+	r.report("%s settled: %s/s", in.name, spread(in.settled, "%.0f"))
+	r.reportUsage(in.name, in.used, in.events)
+}
+
+// awaitApplied waits until the server has applied everything in its log.
+func (c *client) awaitApplied(ctx context.Context) error {
+	for ; ; time.Sleep(50 * time.Millisecond) {
+		m, err := c.metrics(ctx, "headwater_")
+		if err != nil || m["applied_position"] >= m["log_position"] {
+			return err
+		}
+	}
+}
+
+// sqlBodies is like bodies, for events with SQL.
+func sqlBodies(p *synthetic.Platform, run int) [][]byte {
+	return slices.Collect(batches(p.Tasks, func(i int) [][]byte {
+		return [][]byte{synthetic.AppendSQLEvent(nil, p.Task(i, run))}
+	}))
 }
 
 // bodies returns the events of a run in batches. It appends the size of each event to sizes, unless nil.
@@ -101,49 +155,13 @@ func (r *suite) sendAll(ctx context.Context, s *benchServer, c *client, bodies [
 	acked, applied time.Duration, err error,
 ) {
 	runtime.GC() // don't measure the garbage of the generator
-	ctx, cancel := context.WithCancelCause(ctx)
-	defer cancel(nil)
-	next := make(chan []byte, len(bodies))
-	for _, b := range bodies {
-		next <- b
-	}
-	close(next)
 	began := time.Now()
-	var wg sync.WaitGroup
-	for range senders {
-		wg.Go(func() {
-			var buf bytes.Buffer
-			for body := range next {
-				if err := c.post(ctx, "/api/v1/lineage/batch", body, &buf); err != nil {
-					cancel(err)
-					return
-				}
-				if !bytes.Contains(buf.Bytes(), []byte(`"status":"success"`)) {
-					cancel(fmt.Errorf("not all events were accepted: %.300s", buf.Bytes()))
-					return
-				}
-			}
-		})
-	}
-	wg.Wait()
-	acked = time.Since(began)
-	if err := context.Cause(ctx); err != nil {
+	if err := c.sendBatches(ctx, "", slices.Values(bodies), senders); err != nil {
 		return 0, 0, err
 	}
+	acked = time.Since(began)
 	for s.Pending() > 0 {
 		time.Sleep(time.Millisecond)
 	}
 	return acked, time.Since(began), nil
-}
-
-// A storeState is the size and revision of a store.
-type storeState struct{ bytes, revision uint64 }
-
-// compactedState compacts the store and returns its state.
-func compactedState(ctx context.Context, s *benchServer) (storeState, error) {
-	if err := s.Store.Compact(ctx); err != nil {
-		return storeState{}, err
-	}
-	mark, err := s.Store.Applied(ctx)
-	return storeState{s.Store.DiskBytes(), mark.Revision}, err
 }

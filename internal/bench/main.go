@@ -45,13 +45,14 @@ func main() {
 	flag.StringVar(&o.Marquez, "marquez", "", "`URL` of a running Marquez with an empty database, which marquez fills")
 	flag.StringVar(&o.MarquezPIDs, "marquez-pids", "", "the `processes` of that Marquez and of its PostgreSQL, separated by commas, for their memory")
 	flag.StringVar(&o.Server, "server", "", "`URL` of an empty server of any release, which year fills in place of its own")
-	flag.StringVar(&o.Program, "program", "", "the headwater `binary` that frontend measures; by default it is built")
+	flag.StringVar(&o.Program, "program", "", "the headwater `binary` to measure, such as DIR/headwater of an earlier run; by default it is built")
+	flag.BoolVar(&o.Plain, "plain", false, "give each task one event without SQL, which loads faster")
 	flag.StringVar(&o.Baseline, "baseline", "", "the `binary` of another release, which frontend compares it with")
 	flag.IntVar(&o.Roots, "roots", 500, "number of `tables` that frontend asks about")
 	against := flag.String("against", "",
 		"also run the benchmarks of this git `revision`, and fail if a rate, time or size is over 10% worse than there")
 	rounds := flag.Int("rounds", 3, "with -against: how many `times` each side runs")
-	profile := flag.String("cpuprofile", "", "write a profile of the processor's time to this `file`")
+	flag.StringVar(&o.Profile, "cpuprofile", "", "write a CPU profile to this `file`, and the profiles of server processes beside it")
 	flag.CommandLine.Usage = func() {
 		fmt.Fprintf(flag.CommandLine.Output(), "Usage: go run ./internal/bench [flags] [benchmark ...]\n\nFlags:\n")
 		flag.PrintDefaults()
@@ -75,16 +76,16 @@ func main() {
 	if *against != "" {
 		c := comparison{suite: &suite{Options: o}, revision: *against, rounds: *rounds}
 		flag.Visit(func(f *flag.Flag) {
-			if !slices.Contains([]string{"against", "rounds", "dir", "cpuprofile"}, f.Name) {
+			if !slices.Contains([]string{"against", "rounds", "dir", "cpuprofile", "program"}, f.Name) {
 				c.flags = append(c.flags, "-"+f.Name+"="+f.Value.String())
 			}
 		})
 		run = func() error { return c.run(ctx, flag.Args()) }
 	}
-	if *against != "" && *profile != "" {
+	if *against != "" && o.Profile != "" {
 		fail(errors.New("-cpuprofile does not go with -against, which measures in other processes"))
 	}
-	if err := profiled(*profile, run); err != nil {
+	if err := profiled(o.Profile, run); err != nil {
 		fail(err)
 	}
 }

@@ -57,11 +57,8 @@ func (r *suite) marquez(ctx context.Context) error {
 	if r.Marquez == "" {
 		return errors.New("-marquez must be the URL of a Marquez with an empty database")
 	}
-	binary, dir := r.path("headwater"), r.path("beside-marquez")
+	dir := r.path("beside-marquez")
 	defer func() { _ = os.RemoveAll(dir) }()
-	if err := buildCommand(ctx, binary); err != nil {
-		return err
-	}
 	theirs, err := r.showMarquez(ctx)
 	if err != nil {
 		return fmt.Errorf("%s: %w", r.Marquez, err)
@@ -69,7 +66,7 @@ func (r *suite) marquez(ctx context.Context) error {
 
 	// Marquez answers when an event is in its tables, so headwater has to apply it too.
 	var ours showing
-	ours.mebibytes, _, err = r.serving(ctx, binary, []string{"--data", dir, "--answers", "0", "--log-level", "warn"}, func(c *client) error {
+	ours.mebibytes, _, err = r.serving(ctx, []string{"--data", dir, "--answers", "0", "--log-level", "warn"}, func(c *client) error {
 		return r.show(ctx, &ours, c, "/api/v1/lineage?wait=applied", func(q question, t synthetic.Table) (int, error) {
 			var answer struct{ Lineage, Search struct{ Nodes []struct{} } }
 			query, variables := q.headwater(t)

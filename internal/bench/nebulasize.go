@@ -75,16 +75,12 @@ func (r *suite) footprint(ctx context.Context) (err error) {
 		return fmt.Errorf("-store must name a new space: %w", err)
 	}
 	space.Region = "local"
-	binary := r.path("headwater")
-	if err := buildCommand(ctx, binary); err != nil {
-		return err
-	}
-	whole, err := r.measureFootprint(ctx, "Pebble", binary, nil)
+	whole, err := r.measureFootprint(ctx, "Pebble", nil)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, nebula.Drop(ctx, space)) }()
-	small, err := r.measureFootprint(ctx, "NebulaGraph", binary, append([]string{"--init", "--store", r.Store}, smallSettings...))
+	small, err := r.measureFootprint(ctx, "NebulaGraph", append([]string{"--init", "--store", r.Store}, smallSettings...))
 	if err != nil {
 		return err
 	}
@@ -114,16 +110,16 @@ func (r *suite) compareWithPebble(got, want [][]byte) {
 }
 
 // measureFootprint loads a region, restarts it, and queries it.
-func (r *suite) measureFootprint(ctx context.Context, name, binary string, flags []string) (f footprint, err error) {
+func (r *suite) measureFootprint(ctx context.Context, name string, flags []string) (f footprint, err error) {
 	platform, dir := r.platform(r.Tasks), r.path("footprint")
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
 	flags = slices.Concat(flags, []string{"--data", dir, "--answers", "0", "--timeout", "10m", "--log-level", "warn"})
 	var loaded, answered time.Duration
-	f.loading, loaded, err = r.serving(ctx, binary, flags, func(c *client) error { return r.loadPaced(ctx, c, platform) })
+	f.loading, loaded, err = r.serving(ctx, flags, func(c *client) error { return r.loadPaced(ctx, c, platform) })
 	if err != nil {
 		return f, err
 	}
-	f.answering, answered, err = r.serving(ctx, binary, flags, func(c *client) error {
+	f.answering, answered, err = r.serving(ctx, flags, func(c *client) error {
 		random := rand.New(rand.NewPCG(1, 2))
 		for range 1000 {
 			answer, err := askLineage(ctx, c, map[string]any{

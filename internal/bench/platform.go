@@ -48,28 +48,7 @@ func (r *suite) copyPlatform(ctx context.Context) (string, error) {
 // copyStore returns a data folder with a copy of the graph in another.
 func copyStore(from string) (string, error) {
 	dir := from + "-copy"
-	if err := errors.Join(os.RemoveAll(dir), os.MkdirAll(filepath.Join(dir, "graph"), 0o700)); err != nil {
-		return "", err
-	}
-	files, err := os.ReadDir(filepath.Join(from, "graph"))
-	if err != nil {
-		return "", err
-	}
-	for _, f := range files {
-		old, copied := filepath.Join(from, "graph", f.Name()), filepath.Join(dir, "graph", f.Name())
-		// Tables and the checkpoint are large, and never changed in place.
-		if (filepath.Ext(old) == ".sst" || f.Name() == "topology") && os.Link(old, copied) == nil {
-			continue
-		}
-		content, err := os.ReadFile(old)
-		if err == nil {
-			err = os.WriteFile(copied, content, 0o600)
-		}
-		if err != nil {
-			return "", err
-		}
-	}
-	return dir, nil
+	return dir, errors.Join(os.RemoveAll(dir), copyData(filepath.Join(from, "graph"), filepath.Join(dir, "graph")))
 }
 
 // buildStore returns the data folder of a server with n deltas, and builds it if necessary.

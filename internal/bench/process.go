@@ -5,51 +5,90 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/http"
 	"os"
 	"os/exec"
+	"slices"
 	"strings"
 	"time"
 
 	"headwater/demo"
+	"headwater/internal/bench/probe"
 )
 
-// buildCommand builds the command headwater as a file.
-func buildCommand(ctx context.Context, binary string) error {
-	if out, err := exec.CommandContext(ctx, "go", "build", "-o", binary, "headwater/cmd/headwater").CombinedOutput(); err != nil {
-		return fmt.Errorf("build the command: %w\n%s", err, out)
-	}
-	return nil
+// A process is a running server of any revision, with a client for it.
+type process struct {
+	*client
+	cmd   *exec.Cmd
+	probe *client
 }
 
-// serving runs `headwater serve` while f uses it. It returns the process's peak memory in MiB, which is 0 on other systems than
-// Linux, and how long f took.
-func (r *suite) serving(ctx context.Context, binary string, flags []string, f func(*client) error) (peak float64, took time.Duration, err error) {
+// startProcess starts a server that listens on an address, and returns once it is ready.
+func (r *suite) startProcess(ctx context.Context, binary, address string, args ...string) (*process, error) {
 	free, err := demo.FreeAddresses(1)
 	if err != nil {
-		return 0, 0, err
+		return nil, err
 	}
-	address := free[0]
-	cmd := exec.CommandContext(ctx, binary, append([]string{"serve", "--listen", address}, flags...)...)
-	cmd.Stderr = r.Log
-	if err := cmd.Start(); err != nil {
-		return 0, 0, err
+	p := &process{client: newClient("http://" + address), probe: newClient("http://" + free[0])}
+	p.cmd = exec.CommandContext(ctx, binary, append(slices.Clip(args), "--listen", address)...)
+	p.cmd.Env, p.cmd.Stderr = append(os.Environ(), probe.ProbeVariable+"="+free[0]), r.Log
+	if err := p.cmd.Start(); err != nil {
+		return nil, err
 	}
-	defer func() { err = errors.Join(err, cmd.Process.Signal(os.Interrupt), cmd.Wait()) }()
-
-	c := newClient("http://" + address)
-	defer c.close()
-	for began := time.Now(); ; time.Sleep(100 * time.Millisecond) {
-		err := c.send(ctx, "GET", "/readyz", nil, new(bytes.Buffer))
+	for began := time.Now(); ; time.Sleep(10 * time.Millisecond) {
+		err := p.send(ctx, http.MethodGet, "/readyz", nil, new(bytes.Buffer))
 		if err == nil {
-			break
+			return p, nil
 		}
 		if ctx.Err() != nil || time.Since(began) > 3*time.Minute {
-			return 0, 0, fmt.Errorf("the region is not ready: %w", err)
+			return nil, fmt.Errorf("the server is not ready: %w", errors.Join(err, p.stop()))
 		}
 	}
-	began := time.Now()
-	err = f(c)
-	return peakOf(cmd.Process), time.Since(began), err
+}
+
+// stop shuts the server down and waits for it to exit.
+func (p *process) stop() error {
+	p.close()
+	p.probe.close()
+	return errors.Join(p.cmd.Process.Signal(os.Interrupt), p.cmd.Wait())
+}
+
+// withProcess runs `headwater serve` while f uses it.
+func (r *suite) withProcess(ctx context.Context, flags []string, f func(*process) error) error {
+	binary, err := r.program(ctx)
+	if err != nil {
+		return err
+	}
+	free, err := demo.FreeAddresses(1)
+	if err != nil {
+		return err
+	}
+	p, err := r.startProcess(ctx, binary, free[0], append([]string{"serve"}, flags...)...)
+	if err != nil {
+		return err
+	}
+	return errors.Join(f(p), p.stop())
+}
+
+// serve calls f with a settled server on a data directory. The server has no answer cache.
+func (r *suite) serve(ctx context.Context, dir string, f func(*process) error) error {
+	return r.withProcess(ctx, []string{"--data", dir, "--answers", "0", "--log-level", "error"}, func(p *process) error {
+		if _, err := settle(ctx, p); err != nil {
+			return err
+		}
+		return f(p)
+	})
+}
+
+// serving is like withProcess. It returns the server's peak memory, as peakOf does, and how long f took.
+func (r *suite) serving(ctx context.Context, flags []string, f func(*client) error) (peak float64, took time.Duration, err error) {
+	err = r.withProcess(ctx, flags, func(p *process) error {
+		began := time.Now()
+		err := f(p.client)
+		peak, took = peakOf(p.cmd.Process), time.Since(began)
+		return err
+	})
+	return peak, took, err
 }
 
 // peakOf returns the peak memory of a running process in MiB. That is 0 on other systems than Linux.

@@ -14,8 +14,9 @@ const (
 
 // programs measures a scan of a repository of Python, from its start until it can be queried.
 func (r *suite) programs(ctx context.Context) error {
-	binary, folder := r.path("headwater"), r.path("programs")
-	if err := buildCommand(ctx, binary); err != nil {
+	folder := r.path("programs")
+	binary, err := r.program(ctx)
+	if err != nil {
 		return err
 	}
 	if err := writePrograms(folder); err != nil {

@@ -5,8 +5,7 @@ import (
 	_ "embed"
 	"errors"
 	"fmt"
-	"os"
-	"path/filepath"
+	"strings"
 	"time"
 
 	"headwater/graph"
@@ -27,56 +26,78 @@ var (
 // queries measures lineage queries over 3 hops by column with about 200 nodes and 300 edges, over HTTP with 8 clients
 // and without an answer cache.
 func (r *suite) queries(ctx context.Context) error {
-	dir, err := r.buildPlatform(ctx, r.Tasks)
-	if err != nil {
-		return err
-	}
-	// Without its log, the server has all the work of its first start on the folder of an earlier release.
-	if err := os.RemoveAll(filepath.Join(dir, "log")); err != nil {
-		return err
-	}
-	return r.withServer(ctx, dir, func(s *benchServer, c *client) error {
-		roots, nodes, edges, err := r.typicalRoots(ctx, s, 64)
+	return r.withPlatform(ctx, func(p *process) error {
+		var answers []any
+		roots, nodes, edges, err := r.rootsOfTypicalSize(64, func(id graph.ID) (nodes, edges int, err error) {
+			var a struct {
+				Lineage struct {
+					Nodes, Edges []any
+					Complete     bool
+				}
+			}
+			if err := p.ask(ctx, shapeQuery, nodeVariables(id), &a); err != nil || !a.Lineage.Complete {
+				return 0, 0, err
+			}
+			answers = append(answers, a.Lineage.Nodes, a.Lineage.Edges)
+			return len(a.Lineage.Nodes), len(a.Lineage.Edges), nil
+		})
 		if err != nil {
 			return err
 		}
 		r.report("%d queries with %d nodes and %d edges on average", len(roots), nodes, edges)
-		for _, q := range []struct {
-			name, text string
-			bound      float64
-		}{{"IDs, names and kinds", namesQuery, 1500}, {"all fields", allQuery, 500}} {
-			var bodies [][]byte
-			for _, root := range roots {
-				body, err := requestBody(q.text, nodeVariables(root))
-				if err != nil {
-					return err
-				}
-				bodies = append(bodies, body)
+		r.reportAnswers("three hops", answers)
+		return errors.Join(
+			r.queryRate(ctx, p, "IDs, names and kinds", namesQuery, roots, 1500),
+			r.queryRate(ctx, p, "all fields", allQuery, roots, 500),
+			r.queryRate(ctx, p, "all fields and certain", strings.Replace(allQuery, "complete", "complete certain", 1), roots, 500))
+	})
+}
+
+// shapeQuery asks for the parts of an answer that are the same on every server with the platform.
+const shapeQuery = `query ($of: NodeRef!) { lineage(of: $of, granularity: COLUMN, depth: 3) {
+	nodes { distance node { id name description } } edges { from to kinds coarse } complete } }`
+
+// queryRate measures one query for each of the roots in turn.
+func (r *suite) queryRate(ctx context.Context, p *process, name, query string, roots []graph.ID, bound float64) error {
+	const clients = 8
+	var bodies [][]byte
+	for _, root := range roots {
+		body, err := requestBody(query, nodeVariables(root))
+		if err != nil {
+			return err
+		}
+		bodies = append(bodies, body)
+	}
+	duration := time.Duration(r.Seconds) * time.Second
+	_, size, err := p.measure(ctx, bodies, clients, duration) // this warms up the node caches
+	if err == nil {
+		_, err = settle(ctx, p)
+	}
+	if err != nil {
+		return err
+	}
+	var rates, p50, p99 []float64
+	answered := 0
+	used, err := r.usageOf(ctx, name, func() error {
+		for range r.Runs {
+			took, _, err := p.measure(ctx, bodies, clients, duration)
+			if err != nil {
+				return err
 			}
-			if q.text == namesQuery { // the first
-				const seconds = 10
-				took, _, err := c.measure(ctx, bodies, 8, seconds*time.Second)
-				if err != nil {
-					return err
-				}
-				r.report("%s%s: %d queries/s", afterStart, q.name, len(took)/seconds)
-			}
-			var rates, p50, p99 []float64
-			size := 0
-			for range r.Runs + 1 { // the first run warms up the node caches
-				took, n, err := c.measure(ctx, bodies, 8, time.Duration(r.Seconds)*time.Second)
-				if err != nil {
-					return err
-				}
-				rates, size = append(rates, float64(len(took))/float64(r.Seconds)), n
-				p50, p99 = append(p50, ms(percentile(took, 0.5))), append(p99, ms(percentile(took, 0.99)))
-			}
-			r.check(median(rates[1:]) >= q.bound, "at least "+formatNumber(q.bound),
-				"%s: %s queries/s; p50 %.2f ms, p99 %.2f ms; %d KB per answer",
-				q.name, spread(rates[1:], "%.0f"), median(p50[1:]), median(p99[1:]), size>>10)
+			rates, answered = append(rates, float64(len(took))/duration.Seconds()), answered+len(took)
+			p50, p99 = append(p50, ms(percentile(took, 0.5))), append(p99, ms(percentile(took, 0.99)))
 		}
 		return nil
-	})
+	}, p)
+	if err != nil {
+		return err
+	}
+	r.check(median(rates) >= bound, "at least "+formatNumber(bound), "%s: %s queries/s; p50 %.2f ms, p99 %.2f ms; %d KB per answer",
+		name, spread(rates, "%.0f"), median(p50), median(p99), size>>10)
+	r.reportUsage(name, used, answered)
+	heap, err := r.liveHeap(ctx, name, p)
+	r.report("%s, live heap: %.0f MiB", name, heap)
+	return err
 }
 
 // nodeVariables returns the variables of a query for a node.
@@ -105,14 +126,27 @@ func (r *suite) typicalRoots(ctx context.Context, s *benchServer, want int) (
 		return nil, 0, 0, err
 	}
 	defer func() { err = errors.Join(err, v.Close()) }()
+	return r.rootsOfTypicalSize(want, func(id graph.ID) (int, int, error) {
+		a, err := walk.Lineage(ctx, v, threeHops(id))
+		if err != nil || !a.Complete() {
+			return 0, 0, err
+		}
+		return len(a.Nodes), len(a.Edges), nil
+	})
+}
+
+// rootsOfTypicalSize is like typicalRoots, but calls size for the size of a node's lineage.
+func (r *suite) rootsOfTypicalSize(want int, size func(graph.ID) (nodes, edges int, err error)) (
+	roots []graph.ID, nodes, edges int, err error,
+) {
 	p := r.platform(r.Tasks)
 	for i := 0; i < r.Tasks && len(roots) < want; i++ {
 		id := tableID(p.Table((i * 7919) % r.Tasks))
-		a, err := walk.Lineage(ctx, v, threeHops(id))
+		n, e, err := size(id)
 		if err != nil {
 			return nil, 0, 0, err
 		}
-		if n, e := len(a.Nodes), len(a.Edges); a.Complete() && n >= 160 && n <= 260 && e >= 240 && e <= 380 {
+		if n >= 160 && n <= 260 && e >= 240 && e <= 380 {
 			roots = append(roots, id)
 			nodes, edges = nodes+n, edges+e
 		}

@@ -20,8 +20,8 @@ const (
 
 // scan measures the command from its start until a folder can be queried.
 func (r *suite) scan(ctx context.Context) error {
-	binary := r.path("headwater")
-	if err := buildCommand(ctx, binary); err != nil {
+	binary, err := r.program(ctx)
+	if err != nil {
 		return err
 	}
 	seconds := map[int]float64{}

@@ -4,19 +4,14 @@ import (
 	"bytes"
 	"context"
 	"errors"
-	"fmt"
-	"net/http"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strconv"
-	"strings"
 	"time"
 
 	"golang.org/x/sync/errgroup"
 
 	"headwater/demo"
-	"headwater/internal/retry"
 	"headwater/internal/synthetic"
 )
 
@@ -25,7 +20,7 @@ import (
 type site struct {
 	*gatewayRun
 	program, dir string
-	processes    []*exec.Cmd
+	processes    []*process
 	intake       map[string]*client // by region
 	// sent counts the events after the first run of all tasks.
 	sent int
@@ -39,7 +34,7 @@ func (r *suite) withSite(ctx context.Context, program string, f func(*site) erro
 	}
 	defer func() {
 		for _, p := range s.processes {
-			_, _ = p.Process.Kill(), p.Wait() // its data are not needed
+			_, _ = p.cmd.Process.Kill(), p.cmd.Wait() // its data are not needed
 		}
 		err = errors.Join(err, os.RemoveAll(s.dir))
 	}()
@@ -54,20 +49,12 @@ func (r *suite) withSite(ctx context.Context, program string, f func(*site) erro
 // startProcess starts a server, and returns once it is ready.
 func (s *site) startProcess(ctx context.Context, address string, args ...string) (*client, error) {
 	data := filepath.Join(s.dir, strconv.Itoa(len(s.processes)))
-	args = append(args, "--listen", address, "--data", data, "--log-level=error")
-	cmd := exec.CommandContext(ctx, s.program, args...)
-	cmd.Stderr = s.Log
-	if err := cmd.Start(); err != nil {
+	p, err := s.suite.startProcess(ctx, s.program, address, append(args, "--data", data, "--log-level=error")...)
+	if err != nil {
 		return nil, err
 	}
-	s.processes = append(s.processes, cmd)
-	c := newClient("http://" + address)
-	for began := time.Now(); ; time.Sleep(100 * time.Millisecond) {
-		err := c.send(ctx, http.MethodGet, "/readyz", nil, new(bytes.Buffer))
-		if err == nil || ctx.Err() != nil || time.Since(began) > time.Minute {
-			return c, err
-		}
-	}
+	s.processes = append(s.processes, p)
+	return p.client, nil
 }
 
 func (s *site) startAll(ctx context.Context) error {
@@ -84,6 +71,7 @@ func (s *site) startAll(ctx context.Context) error {
 		"--first", "g="+free[1]+"="+url, "--tokens", tokens); err != nil {
 		return err
 	}
+	s.processes[0].token = s.admin.token
 	for i, address := range free[2:] {
 		name := "r" + strconv.Itoa(i)
 		if s.intake[name], err = s.startProcess(ctx, address, "region", "--region", name); err != nil {
@@ -142,31 +130,9 @@ func (s *site) restrict(ctx context.Context) error {
 	return errors.Join(s.awaitReader(ctx), awaitWords(ctx, s.admin))
 }
 
-// awaitIdle waits, for at most ten minutes, until the servers have finished their work in the background. Older
-// releases can't be asked about that.
 func (s *site) awaitIdle(ctx context.Context) error {
-	const interval = 3 * time.Second
-	for range 10 * time.Minute / interval {
-		before := s.processorTime()
-		if !retry.Sleep(ctx, interval) || s.processorTime()-before < interval/10 {
-			break
-		}
-	}
-	return ctx.Err()
-}
-
-// processorTime returns how much all servers have used. It is 0 on other systems than Linux.
-func (s *site) processorTime() (used time.Duration) {
-	const userField, tick = 11, 10 * time.Millisecond // the system's time follows
-	for _, p := range s.processes {
-		stat, _ := os.ReadFile(fmt.Sprintf("/proc/%d/stat", p.Process.Pid))
-		fields := strings.Fields(string(stat[bytes.LastIndexByte(stat, ')')+1:]))
-		for i := userField; i < min(userField+2, len(fields)); i++ {
-			ticks, _ := strconv.Atoi(fields[i])
-			used += time.Duration(ticks) * tick
-		}
-	}
-	return used
+	_, err := settle(ctx, s.processes...)
+	return err
 }
 
 // During a measurement each task runs once in runInterval, which at 100,000 tasks is 200 events a second. Of 1,000
@@ -192,18 +158,4 @@ func (s *site) sendEvents(ctx context.Context, end time.Time) error {
 		})
 	}
 	return g.Wait()
-}
-
-// answerCounts returns the gateway's metrics about answers, by what follows headwater_answers_.
-func (s *site) answerCounts(ctx context.Context) (map[string]float64, error) {
-	var text bytes.Buffer
-	err := s.admin.send(ctx, http.MethodGet, "/metrics", nil, &text)
-	counts := map[string]float64{}
-	for line := range strings.Lines(text.String()) {
-		if rest, ok := strings.CutPrefix(strings.TrimSpace(line), "headwater_answers_"); ok {
-			name, value, _ := strings.Cut(rest, " ")
-			counts[name], _ = strconv.ParseFloat(value, 64)
-		}
-	}
-	return counts, err
 }

@@ -4,11 +4,10 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"math/rand/v2"
-	"os"
 	"slices"
+	"strings"
 	"time"
 
 	"headwater/internal/synthetic"
@@ -64,22 +63,18 @@ func (r *suite) sources(ctx context.Context) error {
 			}
 			bodies = append(bodies, body)
 		}
-		dir := r.path(fmt.Sprint("sources-", n))
-		err := r.withServerCache(dir, false, func(s *benchServer, c *client) error {
-			began := time.Now()
-			_, applied, err := r.sendAll(ctx, s, c, bodies, 4)
-			if err != nil {
+		err := r.serveEmpty(ctx, func(p *process) error {
+			in := intake{name: fmt.Sprintf("%d sources, messages", n)}
+			if err := in.measure(ctx, r, p, len(messages), bodies); err != nil {
 				return err
 			}
-			s.Settle()
-			r.report("%d jobs, %d sources: %.0f messages/s applied, %.0f/s joined", r.Tasks, n,
-				float64(len(messages))/applied.Seconds(), float64(len(messages))/time.Since(began).Seconds())
-			if err := r.askAboutJobs(ctx, s, c, n); err != nil || n == 1 {
+			in.report(r)
+			if err := r.askAboutJobs(ctx, p, n); err != nil || n == 1 {
 				return err
 			}
-			return r.joinOneMore(ctx, s, c, start)
+			return r.joinOneMore(ctx, p.client, start)
 		})
-		if err := errors.Join(err, os.RemoveAll(dir)); err != nil {
+		if err != nil {
 			return err
 		}
 	}
@@ -87,31 +82,46 @@ func (r *suite) sources(ctx context.Context) error {
 }
 
 // askAboutJobs measures lineage and impact from the first tables of some groups.
-func (r *suite) askAboutJobs(ctx context.Context, s *benchServer, c *client, sources int) error {
-	if err := s.Store.Compact(ctx); err != nil {
-		return err
-	}
+func (r *suite) askAboutJobs(ctx context.Context, p *process, sources int) error {
 	const roots = 40
 	for _, change := range []impactCase{
 		{"by table", "DATA", false}, {"by column", "DATA", true}, {"a table is retired", "DROP", false}, {"a column is dropped", "DROP", true},
 	} {
 		var impact, lineage time.Duration
-		for i := range roots {
+		table := func(i int) synthetic.Table {
 			first := i * r.Tasks / roots / jobsPerGroup * jobsPerGroup
-			a, b, _, err := r.compareImpact(ctx, c, synthetic.Table{Namespace: logNamespace, Name: jobTable(first), Columns: []string{"day"}}, change)
-			if err != nil {
+			return synthetic.Table{Namespace: logNamespace, Name: jobTable(first), Columns: []string{"day"}}
+		}
+		label := fmt.Sprintf("%d sources, %s", sources, change.title)
+		used, err := r.usageOf(ctx, label, func() error {
+			for i := range roots {
+				a, b, _, err := r.compareImpact(ctx, p.client, table(i), change)
+				if err != nil {
+					return err
+				}
+				impact, lineage = impact+a, lineage+b
+			}
+			return nil
+		}, p)
+		if err != nil {
+			return err
+		}
+		r.report("%s: lineage %.2f ms, impact %.2f ms: %.1f times", label, ms(lineage)/roots, ms(impact)/roots, impact.Seconds()/lineage.Seconds())
+		r.reportUsage(label+", both queries", used, roots*(r.Runs+1))
+		answers := make([]any, roots)
+		for i := range answers {
+			variables := map[string]any{"of": change.root(table(i)), "change": change.change, "limit": impactLimit}
+			if err := p.ask(ctx, strings.Replace(impactQuery, "inputs effect reason doubt", "effect", 1), variables, &answers[i]); err != nil {
 				return err
 			}
-			impact, lineage = impact+a, lineage+b
 		}
-		r.report("%d sources, %s: lineage %.2f ms, impact %.2f ms: %.1f times", sources, change.title,
-			ms(lineage)/roots, ms(impact)/roots, impact.Seconds()/lineage.Seconds())
+		r.reportAnswers(label, answers)
 	}
 	return nil
 }
 
 // joinOneMore measures how long the three reports of a new job take to become one process.
-func (r *suite) joinOneMore(ctx context.Context, s *benchServer, c *client, start time.Time) error {
+func (r *suite) joinOneMore(ctx context.Context, c *client, start time.Time) error {
 	j := newReportedJob(r.Tasks, start)
 	body, err := json.Marshal([]any{j.task, j.event, j.query})
 	if err != nil {
@@ -121,13 +131,14 @@ func (r *suite) joinOneMore(ctx context.Context, s *benchServer, c *client, star
 	if err := c.post(ctx, "/api/v1/lineage/batch?wait=applied", body, new(bytes.Buffer)); err != nil {
 		return err
 	}
-	s.Settle()
-	took := time.Since(began)
 	var answer struct {
 		Node struct{ Producers []struct{} }
 	}
-	err = c.ask(ctx, `query ($of: NodeRef!) { node(of: $of) { ... on DataStore { producers { id } } } }`,
-		map[string]any{"of": map[string]any{"namespace": logNamespace, "name": jobTable(r.Tasks)}}, &answer)
+	for err == nil && len(answer.Node.Producers) != 1 && time.Since(began) < time.Minute {
+		err = c.ask(ctx, `query ($of: NodeRef!) { node(of: $of) { ... on DataStore { producers { id } } } }`,
+			map[string]any{"of": map[string]any{"namespace": logNamespace, "name": jobTable(r.Tasks)}}, &answer)
+	}
+	took := time.Since(began)
 	r.check(len(answer.Node.Producers) == 1, "1", "processes of a new job after %.0f ms: %d", 1000*took.Seconds(), len(answer.Node.Producers))
 	return err
 }

@@ -14,7 +14,13 @@ const (
 
 // AppendEvent appends the OpenLineage event of a task's run to b. It does not use encoding/json, since benchmarks need
 // millions of events.
-func AppendEvent(b []byte, t Task) []byte {
+func AppendEvent(b []byte, t Task) []byte { return appendEvent(b, t, "") }
+
+// AppendSQLEvent is like AppendEvent, but adds the task's SQL and descriptions. As on real platforms, only Spark tasks
+// report their column lineage too.
+func AppendSQLEvent(b []byte, t Task) []byte { return appendEvent(b, t, t.SQL()) }
+
+func appendEvent(b []byte, t Task, sql string) []byte {
 	w := eventWriter{b}
 	w.raw(`{"eventType":"COMPLETE","eventTime":`)
 	w.text(t.Start.Format(time.RFC3339Nano))
@@ -24,6 +30,10 @@ func AppendEvent(b []byte, t Task) []byte {
 	w.text(t.Name)
 	w.raw(`,"facets":{"jobType":{` + producer + `2-0-3/JobTypeJobFacet.json","processingType":"BATCH","integration":`)
 	w.text(t.Kind)
+	if sql != "" {
+		w.raw(`},"sql":{` + producer + `1-1-0/SQLJobFacet.json","dialect":"hive","query":`)
+		w.text(sql)
+	}
 	w.raw(`}}},"inputs":[`)
 	for i := range t.Inputs {
 		w.comma(i)
@@ -38,10 +48,19 @@ func AppendEvent(b []byte, t Task) []byte {
 		w.comma(i)
 		w.raw(`{"name":`)
 		w.text(c)
+		if sql != "" && i%4 == 1 {
+			w.raw(`,"description":`)
+			w.text("The " + c + " at the end of the day.")
+		}
 		w.raw(`,"type":"string"}`)
 	}
 	w.raw(`]}`)
-	if len(t.Columns) > 0 {
+	if sql != "" {
+		w.raw(`,"documentation":{` + producer + `1-1-0/DocumentationDatasetFacet.json","description":`)
+		w.text(t.description())
+		w.raw(`}`)
+	}
+	if len(t.Columns) > 0 && (sql == "" || t.Kind == "SPARK") {
 		w.raw(`,"columnLineage":{` + producer + `1-2-0/ColumnLineageDatasetFacet.json","fields":{`)
 		for i, c := range t.Columns {
 			w.comma(i)
