@@ -11,6 +11,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/plan"
+	"headwater/internal/memory"
 )
 
 // Options configure a node. Region is required; everything else has a default.
@@ -96,7 +97,7 @@ func (o *Options) defaults() {
 		o.MaxBytes = 256 << 20
 	}
 	if o.BatchBytes == 0 {
-		o.BatchBytes = batchBytes
+		o.BatchBytes = int(memory.Share(batchBytes).Bytes()) // the memtables shrink alike
 	}
 	if o.MinFree == 0 {
 		o.MinFree = 1 << 30

@@ -10,6 +10,7 @@ import (
 	"headwater/gateway"
 	"headwater/ingest/derive"
 	"headwater/ingest/jobname"
+	"headwater/internal/memory"
 	"headwater/region"
 	"headwater/region/standby"
 )
@@ -136,14 +137,14 @@ type name struct {
 	Name      string `yaml:"name"`
 }
 
-// defaultCache is the default of RegionConfig.Cache.
-const defaultCache = 384 << 20
+// defaultCache is the default of RegionConfig.Cache, unless memory is scarce.
+const defaultCache = memory.Blocks + memory.Facts
 
 // DefaultRegionConfig returns the default settings.
 func DefaultRegionConfig() RegionConfig {
 	return RegionConfig{
 		Listen: "127.0.0.1:8080", Data: "headwater-data", Region: "local", Retention: Duration(90 * 24 * time.Hour),
-		MinFree: 1 << 30, Cache: defaultCache, Answers: 64 << 20, Timeout: Duration(10 * time.Second), Introspection: true, LogLevel: "info", Durability: localDurability,
+		MinFree: 1 << 30, Cache: Size(defaultCache.Bytes()), Answers: Size(memory.Answers.Bytes()), Timeout: Duration(10 * time.Second), Introspection: true, LogLevel: "info", Durability: localDurability,
 		KafkaConfig: KafkaConfig{Topic: gateway.DefaultTopic}, TraceSampling: 1, TraceExpiry: Duration(30 * 24 * time.Hour), TraceTopic: "otlp_spans",
 		UsageConfig: defaultUsageConfig(), RunsConfig: RunsConfig{defaultRunRetention},
 		NotifyConfig: defaultNotifyConfig(), FailoverAfter: Duration(defaultFailoverAfter),

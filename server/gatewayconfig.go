@@ -9,6 +9,7 @@ import (
 
 	"headwater/gateway"
 	"headwater/gateway/catalog"
+	"headwater/internal/memory"
 )
 
 // A GatewayConfig has the settings of a gateway.
@@ -39,7 +40,7 @@ type GatewayConfig struct {
 // DefaultGatewayConfig returns the default settings.
 func DefaultGatewayConfig() GatewayConfig {
 	return GatewayConfig{Listen: "127.0.0.1:8080", Data: "headwater-gateway", Name: "g1", Raft: "127.0.0.1:8090",
-		Answers: 256 << 20, Timeout: Duration(10 * time.Second), Introspection: true, Patience: Duration(3 * time.Second), LogLevel: "info", KafkaConfig: KafkaConfig{Topic: gateway.DefaultTopic},
+		Answers: Size(memory.GatewayAnswers.Bytes()), Timeout: Duration(10 * time.Second), Introspection: true, Patience: Duration(3 * time.Second), LogLevel: "info", KafkaConfig: KafkaConfig{Topic: gateway.DefaultTopic},
 		NotifyConfig: defaultNotifyConfig()}
 }
 

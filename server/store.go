@@ -36,7 +36,7 @@ const minBufferedCache = 48 << 20
 // buffer returns the size of a buffer that is one of so many parts of the default cache. It is 0, for the buffer's own default,
 // unless the graph is in NebulaGraph and the cache is smaller than the default.
 func (c *RegionConfig) buffer(parts int64) int64 {
-	if c.Store == "" || c.Cache == 0 || c.Cache >= defaultCache {
+	if c.Store == "" || c.Cache == 0 || c.Cache >= Size(defaultCache) {
 		return 0
 	}
 	return max(int64(c.Cache), minBufferedCache) / parts

@@ -11,6 +11,7 @@ import (
 	"headwater/graph"
 	"headwater/ingest"
 	"headwater/ingest/runs"
+	"headwater/internal/memory"
 )
 
 // A Topic is what a question is about.
@@ -74,10 +75,8 @@ type Found struct {
 type Store struct {
 	retention time.Duration
 
-	mu sync.Mutex // guards the fields below
-	// When recent is full it becomes older, and what was there is gone.
-	recent, older map[graph.ID]*entry
-	bytes         int
+	mu    sync.Mutex // guards the fields below
+	cache memory.Cache[graph.ID, *entry]
 	// stripes count the changes of the names that belong to each.
 	stripes [1024]uint64
 }
@@ -91,16 +90,12 @@ type entry struct {
 	read     time.Time
 }
 
-const (
-	// maxCacheBytes is the size of the recent half of the cache.
-	maxCacheBytes = 128 << 20
-	// maxCacheAge is how much longer than the retention a cached event can be seen.
-	maxCacheAge = time.Hour
-)
+// maxCacheAge is how much longer than the retention a cached event can be seen.
+const maxCacheAge = time.Hour
 
 // NewStore returns a store that keeps events for a time.
 func NewStore(retention time.Duration) *Store {
-	return &Store{retention: retention, recent: map[graph.ID]*entry{}}
+	return &Store{retention: retention}
 }
 
 // oldest returns the time from which on events are kept. The keys of events, and the loops over their weeks, begin in 1970.
@@ -126,8 +121,7 @@ func (s *Store) Edit(state ingest.State, edit func(*runs.Recorder)) (committed f
 		defer s.mu.Unlock()
 		for _, id := range r.Changed {
 			*s.stripe(id)++
-			delete(s.recent, id)
-			delete(s.older, id)
+			s.cache.Delete(id)
 		}
 	}
 }
@@ -202,12 +196,8 @@ func (s *Store) spending(state State, q Question, now time.Time) (a Answer, _ er
 // entry returns the entry of a name, from the cache if it is there and its writers have not changed.
 func (s *Store) entry(ctx context.Context, state State, id graph.ID, now time.Time) (*entry, error) {
 	s.mu.Lock()
-	e, changes := s.recent[id], *s.stripe(id)
-	if e == nil {
-		if e = s.older[id]; e != nil {
-			s.put(id, e)
-		}
-	}
+	e, _ := s.cache.Get(id)
+	changes := *s.stripe(id)
 	s.mu.Unlock()
 	valid := e != nil && now.Sub(e.read).Abs() < maxCacheAge
 	if valid {
@@ -237,10 +227,7 @@ func (s *Store) put(id graph.ID, e *entry) {
 	for _, c := range e.history.Checks {
 		size += 100 + 80*len(c.Tests)
 	}
-	if s.bytes += size; s.bytes > maxCacheBytes {
-		s.older, s.recent, s.bytes = s.recent, map[graph.ID]*entry{}, size
-	}
-	s.recent[id] = e
+	s.cache.Put(memory.Histories, id, e, size)
 }
 
 // read reads the entry of a name with the events through a time.

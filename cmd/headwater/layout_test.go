@@ -132,6 +132,8 @@ var layout = map[string][]string{
 	"analysis/layers":        {"analysis/dag", "analysis/report", "graph", "graph/snapshot", "ingest/sql", "internal/wildcard"},
 	"gateway/reports":        {"internal/phrase", "internal/jobstate", "gateway/feed", "internal/cachefile", "gateway/internal/drift", "gateway/core", "analysis/quality", "graph/plan", "ingest/runs", "ingest/task", "region", "region/cdc", "analysis/tags", "gateway/tagging", "analysis/cost", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/script", "gateway/catalog", "graph", "graph/snapshot", "graph/view", "ingest/application", "ingest/derive", "ingest/usage", "internal/doubt"},
 	"gateway/internal/drift": {"analysis/report", "graph", "graph/plan", "graph/snapshot", "ingest/naming", "internal/columntype", "internal/sqlshape"},
+	// The budget for caches, which any package may import.
+	"internal/memory": {},
 	// Patterns with *.
 	"internal/wildcard":        {},
 	"internal/columntype":      {"graph", "internal/budget"},
@@ -385,7 +387,7 @@ func TestLayout(t *testing.T) {
 				return err
 			}
 			if in, ok := strings.CutPrefix(imp, module); ok {
-				if !slices.Contains(allowed, in) && (!slices.Contains(allowed, "*") || slices.Contains(tools, in) && !slices.Contains(tools, pkg)) {
+				if in != "internal/memory" && !slices.Contains(allowed, in) && (!slices.Contains(allowed, "*") || slices.Contains(tools, in) && !slices.Contains(tools, pkg)) {
 					t.Errorf("%s imports %s, which the layout does not allow", file, in)
 				}
 				continue

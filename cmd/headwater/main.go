@@ -11,11 +11,13 @@ import (
 	"io"
 	"os"
 	"os/signal"
+	"runtime/debug"
 	"slices"
 	"syscall"
 
 	"github.com/KimMachineGun/automemlimit/memlimit"
 
+	"headwater/internal/memory"
 	"headwater/internal/scanprocess"
 )
 
@@ -164,6 +166,7 @@ func main() {
 	// Go does not know the memory limit of a container, and lets garbage grow to the size of what is in use. If the limit can't be
 	// read, that stays so.
 	_, _ = memlimit.Set(memlimit.WithRatio(heapShare))
+	memory.SetHeapLimit(debug.SetMemoryLimit(-1)) // a negative value only reads the limit
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	context.AfterFunc(ctx, stop) // a second interrupt ends the process at once
 	os.Exit(run(ctx, os.Args[1:], asScreen(os.Stdout), os.Stderr))

@@ -8,6 +8,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/plan"
+	"headwater/internal/memory"
 )
 
 // Apply implements view.Store: it writes the batch and its mark atomically.
@@ -144,11 +145,12 @@ func (a *applier) forgetKnown() {
 	}
 }
 
-// maxKnown limits the size of each of these caches.
-const maxKnown = 1 << 18
+// knownEntryBytes is roughly the memory for one entry in each of these caches.
+const knownEntryBytes = 256
 
 // trimKnown clears the caches that have grown too large.
 func (a *applier) trimKnown() {
+	maxKnown := int(memory.Known.Bytes() / knownEntryBytes)
 	if len(a.paths) > maxKnown {
 		clear(a.paths)
 	}

@@ -3,6 +3,7 @@ package pebble
 import (
 	"encoding/binary"
 	"sync"
+	"sync/atomic"
 
 	"github.com/cockroachdb/pebble/v2"
 
@@ -16,6 +17,8 @@ import (
 type existenceFilter struct {
 	// nested has the nested paths of columns. It only grows.
 	nested fieldpath.Filter
+	// isLoaded is not yet set while the store opens and reads its flows.
+	isLoaded atomic.Bool
 
 	mu sync.RWMutex // guards the fields below
 	// names has the first 8 bytes of the IDs of all names, which include the subjects of all contributions. deletions
@@ -38,6 +41,7 @@ func (t *existenceFilter) load(db *pebble.DB) error {
 			return err
 		}
 	}
+	t.isLoaded.Store(true)
 	return nil
 }
 
@@ -67,6 +71,17 @@ func (t *existenceFilter) lacksName(id graph.ID, at graph.Mark) bool {
 	t.mu.RLock()
 	defer t.mu.RUnlock()
 	_, ok := t.names[idPrefix(id)]
+	return !ok && at.Position >= t.completeFrom
+}
+
+// lacksDeletions reports whether the snapshot at a mark is known not to have deletions of a data store.
+func (t *existenceFilter) lacksDeletions(id graph.ID, at graph.Mark) bool {
+	if !t.isLoaded.Load() {
+		return false
+	}
+	t.mu.RLock()
+	defer t.mu.RUnlock()
+	_, ok := t.deletions[idPrefix(id)]
 	return !ok && at.Position >= t.completeFrom
 }
 

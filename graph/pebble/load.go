@@ -79,15 +79,6 @@ func (s *Store) loadDeletions(ids []graph.ID, st *plan.State) error {
 	return nil
 }
 
-func readContribution(r pebble.Reader, k graph.Key) (*plan.Record, map[uint64][]byte, error) {
-	record, err := readRecord(r, k)
-	if err != nil || record == nil {
-		return nil, nil, err
-	}
-	parts, err := readParts(r, k)
-	return record, parts, err
-}
-
 func readRecord(r pebble.Reader, k graph.Key) (*plan.Record, error) {
 	b, err := get(r, recordKey(k))
 	if err != nil || b == nil {
@@ -100,13 +91,17 @@ func readRecord(r pebble.Reader, k graph.Key) (*plan.Record, error) {
 // readParts returns the encoded parts of a contribution, by hash.
 func readParts(r pebble.Reader, k graph.Key) (map[uint64][]byte, error) {
 	parts := map[uint64][]byte{}
-	err := scan(r, partPrefix(k), func(rest, v []byte) (bool, error) {
+	return parts, scan(r, partPrefix(k), collectParts(parts))
+}
+
+// collectParts returns a function that adds the rows of a scan of parts to a map.
+func collectParts(parts map[uint64][]byte) func(rest, v []byte) (bool, error) {
+	return func(rest, v []byte) (bool, error) {
 		if len(rest) == 8 {
 			parts[binary.BigEndian.Uint64(rest)] = append([]byte(nil), v...)
 		}
 		return true, nil
-	})
-	return parts, err
+	}
 }
 
 func readDeletions(r pebble.Reader, id graph.ID) (plan.Deletions, error) {

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"math/rand/v2"
 	"strconv"
 
 	"github.com/cockroachdb/pebble/v2"
@@ -16,6 +17,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/pebble/disk"
+	"headwater/internal/memory"
 )
 
 // Options configure a store. Region is required; all other fields have defaults.
@@ -49,13 +51,13 @@ type Options struct {
 
 func (o *Options) defaults() {
 	if o.CacheBytes == 0 {
-		o.CacheBytes = 256 << 20
+		o.CacheBytes = memory.Blocks.Bytes()
 	}
 	if o.MemTableBytes == 0 {
-		o.MemTableBytes = 64 << 20
+		o.MemTableBytes = uint64(memory.Blocks.Bytes() / 4)
 	}
 	if o.FactsBytes == 0 {
-		o.FactsBytes = 128 << 20
+		o.FactsBytes = memory.Facts.Bytes()
 	}
 	if o.KeepChanges == 0 {
 		o.KeepChanges = 1_000_000
@@ -92,7 +94,7 @@ func OpenContext(ctx context.Context, dir string, o Options) (s *Store, err erro
 	if err != nil {
 		return nil, fmt.Errorf("open graph store in %s: %w", dir, err)
 	}
-	s = &Store{db: db, dir: dir, opts: o}
+	s = &Store{db: db, dir: dir, opts: o, rebuilds: rand.Uint64()}
 	s.applier = newApplier(db, &s.exists)
 	if err := s.claimDir(dir); err != nil {
 		return nil, errors.Join(err, db.Close())

@@ -131,6 +131,9 @@ func (r *rows) ids(prefix key) ([]graph.ID, error) {
 
 // Deletions implements view.AliasReader.
 func (r *rows) Deletions(id graph.ID) (plan.Deletions, error) {
+	if r.store.exists.lacksDeletions(id, r.mark) {
+		return nil, nil
+	}
 	r.store.reads.Add(1)
 	b, err := r.get(inSpace(spaceDeletions).id(id))
 	if err != nil || b == nil {
@@ -179,6 +182,9 @@ func (r *rows) Facts(ctx context.Context, names []graph.ID, emit func(graph.ID, 
 		return r.remote.Facts(ctx, names, emit)
 	}
 	for _, name := range names {
+		if r.store.exists.lacksName(name, r.mark) {
+			continue
+		}
 		prefix := inSpace(spaceFacts).id(name)
 		n := len(prefix)
 		err := r.seek(prefix, nil, func(it *pebble.Iterator) (bool, error) {
@@ -279,28 +285,23 @@ func (r *rows) Contributions(ctx context.Context, keys []graph.Key, emit func(*p
 		return r.remoteContributions(ctx, keys, emit)
 	}
 	for _, want := range keys {
-		info := []graph.Key{want}
-		if want.Origin == "" {
-			info = nil
-			err := r.scan(recordKey(want), func(rest, _ []byte) (bool, error) {
-				info = append(info, graph.Key{Subject: want.Subject, Origin: string(rest)})
-				return true, nil
-			})
+		err := r.scan(recordKey(want), func(rest, v []byte) (bool, error) {
+			if want.Origin != "" && len(rest) > 0 {
+				return false, nil
+			}
+			record, err := plan.DecodeRecord(v)
 			if err != nil {
-				return err
+				return false, err
 			}
-		}
-		for _, k := range info {
-			record, parts, err := readContribution(r.snap, k)
-			if err != nil {
-				return err
+			parts := map[uint64][]byte{}
+			k := graph.Key{Subject: want.Subject, Origin: want.Origin + string(rest)}
+			if err := r.scan(partPrefix(k), collectParts(parts)); err != nil {
+				return false, err
 			}
-			if record == nil {
-				continue
-			}
-			if err := emit(plan.NewContribution(*record, parts)); err != nil {
-				return err
-			}
+			return true, emit(plan.NewContribution(record, parts))
+		})
+		if err != nil {
+			return err
 		}
 		if err := ctx.Err(); err != nil {
 			return err

@@ -94,6 +94,9 @@ func (v *stateView) Topology() view.Topology {
 	return v.flows
 }
 
+// TopologyID returns a number that no other topology has, in this process or another.
+func (v *stateView) TopologyID() uint64 { return v.rebuilds }
+
 // A cachedValue is a value of view.RowCache, with the rebuilds of the state that has cached it.
 type cachedValue struct {
 	value    any

@@ -87,7 +87,7 @@ type Store struct {
 	ordinal  uint64 // ordinal of the last batch, if there is a remote store
 	applier  applier
 	topology *topology.Topology // nil if flows are not kept in memory
-	rebuilds uint64             // how often the topology has been replaced
+	rebuilds uint64             // counts the replacements of the topology, from a random start
 	// checkpointed is the mark of the topology's last checkpoint, checkpointedAt the time when it was written, and
 	// checkpointTook how long that took.
 	checkpointed   graph.Mark

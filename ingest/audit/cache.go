@@ -11,6 +11,7 @@ import (
 	"headwater/graph/view"
 	"headwater/ingest/naming"
 	"headwater/ingest/usage"
+	"headwater/internal/memory"
 )
 
 // A table is what the graph has about a name.
@@ -32,11 +33,11 @@ type table struct {
 
 // A cache has the analyses of statements, and the tables of the graph at its last revision.
 type cache struct {
-	mu         sync.Mutex // guards the fields below
-	revision   uint64
-	tables     map[graph.Name]*table
-	statements map[statementKey]*analysis
-	bytes      int
+	statements memory.Cache[statementKey, *analysis]
+
+	mu       sync.Mutex // guards the fields below
+	revision uint64
+	tables   map[graph.Name]*table
 }
 
 type statementKey struct {
@@ -52,11 +53,8 @@ type analysis struct {
 	checked atomic.Uint64
 }
 
-// The cache starts over when it has more than this. An analysis takes about as many bytes as analysisSize says.
-const (
-	maxTables     = 200_000
-	maxCacheBytes = 128 << 20
-)
+// A table takes about tableSize bytes, and an analysis as many as analysisSize says.
+const tableSize = 320
 
 func analysisSize(text string) int { return 1024 + 4*len(text) }
 
@@ -97,7 +95,7 @@ func (c *catalog) table(name graph.Name) *table {
 	}
 	c.cache.mu.Lock()
 	defer c.cache.mu.Unlock()
-	if c.cache.revision < c.revision || c.cache.tables == nil || len(c.cache.tables) > maxTables {
+	if c.cache.revision < c.revision || c.cache.tables == nil || len(c.cache.tables) > int(memory.LogTables.Bytes()/tableSize) {
 		c.cache.revision, c.cache.tables = max(c.cache.revision, c.revision), map[graph.Name]*table{}
 	}
 	if c.err == nil && c.cache.revision == c.revision {
@@ -201,20 +199,13 @@ func (d *Decoder) statements(in database, text string) []*statement {
 	c := d.openCatalog()
 	defer c.close()
 	key := statementKey{in, text}
-	d.cache.mu.Lock()
-	a := d.cache.statements[key]
-	d.cache.mu.Unlock()
+	a, _ := d.cache.statements.Get(key)
 	if a != nil && (a.checked.Load() == c.revision+1 || c.hasSchemas(a.schemas)) {
 		a.checked.Store(c.revision + 1)
 		return a.statements
 	}
 	a = c.analyze(in, text)
-	d.cache.mu.Lock()
-	defer d.cache.mu.Unlock()
-	if d.cache.bytes += analysisSize(text); d.cache.bytes > maxCacheBytes || d.cache.statements == nil {
-		d.cache.statements, d.cache.bytes = map[statementKey]*analysis{}, analysisSize(text)
-	}
-	d.cache.statements[key] = a
+	d.cache.statements.Put(memory.Statements, key, a, analysisSize(text))
 	return a.statements
 }
 

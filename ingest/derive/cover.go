@@ -5,12 +5,12 @@ import (
 	"hash/maphash"
 	"slices"
 	"strings"
-	"sync"
 
 	"headwater/graph"
 	"headwater/ingest/sql"
 	"headwater/ingest/sql/syntax"
 	"headwater/internal/dated"
+	"headwater/internal/memory"
 )
 
 // Covers decides, for each output of a content, whether its lineage is what the process reports or what is derived from
@@ -115,15 +115,10 @@ func withoutSubqueries(c *graph.Content, w *graph.Dataset) *graph.Lineage {
 // inputs that are no data stores but subqueries of the SQL.
 type covered struct{ outputs, dropped, unnamedInputs, subqueries []int }
 
-// A coverCache caches the result for each content, since almost all are reported repeatedly. The zero value is empty.
-type coverCache struct {
-	mu      sync.Mutex // guards the rest
-	seed    maphash.Seed
-	entries map[uint64]covered
-}
+// A coverCache caches the result for the hash of each content, since almost all are reported repeatedly.
+type coverCache = memory.Cache[uint64, *covered]
 
-// maxCovers is the maximum size of a coverCache.
-const maxCovers = 1 << 16
+var coverSeed = maphash.MakeSeed()
 
 // lookUpCovered returns the outputs covered by the SQL of a content, from the cache if possible.
 func (d *Deriver) lookUpCovered(subject graph.Name, c *graph.Content) covered {
@@ -132,13 +127,8 @@ func (d *Deriver) lookUpCovered(subject graph.Name, c *graph.Content) covered {
 	if !dated.InSQL(statements) {
 		statements, _, _ = dated.Replace(statements)
 	}
-	m := &d.cache
-	m.mu.Lock()
-	if m.entries == nil || len(m.entries) >= maxCovers {
-		m.seed, m.entries = maphash.MakeSeed(), map[uint64]covered{}
-	}
 	var h maphash.Hash
-	h.SetSeed(m.seed)
+	h.SetSeed(coverSeed)
 	text := func(s string) {
 		_, _ = h.WriteString(s)
 		_ = h.WriteByte(0)
@@ -162,19 +152,15 @@ func (d *Deriver) lookUpCovered(subject graph.Name, c *graph.Content) covered {
 		text("")
 	}
 	key := h.Sum64()
-	found, ok := m.entries[key]
-	m.mu.Unlock()
-	if ok {
-		return found
+	if found, ok := d.cache.Get(key); ok {
+		return *found
 	}
 	a, names := d.Analyze(subject, c, nil)
 	if a.TimedOut {
 		return covered{} // what the process reports counts; the next report may find the machine less busy
 	}
-	found = findCovered(a, names, c)
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	m.entries[key] = found
+	found := findCovered(a, names, c)
+	d.cache.Put(memory.Coverage, key, &found, 48+8*(len(c.Writes)+len(found.unnamedInputs)))
 	return found
 }
 

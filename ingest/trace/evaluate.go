@@ -6,6 +6,7 @@ import (
 	"headwater/ingest/application"
 	"headwater/ingest/internal/pgsession"
 	"headwater/ingest/internal/scanned"
+	"headwater/internal/memory"
 	"headwater/internal/tracelink"
 )
 
@@ -27,9 +28,8 @@ type evaluator struct {
 	consumed  []consumption
 	// scanned, unless nil, has the tables of catalogs.
 	scanned func(namespace string) scanned.Tables
-	// scripts caches parsed statements, whose texts have scriptBytes together.
-	scripts     map[string]*pgsession.Script
-	scriptBytes int
+	// scripts caches parsed statements.
+	scripts memory.Cache[string, *pgsession.Script]
 }
 
 type spanKey struct {

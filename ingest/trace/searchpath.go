@@ -10,6 +10,7 @@ import (
 	"headwater/ingest/internal/pgsession"
 	"headwater/ingest/internal/scanned"
 	"headwater/ingest/naming"
+	"headwater/internal/memory"
 )
 
 // UseCatalogs gives the receiver the tables that scans have found, with which it completes short names.
@@ -92,18 +93,13 @@ func (e *evaluator) completeNames(spans []span) {
 	}
 }
 
-// maxScriptBytes limits the SQL whose parsed form is cached.
-const maxScriptBytes = 8 << 20
-
 func (e *evaluator) script(text string) *pgsession.Script {
-	if e.scripts[text] == nil {
-		if e.scripts == nil || e.scriptBytes > maxScriptBytes {
-			e.scripts, e.scriptBytes = map[string]*pgsession.Script{}, 0
-		}
-		e.scripts[text] = pgsession.NewScript(text)
-		e.scriptBytes += len(text)
+	script, ok := e.scripts.Get(text)
+	if !ok {
+		script = pgsession.NewScript(text)
+		e.scripts.Put(memory.Sessions, text, script, 2*len(text))
 	}
-	return e.scripts[text]
+	return script
 }
 
 // complete writes into a statement the schemas of its tables, the definitions of those that are temporary, and a note

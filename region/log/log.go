@@ -30,6 +30,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/pebble/disk"
+	"headwater/internal/memory"
 )
 
 // ErrClosed is returned after Close has been called.
@@ -107,7 +108,7 @@ func Open(dir string, o Options) (*Log, error) {
 		o.Log = slog.Default()
 	}
 	if o.CacheBytes == 0 {
-		o.CacheBytes = 4 * maxRecentBytes
+		o.CacheBytes = memory.Log.Bytes() / 5 * 4
 	}
 	// The memory tables count as a part of the cache. Its rest and the filters are for the state, in which most keys are new.
 	options := &pebble.Options{FS: o.FS, MemTableSize: uint64(o.CacheBytes / 4), CacheSize: o.CacheBytes}
