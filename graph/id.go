@@ -233,7 +233,14 @@ func (id ID) Hub(origin string) ID { return id.Column(origin) }
 func (id *ID) Prefix() uint64 { return binary.BigEndian.Uint64(id[:]) }
 
 // Compare orders IDs by their bytes.
-func (id ID) Compare(other ID) int { return bytes.Compare(id[:], other[:]) }
+func (id ID) Compare(other ID) int {
+	if a, b := id.Prefix(), other.Prefix(); a < b { // this decides most comparisons, and is much faster
+		return -1
+	} else if a > b {
+		return 1
+	}
+	return bytes.Compare(id[8:], other[8:])
+}
 
 // SortedSet sorts ids in place and removes duplicates.
 func SortedSet(ids []ID) []ID {

@@ -1,6 +1,9 @@
 package graph
 
-import "strings"
+import (
+	"encoding/base64"
+	"strings"
+)
 
 // A JobAlias makes a process another name of a job that another source reports. The region concludes it, and stores it as a
 // contribution of its own, so it can be taken back.
@@ -32,7 +35,8 @@ func (k Key) AsPartOf(job ID) Key {
 		return k
 	}
 	system := System(k.Origin)
-	return Key{Subject: job, Origin: system + memberMark + k.Subject.String() + k.Origin[len(system):]}
+	member := base64.RawURLEncoding.AppendEncode(make([]byte, 0, 32), k.Subject.Bytes()) // as ID.String, on the stack
+	return Key{Subject: job, Origin: system + memberMark + string(member) + k.Origin[len(system):]}
 }
 
 // AsReported reverses AsPartOf.

@@ -118,7 +118,7 @@ func (s *search) followOpaque(ctx context.Context, tables []link, steps map[grap
 	for _, l := range tables {
 		tasks = append(tasks, l.task)
 	}
-	if err := s.scripts.Load(ctx, tasks); err != nil {
+	if err := s.scripts.LoadUnusual(ctx, tasks); err != nil {
 		return err
 	}
 	for _, l := range tables {

@@ -263,12 +263,17 @@ func (s *search) links(ctx context.Context, from []graph.ID, q view.FlowQuery) (
 	q.FromDeleted = true
 	var intoHubs map[graph.ID][]graph.ID
 	gaps, err := s.view.Flows(ctx, from, q, func(flows []view.Flow) error {
+		links = slices.Grow(links, min(len(flows), 2*len(from)))
 		for i := range flows {
 			if f := &flows[i]; !f.To.IsHub() {
 				_, bySQL := graph.SourceOrigin(f.Contribution.Origin)
 				system := graph.System(f.Contribution.Origin)
-				links = append(links, link{f.From, f.To, f.Contribution.Subject, f.Kinds &^ graph.FieldsKept, bySQL,
-					!bySQL && (system == "page" || system == "api"), f.Stored})
+				l := link{f.From, f.To, f.Contribution.Subject, f.Kinds &^ graph.FieldsKept, bySQL,
+					!bySQL && (system == "page" || system == "api"), f.Stored}
+				// Each source of a job repeats its flows.
+				if !slices.Contains(links[max(0, len(links)-4):], l) {
+					links = append(links, l)
+				}
 			} else if intoHubs == nil {
 				intoHubs = map[graph.ID][]graph.ID{f.To: {f.From}}
 			} else {

@@ -24,7 +24,7 @@ type writer struct {
 }
 
 // writers returns the tasks that write data stores, sorted. If there are keywords, it analyzes and returns only those whose SQL
-// contains one.
+// contains one. The only keywords are update and delete.
 func (s *search) writers(ctx context.Context, stores []graph.ID, keywords ...string) ([]writer, error) {
 	links, err := s.links(ctx, stores, view.FlowQuery{Layer: graph.UseLayer, Dir: graph.Upstream})
 	var tasks []graph.ID
@@ -33,7 +33,11 @@ func (s *search) writers(ctx context.Context, stores []graph.ID, keywords ...str
 			tasks = append(tasks, l.to)
 		}
 	}
-	if err := cmp.Or(err, s.scripts.Load(ctx, tasks)); err != nil {
+	load := s.scripts.Load
+	if len(keywords) > 0 {
+		load = s.scripts.LoadUnusual
+	}
+	if err := cmp.Or(err, load(ctx, tasks)); err != nil {
 		return nil, err
 	}
 	var list []writer

@@ -30,7 +30,9 @@ type Loader struct {
 	// ofDashboards has the subjects that a tool for dashboards reports.
 	ofDashboards map[graph.ID]bool
 	reports      map[graph.ID]*report // nil for a subject without SQL
-	schemas      map[graph.ID][]string
+	// usual has the subjects that LoadUnusual has skipped.
+	usual   map[graph.ID]bool
+	schemas map[graph.ID][]string
 	// tables has the global table of each member of those that scripts name.
 	tables map[graph.ID]graph.ID
 }
@@ -58,7 +60,7 @@ func isAPI(v *plan.Version) bool { return strings.HasPrefix(v.Record.Origin, "ap
 func NewLoader(v view.View, deriver *derive.Deriver) *Loader {
 	return &Loader{
 		view: v, deriver: deriver, reports: map[graph.ID]*report{}, schemas: map[graph.ID][]string{}, tables: map[graph.ID]graph.ID{},
-		ofDashboards: map[graph.ID]bool{},
+		ofDashboards: map[graph.ID]bool{}, usual: map[graph.ID]bool{},
 	}
 }
 

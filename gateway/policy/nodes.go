@@ -49,6 +49,7 @@ func (v *View) Nodes(ctx context.Context, ids []graph.ID, want view.Want, emit f
 			}
 		}
 		n.Observed = withoutTestReads(n.Observed)
+		n.Stamp = 0 // this view may withhold a part of the contributions
 		if !v.hides(n.ID) && (hasText(n) || v.loadedNode(n.ID.Base()) != nil) {
 			withText = append(withText, n.ID.Base())
 		}

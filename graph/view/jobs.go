@@ -17,6 +17,9 @@ func JoinJobs(v View) View {
 	if own, ok := v.(*rowView); ok {
 		own.jobs = true
 		own.setHandles()
+		if rows, ok := own.rows.(interface{ TopologyID() uint64 }); ok {
+			own.topologyID = rows.TopologyID()
+		}
 	}
 	return v
 }
@@ -125,7 +128,7 @@ func (v *rowView) joinedContributions(ctx context.Context, jobs []graph.ID, emit
 // part has the job's own name, and the others their Reports. job.Observed must have all their facets, and is changed.
 func JoinJobParts(job *Node, parts []*Node) {
 	for _, part := range parts[1:] {
-		job.Irregular = job.Irregular || part.Irregular
+		job.Irregular, job.Stamp = job.Irregular || part.Irregular, 0
 		for name, facet := range part.Observed {
 			job.Observed[name] = withMissingMembers(job.Observed[name], facet)
 		}

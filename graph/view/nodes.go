@@ -5,8 +5,7 @@ import (
 	"context"
 	"encoding/binary"
 	"errors"
-	"hash/fnv"
-	"maps"
+	"hash/maphash"
 	"slices"
 
 	"headwater/graph"
@@ -67,17 +66,18 @@ func sortColumnRows(rows []plan.ColumnRow) {
 
 // storedNodes is Nodes without implied fields.
 func (v *rowView) storedNodes(ctx context.Context, ids []graph.ID, want Want, emit func(Node) error) (_ []Gap, err error) {
-	groups := make(map[graph.ID][]graph.ID, len(ids))
-	for _, id := range ids {
-		node, err := v.Resolve(ctx, id)
-		if err != nil {
+	nodes, bases := make([]graph.ID, len(ids)), make([]graph.ID, 0, len(ids))
+	for i, id := range ids {
+		if nodes[i], err = v.Resolve(ctx, id); err != nil {
 			return nil, err
 		}
-		if g := groups[node.Base()]; !slices.Contains(g, node) {
-			groups[node.Base()] = append(g, node)
+	}
+	nodes = graph.SortedSet(nodes) // the columns of a data store follow it
+	for i, node := range nodes {
+		if i == 0 || node.Base() != bases[len(bases)-1] {
+			bases = append(bases, node.Base())
 		}
 	}
-	bases := slices.SortedFunc(maps.Keys(groups), graph.ID.Compare)
 	rows := v.rows
 	if s, ok := rows.(sweeper); ok && want&WantUncached != 0 && !v.remote() {
 		rows = s.Sweep()
@@ -89,9 +89,14 @@ func (v *rowView) storedNodes(ctx context.Context, ids []graph.ID, want Want, em
 			return nil, err
 		}
 		for _, base := range batch {
-			if err := v.emitNodes(ctx, engine, base, groups[base], want, emit); err != nil {
+			n := 1
+			for n < len(nodes) && nodes[n].Base() == base {
+				n++
+			}
+			if err := v.emitNodes(ctx, engine, base, nodes[:n], want, emit); err != nil {
 				return nil, err
 			}
+			nodes = nodes[n:]
 		}
 	}
 	return nil, nil
@@ -162,6 +167,9 @@ func (v *rowView) emitNodes(ctx context.Context, engine RowReader, base graph.ID
 				return err
 			}
 		}
+		if v.topologyID != 0 && facts.version != 0 && id.Kind() == graph.ProcessKind {
+			node.Stamp = mix(facts.version, v.topologyID)
+		}
 		if v.annotate != nil {
 			if node, err = v.annotate(ctx, engine, node); err != nil {
 				return err
@@ -207,13 +215,16 @@ func factsKey(base graph.ID) uint64 { return binary.BigEndian.Uint64(base[:]) }
 // factsVersion combines the versions of the facts of all names of a node. It changes if one of them does, or if the
 // names do.
 func (v *rowView) factsVersion(base graph.ID, names []graph.ID) uint64 {
-	h := fnv.New64a()
-	_, _ = h.Write(base[:])
+	h := base.Prefix()
 	for _, n := range names {
-		_, _ = h.Write(binary.LittleEndian.AppendUint32(n[:len(n):len(n)], v.topology.FactsVersion(n)))
+		h = mix(mix(h, n.Prefix()), uint64(v.topology.FactsVersion(n)))
 	}
-	return h.Sum64()
+	return h
 }
+
+var mixSeed = maphash.MakeSeed()
+
+func mix(a, b uint64) uint64 { return maphash.Comparable(mixSeed, [2]uint64{a, b}) }
 
 // loadFacts reads all facts of a node, or returns nil if the node does not exist. The index of columns takes a third of
 // the time, so it is left out unless it is wanted, or will be cached and would take another request to a remote store.

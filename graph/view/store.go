@@ -118,6 +118,9 @@ type Node struct {
 	Environment string `json:",omitempty"`
 	// Irregular is set for a process that may have variants, or may not be active. Only its contributions tell which.
 	Irregular bool `json:"-"`
+	// Stamp, unless 0, identifies a process together with the current contents of all its contributions. Whatever is
+	// computed from these can be cached under it. It may change although they have not.
+	Stamp uint64 `json:"-"`
 	// Global is nil unless the node is a global table with members, or one of these. Only gateways know them.
 	Global *Global `json:",omitempty"`
 	// Reports is nil unless they were wanted.

@@ -123,8 +123,9 @@ type rowView struct {
 	// topology, unless nil, has the flows and aliases of rows. cache is nil without it.
 	topology Topology
 	cache    RowCache
-	// jobs is set by JoinJobs.
-	jobs bool
+	// jobs is set by JoinJobs, and so is topologyID, without which nodes have no Stamp.
+	jobs       bool
+	topologyID uint64
 	// handles is the topology as walks see it.
 	handles Topology
 	// nested is nil if the engine does not know which paths are nested.
@@ -275,6 +276,8 @@ func (v *rowView) Flows(ctx context.Context, frontier []graph.ID, f FlowQuery, e
 	return nil, err
 }
 
+var flowBuffers = sync.Pool{New: func() any { return new([]Flow) }}
+
 // hops is Flows over the topology.
 func (v *rowView) hops(ctx context.Context, frontier []graph.ID, f FlowQuery, emit func([]Flow) error) ([]Gap, error) {
 	t := v.Handles()
@@ -285,9 +288,11 @@ func (v *rowView) hops(ctx context.Context, frontier []graph.ID, f FlowQuery, em
 		}
 	}
 	slices.Sort(handles)
-	var flows []Flow
+	buffer := flowBuffers.Get().(*[]Flow)
+	defer flowBuffers.Put(buffer)
 	return t.Hops(ctx, slices.Compact(handles), &f, nil, Emit{Hops: func(hops []Hop) error {
-		flows = flows[:0]
+		*buffer = slices.Grow((*buffer)[:0], len(hops))
+		flows := *buffer
 		for i := range hops {
 			h := &hops[i]
 			flow := Flow{To: t.ID(h.To), Kinds: h.Kinds, Coarse: h.Coarse, ToDeleted: h.ToDeleted}

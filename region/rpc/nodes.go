@@ -76,6 +76,7 @@ func (e *nodeEncoder) add(n *view.Node) {
 	m.InSchema = append(m.InSchema, n.Column != nil)
 	m.Updated = append(m.Updated, n.Updated)
 	m.Deleted = append(m.Deleted, n.Deleted)
+	m.Stamp = append(m.Stamp, n.Stamp)
 	if f := &n.Facts; len(f.Description)+len(f.Owners)+len(f.Tags)+len(f.Columns)+len(f.Deleted)+len(n.Fields) > 0 || n.Irregular ||
 		len(n.Aliases)+len(n.Observed)+len(n.Partitions)+len(n.Declared)+len(n.Environment) > 0 || n.Reports != nil {
 		m.Details = append(m.Details, &pb.NodeDetails{
@@ -111,7 +112,7 @@ func parseNodes(m *pb.Nodes, memory []view.Node) ([]view.Node, error) {
 	for i := range nodes {
 		n := &nodes[i]
 		n.ID, n.Name.Kind = parseID(m.Ids[i*idSize:]), graph.Kind(at(m.Kind, i))
-		n.Updated, n.Deleted = at(m.Updated, i), at(m.Deleted, i)
+		n.Updated, n.Deleted, n.Stamp = at(m.Updated, i), at(m.Deleted, i), at(m.Stamp, i)
 		for j, text := range textsOf(n, &fields[i]) {
 			switch index := at(*columns[j], i); {
 			case index > uint32(len(m.Texts)):

@@ -606,6 +606,7 @@ type Nodes struct {
 	Updated           []int64        `protobuf:"zigzag64,17,rep,packed,name=updated,proto3" json:"updated,omitempty"`
 	Deleted           []int64        `protobuf:"zigzag64,18,rep,packed,name=deleted,proto3" json:"deleted,omitempty"`
 	Details           []*NodeDetails `protobuf:"bytes,19,rep,name=details,proto3" json:"details,omitempty"`
+	Stamp             []uint64       `protobuf:"varint,20,rep,packed,name=stamp,proto3" json:"stamp,omitempty"`
 	unknownFields     protoimpl.UnknownFields
 	sizeCache         protoimpl.SizeCache
 }
@@ -769,6 +770,13 @@ func (x *Nodes) GetDeleted() []int64 {
 func (x *Nodes) GetDetails() []*NodeDetails {
 	if x != nil {
 		return x.Details
+	}
+	return nil
+}
+
+func (x *Nodes) GetStamp() []uint64 {
+	if x != nil {
+		return x.Stamp
 	}
 	return nil
 }
@@ -4104,7 +4112,7 @@ const file_region_proto_rawDesc = "" +
 	"\x06region\x18\x02 \x01(\tR\x06region\x12\x1c\n" +
 	"\tnamespace\x18\x03 \x01(\tR\tnamespace\x12\x12\n" +
 	"\x04name\x18\x04 \x01(\tR\x04name\x12\x16\n" +
-	"\x06column\x18\x05 \x01(\tR\x06column\"\xa6\x04\n" +
+	"\x06column\x18\x05 \x01(\tR\x06column\"\xbc\x04\n" +
 	"\x05Nodes\x12\x14\n" +
 	"\x05texts\x18\x01 \x03(\tR\x05texts\x12\x10\n" +
 	"\x03ids\x18\x02 \x01(\fR\x03ids\x12\x12\n" +
@@ -4127,7 +4135,8 @@ const file_region_proto_rawDesc = "" +
 	"\tin_schema\x18\x10 \x03(\bR\binSchema\x12\x18\n" +
 	"\aupdated\x18\x11 \x03(\x12R\aupdated\x12\x18\n" +
 	"\adeleted\x18\x12 \x03(\x12R\adeleted\x12:\n" +
-	"\adetails\x18\x13 \x03(\v2 .headwater.region.v1.NodeDetailsR\adetails\"\xb0\x05\n" +
+	"\adetails\x18\x13 \x03(\v2 .headwater.region.v1.NodeDetailsR\adetails\x12\x14\n" +
+	"\x05stamp\x18\x14 \x03(\x04R\x05stamp\"\xb0\x05\n" +
 	"\vNodeDetails\x12\x12\n" +
 	"\x04node\x18\x01 \x01(\rR\x04node\x12 \n" +
 	"\vdescription\x18\x02 \x01(\tR\vdescription\x12\x16\n" +
