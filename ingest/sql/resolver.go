@@ -141,7 +141,7 @@ func newResolver(a *Analysis, o Options) *resolver {
 	r := &resolver{
 		byName: make(map[string]int32, 8),
 		tables: make([]*Table, 1, 8), infos: make([]tableInfo, 1, 8),
-		baseColumns: make([]baseColumn, 0, 16), columns: make([]column, 0, 32), nodes: make([]planNode, 0, 16),
+		baseColumns: make([]baseColumn, 0, 16), columns: make([]column, 0, 16), nodes: make([]planNode, 0, 8),
 	}
 	r.infos[unknownTable].loaded = true
 	if o.Definitions {

@@ -77,28 +77,17 @@ func compose(role, k Kind) Kind {
 }
 
 // An arena allocates small slices from larger ones, which makes many small sets cheap.
-type arena[T any] struct{ free []T }
+type arena[T any] struct {
+	free  []T
+	block int // the size of the last block; most scripts are short
+}
 
 // store returns a copy of s. The copy has no spare capacity.
 func (a *arena[T]) store(s []T) []T {
-	n := len(s)
-	if n == 0 {
+	if len(s) == 0 {
 		return nil
 	}
-	if n > len(a.free) {
-		if n >= 256 {
-			return slices.Clone(s)
-		}
-		size := 32
-		if cap(a.free) > 0 || a.free != nil {
-			size = 256
-		}
-		a.free = make([]T, max(size, n))
-	}
-	k := a.free[:n:n]
-	copy(k, s)
-	a.free = a.free[n:]
-	return k
+	return append(a.reserve(len(s)), s...)
 }
 
 // reserve returns an empty slice with capacity n.
@@ -107,7 +96,8 @@ func (a *arena[T]) reserve(n int) []T {
 		return make([]T, 0, n)
 	}
 	if n > len(a.free) {
-		a.free = make([]T, 256)
+		a.block = max(n, min(256, 32+2*a.block))
+		a.free = make([]T, a.block)
 	}
 	k := a.free[:0:n]
 	a.free = a.free[n:]

@@ -323,7 +323,16 @@ func oneLine(text string, limit int) string {
 		}
 	}
 	if !clean {
-		text = strings.Join(strings.Fields(text), " ")
+		var line strings.Builder
+		for word := range strings.FieldsSeq(text) {
+			if line.Len() > 0 {
+				line.WriteByte(' ')
+			}
+			if line.WriteString(word); line.Len() > limit {
+				break
+			}
+		}
+		text = line.String()
 	}
 	if len(text) > limit {
 		for limit > 0 && text[limit]&0xc0 == 0x80 {

@@ -2,11 +2,11 @@ package api
 
 import (
 	"slices"
-	"sync"
 	"weak"
 
 	"headwater/graph"
 	"headwater/graph/walk"
+	"headwater/internal/memory"
 )
 
 // contentDetails are the details of the flows in the content of a contribution that the topology of the graph does not
@@ -103,54 +103,28 @@ func eachAlias(edge *walk.Edge, fromAliases, toAliases []graph.ID, f func(flowEn
 	}
 }
 
-// A detailsCache caches contentDetails, since computing them hashes every name in a content. The key is the address of
-// the content, because views share the contents that did not change. The weak pointer neither keeps a content in memory
-// nor equals that of a later content at the same address.
-//
-// The cache has two generations: entries that are used move to the current one, and when it is full it replaces the
-// previous one.
+// A detailsCache caches the details of edges that are expensive to compute.
 type detailsCache struct {
-	mu                sync.Mutex // guards the rest
-	current, previous map[weak.Pointer[graph.Content]]*contentDetails
-	size              int // of current: entries and details
+	// The key of contents is an address, because views share the contents that did not change. The weak pointer neither
+	// keeps a content in memory nor equals that of a later content at the same address.
+	contents memory.Cache[weak.Pointer[graph.Content], *contentDetails]
+	// The key of operators is contributor.scriptKey.
+	operators memory.Cache[uint64, tracedFlows]
 }
-
-// maxCachedDetails is the maximum size of a generation.
-const maxCachedDetails = 1 << 16
 
 // get returns the details in a content, or nil if it has none.
 func (c *detailsCache) get(content *graph.Content) *contentDetails {
 	key := weak.Make(content)
-	d, ok := c.lookup(key)
-	if !ok {
-		d = newContentDetails(content)
-		c.mu.Lock()
-		defer c.mu.Unlock()
-		c.putLocked(key, d)
-	}
-	return d
-}
-
-func (c *detailsCache) lookup(key weak.Pointer[graph.Content]) (*contentDetails, bool) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if d, ok := c.current[key]; ok {
-		return d, true
-	}
-	d, ok := c.previous[key]
+	d, ok := c.contents.Get(key)
 	if ok {
-		c.putLocked(key, d)
+		return d
 	}
-	return d, ok
-}
-
-func (c *detailsCache) putLocked(key weak.Pointer[graph.Content], d *contentDetails) {
-	if c.size >= maxCachedDetails || c.current == nil {
-		c.current, c.previous, c.size = map[weak.Pointer[graph.Content]]*contentDetails{}, c.current, 0
+	size := 0
+	if d = newContentDetails(content); d != nil {
+		for _, detail := range d.all {
+			size += 150 + len(detail.expression)
+		}
 	}
-	c.current[key] = d
-	c.size++
-	if d != nil {
-		c.size += len(d.all)
-	}
+	c.contents.Put(memory.Expressions, key, d, size)
+	return d
 }

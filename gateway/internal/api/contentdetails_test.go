@@ -2,7 +2,6 @@ package api
 
 import (
 	"fmt"
-	"runtime"
 	"testing"
 	"weak"
 
@@ -44,31 +43,7 @@ func TestDetailsCacheComputesOnce(t *testing.T) {
 			t.Error("a content without details has some")
 		}
 	}
-	if _, ok := cache.lookup(weak.Make(without)); !ok {
+	if _, ok := cache.contents.Get(weak.Make(without)); !ok {
 		t.Error("a content without details is not cached")
 	}
-}
-
-func TestDetailsCacheEvictsUnusedEntries(t *testing.T) {
-	var cache detailsCache
-	used, unused := contentWithExpressions("used"), contentWithExpressions("unused")
-	cache.get(used)
-	cache.get(unused)
-	var others []*graph.Content // in use, so that all have different addresses
-	for range 4 * maxCachedDetails {
-		c := &graph.Content{}
-		others = append(others, c)
-		cache.get(c)
-		cache.get(used)
-	}
-	if _, ok := cache.lookup(weak.Make(used)); !ok {
-		t.Error("an entry in use was evicted")
-	}
-	if _, ok := cache.lookup(weak.Make(unused)); ok {
-		t.Error("an unused entry was not evicted")
-	}
-	if n := len(cache.current) + len(cache.previous); n > 2*maxCachedDetails+2 {
-		t.Errorf("the cache has %d entries", n)
-	}
-	runtime.KeepAlive(others)
 }

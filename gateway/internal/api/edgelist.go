@@ -9,7 +9,6 @@ import (
 	"headwater/graph/plan"
 	"headwater/graph/view"
 	"headwater/graph/walk"
-	"headwater/ingest/derive"
 	"headwater/internal/jobstate"
 )
 
@@ -44,7 +43,7 @@ type flowSource struct {
 	customKinds []string // the producer's own names for graph.Other
 	expression  string
 	// planOperators are those in the plan of the SQL that the flow was derived from. They are nil if there is none.
-	planOperators []derive.Operator
+	planOperators []*Operator
 }
 
 // Process implements the GraphQL field FlowSource.process.
@@ -69,11 +68,7 @@ func (f *flowSource) Operators() []*Operator {
 	if len(f.planOperators) == 0 {
 		return kindSetOf(f.kinds).operators
 	}
-	var operators []*Operator
-	for _, o := range f.planOperators {
-		operators = append(operators, &Operator{Kind: o.Kind, Snippet: optional(o.Snippet)})
-	}
-	return operators
+	return f.planOperators
 }
 
 // operators returns the kinds, and whether Operators depends on nothing else.
@@ -102,7 +97,8 @@ type contributor struct {
 	// flows are the sources whose details have to be loaded.
 	flows []*flowSource
 	// script is the one that the flows were derived from, if they were.
-	script script
+	script  script
+	content *graph.Content
 }
 
 // An edgeList has the edges of an answer with the selected details.
@@ -182,7 +178,7 @@ func (e *edgeList) loadSources(ctx context.Context) ([]view.Gap, error) {
 		key := v.Record.Key()
 		if c := e.contributors[key]; c != nil && v.Content != nil {
 			c.provisional, c.declaration, c.since = v.Provisional, declarationOf(&v), Time(v.From)
-			c.authority = cmp.Or(c.authority, authorityOf(&v))
+			c.content, c.authority = v.Content, cmp.Or(c.authority, authorityOf(&v))
 			if e.expressions || e.customKinds {
 				e.addDetails(c, e.session.details.get(v.Content))
 			}
@@ -301,27 +297,6 @@ func (e *edgeList) addDetails(c *contributor, details *contentDetails) {
 			}
 		}
 	}
-}
-
-// loadOperators sets the operators of flows that were derived from SQL.
-func (e *edgeList) loadOperators(ctx context.Context) (gaps []view.Gap, err error) {
-	for _, c := range e.contributors {
-		trace, more, err := e.session.analyze(ctx, e.view, c.script)
-		if err != nil {
-			return nil, err
-		}
-		if gaps = append(gaps, more...); trace == nil {
-			continue
-		}
-		for _, f := range c.flows {
-			from, to := e.endAliases(f.edge)
-			eachAlias(f.edge, from, to, func(ends flowEnds) bool {
-				f.planOperators = trace.Passed(ends.from, ends.to)
-				return f.planOperators == nil
-			})
-		}
-	}
-	return gaps, nil
 }
 
 // all yields the edges. Each is valid until the next one.

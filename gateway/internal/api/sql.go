@@ -86,7 +86,7 @@ func onlyRegion(marks map[string]graph.Mark) string {
 
 // analyze analyses a script. It returns nil if x has no SQL that the client may see, or if Options.SQL is nil.
 func (s *session) analyze(ctx context.Context, v view.View, x script) (*derive.Trace, []view.Gap, error) {
-	if s.options.SQL == nil || x.content == nil || x.content.SQL == "" || x.content.SQL == graph.Withheld {
+	if s.options.SQL == nil || !x.hasSQL() {
 		return nil, nil, nil
 	}
 	derived := new(graph.Content) // nothing is derived from SQL that has no tables, or only unknown ones
@@ -100,12 +100,25 @@ func (s *session) analyze(ctx context.Context, v view.View, x script) (*derive.T
 		return nil, nil, err
 	}
 	schemas := schemaReader{ctx: ctx, view: v, gaps: gaps}
-	trace := s.options.SQL.TraceContext(ctx, x.subject, x.content, derived, schemas.columns)
-	if trace.Analysis().TimedOut {
-		return nil, nil, &clientError{code: codeTimeout, message: "the analysis of the SQL of " + truncate(x.subject.Name) +
-			" ran out of time, or exceeds a limit on its columns or flows"}
+	trace, err := s.trace(ctx, x, derived, schemas.columns)
+	if err != nil {
+		return nil, nil, err
 	}
 	return trace, schemas.gaps, schemas.err
+}
+
+func (x script) hasSQL() bool {
+	return x.content != nil && x.content.SQL != "" && x.content.SQL != graph.Withheld
+}
+
+// trace analyzes a script, given what was derived from it.
+func (s *session) trace(ctx context.Context, x script, derived *graph.Content, columns derive.Columns) (*derive.Trace, error) {
+	trace := s.options.SQL.TraceContext(ctx, x.subject, x.content, derived, columns)
+	if trace.Analysis().TimedOut {
+		return nil, &clientError{code: codeTimeout, message: "the analysis of the SQL of " + truncate(x.subject.Name) +
+			" ran out of time, or exceeds a limit on its columns or flows"}
+	}
+	return trace, nil
 }
 
 // A schemaReader reads the schemas of tables from a view. It collects gaps and keeps the first error.
