@@ -272,6 +272,13 @@ func (n *Node) planBatch(ctx context.Context, w *pendingWrite, entries []log.Ent
 	if err := plan.LoadFor(ctx, n.store, w.state, all...); err != nil && !reconcile.IsDamaged(err) {
 		return b, err
 	}
+	if !w.throttled {
+		n.derivations.ahead = n.startLookahead(ctx, w.state, entries)
+	}
+	defer func() {
+		n.derivations.ahead.stop()
+		n.derivations.ahead = nil
+	}()
 	planned := 0
 	add := func(p plan.Planned) {
 		b.Add(p)
@@ -281,6 +288,7 @@ func (n *Node) planBatch(ctx context.Context, w *pendingWrite, entries []log.Ent
 	for i, flows := 0, 0; i < len(entries) && flows < batchFlows; i++ {
 		e := &entries[i]
 		n.derivations.cause = causes[i]
+		n.derivations.ahead.advance(e.Offset)
 		before, changes := b.Mark.Revision, len(b.Changes)
 		if forgets(*e) {
 			if b.Expired, err = n.planForget(ctx, w.state, e.Deltas, add); err != nil {

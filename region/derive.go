@@ -33,8 +33,13 @@ type derivations struct {
 	// sources are the data stores that derived lineage has depended on since the node started. Earlier ones are found
 	// in the store.
 	sources map[graph.ID]bool
-	// changedSchemas are data stores whose schema changes in a batch that has not been written yet.
+	// changedSchemas are data stores whose schema changes in a batch that has not been written yet, in a way that
+	// schemas does not cover.
 	changedSchemas map[graph.ID]bool
+	// consulted are the data stores whose columns such a batch has read.
+	consulted map[graph.ID]bool
+	// subjects has the names of the jobs that such a batch has scheduled to be derived again, by derived contribution.
+	subjects map[graph.Key]graph.Name
 	// newNames has the last parts of the names of data stores that a batch adds which has not been written yet.
 	newNames map[string]bool
 	// newTables are the tables that such a batch adds and that may have two names (see joinDefaultSchemas).
@@ -44,8 +49,10 @@ type derivations struct {
 	// cause is that of the entry which is being planned; see package reconcile.
 	cause uint64
 	view  view.View // view shows what has been written; it is opened when needed.
-	// columns caches schemas read from view.
-	columns map[graph.ID][]string
+	// schemas has those of view, with what the planned batches add. It is nil while view is.
+	schemas *plannedSchemas
+	// ahead analyzes the SQL of the batch that is being planned. It may be nil.
+	ahead *lookahead
 	// histories caches past schemas, written the contributions that they were read from, and ids the IDs of the names in these.
 	histories map[graph.ID][]pastSchema
 	written   *plan.State
@@ -65,7 +72,8 @@ func (d *derivations) schedule(task graph.Delta) {
 
 func (d *derivations) init() {
 	if d.sources == nil {
-		d.sources, d.changedSchemas, d.columns = map[graph.ID]bool{}, map[graph.ID]bool{}, map[graph.ID][]string{}
+		d.sources, d.changedSchemas = map[graph.ID]bool{}, map[graph.ID]bool{}
+		d.consulted, d.subjects = map[graph.ID]bool{}, map[graph.Key]graph.Name{}
 		d.newNames, d.newTables, d.histories = map[string]bool{}, map[graph.ID]bool{}, map[graph.ID][]pastSchema{}
 	}
 }
@@ -73,6 +81,8 @@ func (d *derivations) init() {
 // batchesWritten resets what was only valid until all batches were written.
 func (d *derivations) batchesWritten() error {
 	clear(d.changedSchemas)
+	clear(d.consulted)
+	clear(d.subjects)
 	clear(d.newNames)
 	clear(d.newTables)
 	return d.release()
@@ -83,8 +93,7 @@ func (d *derivations) release() (err error) {
 	if d.view != nil {
 		err = d.view.Close()
 	}
-	d.view, d.written, d.ids = nil, nil, graph.IDCache{}
-	clear(d.columns)
+	d.view, d.schemas, d.written, d.ids = nil, nil, nil, graph.IDCache{}
 	clear(d.histories)
 	return err
 }
@@ -182,11 +191,16 @@ func (n *Node) deriveContent(ctx context.Context, d *graph.Delta, content *graph
 	x.init()
 	var failed error
 	fresh := !x.active // nothing was tracked before the first derivation
+	var usesUnwritten, hasSought bool
 	over := func(name graph.Name) (graph.ID, error) {
-		id := name.ID()
+		id := x.ids.ID(name)
 		node, err := n.resolve(ctx, id)
 		x.sources[id], x.sources[node] = true, true
 		fresh = fresh || x.changedSchemas[id] || x.changedSchemas[node]
+		if err == nil && x.schemas.isAdded(node) {
+			// Past schemas are read from the store.
+			usesUnwritten, fresh = true, fresh || x.clock.mayHaveChanged(node, m.seenAt()) || x.clock.mayHaveChanged(id, m.seenAt())
+		}
 		return node, err
 	}
 	defer func() {
@@ -196,7 +210,8 @@ func (n *Node) deriveContent(ctx context.Context, d *graph.Delta, content *graph
 		}
 	}()
 	find := func(table []string) (graph.Name, bool) {
-		if _, err := n.resolve(ctx, d.Subject.ID()); err != nil { // opens the view
+		hasSought = true
+		if err := n.openView(ctx); err != nil {
 			failed = errors.Join(failed, err)
 			return graph.Name{}, false
 		}
@@ -204,7 +219,7 @@ func (n *Node) deriveContent(ctx context.Context, d *graph.Delta, content *graph
 		failed = errors.Join(failed, err)
 		return name, ok
 	}
-	derived, unresolved = n.deriveFolded(d.Subject, content, func(name graph.Name) ([]string, bool) {
+	columns := func(name graph.Name) ([]string, bool) {
 		if i := slices.IndexFunc(bindings, func(b graph.Binding) bool { return b.Name == name }); i >= 0 {
 			name = cmp.Or(bindings[i].To, name)
 		}
@@ -213,6 +228,7 @@ func (n *Node) deriveContent(ctx context.Context, d *graph.Delta, content *graph
 			failed = errors.Join(failed, err)
 			return nil, false
 		}
+		x.consulted[id] = true
 		columns, until, err := n.columnsAt(ctx, name, id, m.seenAt())
 		if err != nil {
 			failed = errors.Join(failed, err)
@@ -220,7 +236,12 @@ func (n *Node) deriveContent(ctx context.Context, d *graph.Delta, content *graph
 		}
 		m.until = min(m.until, until)
 		return columns, len(columns) > 0
-	}, find)
+	}
+	if early := x.ahead.take(d, content, columns); early != nil {
+		derived, unresolved, hasSought = early.derived, early.unresolved, early.hasSought
+	} else {
+		derived, unresolved = n.deriveFolded(d.Subject, content, columns, find)
+	}
 	if failed != nil {
 		return nil, nil, fmt.Errorf("read schemas: %w", failed)
 	}
@@ -237,13 +258,17 @@ func (n *Node) deriveContent(ctx context.Context, d *graph.Delta, content *graph
 		}
 		for _, list := range [...][]graph.Dataset{derived.Reads, derived.Writes} {
 			for i := range list {
-				if _, err := over(list[i].Name); err != nil {
+				node, err := over(list[i].Name)
+				if err != nil {
 					return nil, nil, err
+				}
+				if hasSought {
+					x.consulted[node] = true
 				}
 			}
 		}
 	}
-	if fresh && derived != nil {
+	if (fresh || usesUnwritten && hasSought) && derived != nil { // a search finds only what is written
 		x.schedule(graph.Delta{Subject: d.Subject, Origin: d.Origin, Task: graph.Rederive, Time: m.from})
 	}
 	return derived, unresolved, nil

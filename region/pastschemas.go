@@ -46,7 +46,7 @@ func (c *schemaClock) mayHaveChanged(id graph.ID, after int64) bool {
 // ownColumnsAt is columnsAt for what has been reported to this region.
 func (n *Node) ownColumnsAt(ctx context.Context, name graph.Name, id graph.ID, at int64) (columns []string, until int64, err error) {
 	x := &n.derivations
-	if x.clock.mayHaveChanged(id, at) || x.clock.mayHaveChanged(name.ID(), at) {
+	if x.clock.mayHaveChanged(id, at) || x.clock.mayHaveChanged(x.ids.ID(name), at) {
 		history, ok := x.histories[id]
 		if !ok {
 			if history, err = n.schemaHistory(ctx, id); err != nil {
@@ -60,11 +60,7 @@ func (n *Node) ownColumnsAt(ctx context.Context, name graph.Name, id graph.ID, a
 			}
 		}
 	}
-	columns, ok := x.columns[id]
-	if !ok {
-		columns, _, err = view.KnownColumns(ctx, x.view, name)
-		x.columns[id] = columns
-	}
+	columns, err = x.schemas.columnsOf(ctx, x.view, name, id)
 	return columns, plan.Forever, err
 }
 

@@ -19,12 +19,9 @@ import (
 func (n *Node) trackSchemas(ctx context.Context, s *plan.State, d *graph.Delta, c *plan.Change) error {
 	x := &n.derivations
 	x.init()
-	var changed []graph.ID
-	for i := range c.Facts {
-		e := &c.Facts[i]
-		if e.Node.Kind() == graph.DataStoreKind && !samePaths(e.OldFacts, e.Facts) {
-			changed = append(changed, e.Node)
-		}
+	changed, covered, err := n.noteSchemas(ctx, c)
+	if err != nil {
+		return err
 	}
 	from, late := changedSince(s, d)
 	if late && c.History {
@@ -52,8 +49,10 @@ func (n *Node) trackSchemas(ctx context.Context, s *plan.State, d *graph.Delta, 
 			}
 		}
 	}
-	for _, id := range graph.SortedSet(changed) {
+	for _, id := range changed {
 		x.changedSchemas[id] = true
+	}
+	for _, id := range graph.SortedSet(append(changed, covered...)) {
 		if !x.active {
 			x.clock.others = max(x.clock.others, from)
 			continue
@@ -62,9 +61,12 @@ func (n *Node) trackSchemas(ctx context.Context, s *plan.State, d *graph.Delta, 
 		if err != nil {
 			return err
 		}
-		x.changedSchemas[node] = true
+		if x.changedSchemas[id] {
+			x.changedSchemas[node] = true
+		}
 		x.clock.note(node, from)
-		used := x.sources[id] || x.sources[node]
+		// A statement that creates a table need not be derived again for the columns that it has just given it.
+		used := x.consulted[node] || x.changedSchemas[node] && (x.sources[id] || x.sources[node])
 		if !used {
 			users, err := n.dependents(ctx, x.view, id, 1)
 			if err != nil {
@@ -77,6 +79,34 @@ func (n *Node) trackSchemas(ctx context.Context, s *plan.State, d *graph.Delta, 
 		}
 	}
 	return nil
+}
+
+// noteSchemas returns the data stores whose columns a change alters: those that plannedSchemas covers, and the others.
+func (n *Node) noteSchemas(ctx context.Context, c *plan.Change) (others, covered []graph.ID, err error) {
+	x := &n.derivations
+	for i := range c.Facts {
+		e := &c.Facts[i]
+		if e.Node.Kind() != graph.DataStoreKind || !hasColumns(e.OldFacts) && !hasColumns(e.Facts) {
+			continue
+		}
+		isCovered := false
+		if x.active {
+			node, err := n.resolve(ctx, e.Node)
+			if err != nil {
+				return nil, nil, err
+			}
+			// Even with the same columns, the report may now outrank one that was added.
+			if isCovered = x.schemas.note(x.view, node, c.Key, e); !isCovered && x.schemas.isAdded(node) {
+				x.changedSchemas[node] = true
+			}
+		}
+		if isCovered {
+			covered = append(covered, e.Node)
+		} else if !samePaths(e.OldFacts, e.Facts) {
+			others = append(others, e.Node)
+		}
+	}
+	return others, covered, nil
 }
 
 // describedAround returns the data stores whose columns d's subject reports at a time or just before it. A late report changes
@@ -119,14 +149,22 @@ func samePaths(a, b *graph.Facts) bool {
 }
 
 func (n *Node) resolve(ctx context.Context, id graph.ID) (graph.ID, error) {
-	if n.derivations.view == nil {
-		v, err := n.store.View(ctx, view.At{})
-		if err != nil {
-			return id, err
-		}
-		n.derivations.view = v
+	if err := n.openView(ctx); err != nil {
+		return id, err
 	}
 	return n.derivations.view.Resolve(ctx, id)
+}
+
+// openView opens derivations.view, unless it is open.
+func (n *Node) openView(ctx context.Context) error {
+	if n.derivations.view != nil {
+		return nil
+	}
+	v, err := n.store.View(ctx, view.At{})
+	if err == nil {
+		n.derivations.view, n.derivations.schemas = v, newPlannedSchemas()
+	}
+	return err
 }
 
 // errStop ends an iteration.
@@ -204,22 +242,25 @@ func (n *Node) rederive(ctx context.Context, s *plan.State, d *graph.Delta, plan
 
 // scheduleRederive schedules a Rederive task for each contribution from which keys were derived.
 func (n *Node) scheduleRederive(ctx context.Context, v view.View, keys []graph.Key, from int64) error {
-	origins := map[graph.ID][]string{}
-	var subjects []graph.ID
+	x := &n.derivations
+	x.init()
+	var unnamed []graph.ID
 	for _, k := range keys {
-		if origins[k.Subject] == nil {
-			subjects = append(subjects, k.Subject)
+		if x.subjects[k].IsZero() {
+			unnamed = append(unnamed, k.Subject)
 		}
-		origin, _ := graph.SourceOrigin(k.Origin)
-		origins[k.Subject] = append(origins[k.Subject], origin)
 	}
-	_, err := v.Contributions(ctx, subjects, func(content plan.Version) error {
+	_, err := v.Contributions(ctx, slices.Compact(unnamed), func(content plan.Version) error {
 		r := &content.Record
-		if slices.Contains(origins[r.Subject.ID()], r.Origin) {
-			n.derivations.schedule(graph.Delta{Subject: r.Subject, Origin: r.Origin, Task: graph.Rederive, Time: from})
-		}
+		x.subjects[graph.Key{Subject: x.ids.ID(r.Subject), Origin: graph.DerivedOrigin(r.Origin)}] = r.Subject
 		return nil
 	})
+	for _, k := range keys {
+		if subject, ok := x.subjects[k]; ok {
+			origin, _ := graph.SourceOrigin(k.Origin)
+			x.schedule(graph.Delta{Subject: subject, Origin: origin, Task: graph.Rederive, Time: from})
+		}
+	}
 	return err
 }
 
