@@ -45,7 +45,8 @@ func buildCommand(ctx context.Context, source, binary string) (err error) {
 	text := strings.Replace(probeSource, "\npackage probe", "\npackage main", 1)
 	err = errors.Join(err, os.WriteFile(probe, []byte(text), 0o600), os.WriteFile(overlay, added, 0o600))
 	if err == nil {
-		_, err = output(ctx, source, "go", "build", "-buildvcs=false", "-overlay", overlay, "-o", binary, "./cmd/headwater")
+		_, err = output(ctx, source,
+			"go", "build", "-buildvcs=false", "-overlay", overlay, "-o", binary, "./cmd/headwater")
 	}
 	return err
 }

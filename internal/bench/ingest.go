@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"errors"
+	"fmt"
 	"os"
 	"runtime"
 	"slices"
@@ -68,8 +69,8 @@ func (r *suite) intakePlatform(run int) *synthetic.Platform {
 
 // serveEmpty calls f with a server whose data is deleted afterwards.
 func (r *suite) serveEmpty(ctx context.Context, f func(*process) error) error {
-	dir := r.path("empty")
-	return errors.Join(os.RemoveAll(dir), r.serve(ctx, dir, f), os.RemoveAll(dir))
+	dir := r.path(fmt.Sprint("empty-", os.Getpid()))
+	return errors.Join(r.serve(ctx, dir, f), os.RemoveAll(dir))
 }
 
 // An intake collects the results of sending one kind of events.

@@ -4,23 +4,37 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"maps"
 	"os"
 	"path/filepath"
 	"slices"
 
 	"github.com/cockroachdb/pebble/v2"
+
+	"headwater/graph/pebble/disk"
 )
 
-// storage measures what events with SQL leave on disk, and what repeating them adds.
+// storage measures what events leave on disk, and what repeating them adds.
 func (r *suite) storage(ctx context.Context) (err error) {
-	dir := r.path("storage")
-	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
-	err = r.withServer(ctx, dir, func(s *benchServer, c *client) (err error) {
+	p, plain, withSQL := r.intakePlatform(0), r.path("storage"), r.path("storage-sql")
+	defer func() { err = errors.Join(err, os.RemoveAll(plain), os.RemoveAll(withSQL)) }()
+	err = errors.Join(
+		r.sendTwice(ctx, plain, "events", func(run int) [][]byte { return bodies(p, run, eventsPerBody, nil) }),
+		r.sendTwice(ctx, withSQL, "events with SQL", func(run int) [][]byte { return sqlBodies(p, run) }))
+	if err != nil {
+		return err
+	}
+	return errors.Join(r.countKeys(withSQL, "graph"), r.countKeys(withSQL, "log"))
+}
+
+// sendTwice sends two runs of each task to a new server, and reports what the second one costs.
+func (r *suite) sendTwice(ctx context.Context, dir, what string, bodiesOf func(run int) [][]byte) error {
+	return r.withServer(ctx, dir, func(s *benchServer, c *client) (err error) {
 		var states [2]storeState
 		var syncs [2]uint64
 		for run := range states {
-			if _, _, err := r.sendAll(ctx, s, c, sqlBodies(r.intakePlatform(0), run), eventSenders); err != nil {
+			if _, _, err := r.sendAll(ctx, s, c, bodiesOf(run), eventSenders); err != nil {
 				return err
 			}
 			s.Settle()
@@ -29,23 +43,21 @@ func (r *suite) storage(ctx context.Context) (err error) {
 			}
 			syncs[run] = s.Syncs()
 		}
-		if states[0].revision != states[1].revision {
-			return fmt.Errorf("unchanged events changed the revision from %d to %d", states[0].revision, states[1].revision)
+		before, after := states[0], states[1]
+		if before.revision != after.revision {
+			return fmt.Errorf("unchanged events changed the revision from %d to %d", before.revision, after.revision)
 		}
-		perSync, growth := float64(r.Tasks)/float64(syncs[1]-syncs[0]), float64(states[1].bytes)/float64(states[0].bytes)
-		r.check(perSync >= 50, "at least 50", "unchanged events per fsync: %.0f", perSync)
-		r.check(growth <= 1.15, "at most 1.15", "store size after unchanged events: %.2f times the size before", growth)
+		perSync, growth := float64(r.Tasks)/float64(syncs[1]-syncs[0]), float64(after.bytes)/float64(before.bytes)
+		r.check(perSync >= 50, "at least 50", "unchanged %s per fsync: %.0f", what, perSync)
+		r.check(growth <= 1.15, "at most 1.15", "store size after unchanged %s: %.2f times the size before",
+			what, growth)
 		return nil
 	})
-	if err != nil {
-		return err
-	}
-	return errors.Join(r.countKeys(dir, "graph"), r.countKeys(dir, "log"))
 }
 
 // countKeys prints the uncompressed size of each key space in a closed database. A key's first byte names its space.
 func (r *suite) countKeys(dir, name string) (err error) {
-	db, err := pebble.Open(filepath.Join(dir, name), &pebble.Options{ReadOnly: true})
+	db, err := disk.Open(filepath.Join(dir, name), &pebble.Options{ReadOnly: true}, slog.New(slog.DiscardHandler))
 	if err != nil {
 		return err
 	}
@@ -61,7 +73,8 @@ func (r *suite) countKeys(dir, name string) (err error) {
 	}
 	for _, space := range slices.Sorted(maps.Keys(keys)) {
 		if perJob := size[space] / r.Tasks; perJob > 0 {
-			r.report("%s, key space %q, per job: %.1f keys, %d bytes", name, space, float64(keys[space])/float64(r.Tasks), perJob)
+			r.report("%s, key space %q, per job: %.1f keys, %d bytes",
+				name, space, float64(keys[space])/float64(r.Tasks), perJob)
 		}
 	}
 	return it.Close()

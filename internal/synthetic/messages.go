@@ -35,7 +35,9 @@ func Messages(t Task) (all [][]byte) {
 			"namespace": "repository", "id": "sql/" + t.Name + ".sql", "type": "sql", "sql": t.SQL(), "dialect": "hive",
 			"owner": fmt.Sprint("team-", t.Index%40), "database": object{"namespace": namespace},
 		}},
-		{"query": object{"namespace": namespace, "user": "etl", "session": t.Run, "time": t.Start, "statement": t.SQL()}},
+		{"query": object{
+			"namespace": namespace, "user": "etl", "session": t.Run, "time": t.Start, "statement": t.SQL(),
+		}},
 	} {
 		text, _ := json.Marshal(message) // it has only strings and a time
 		all = append(all, text)
@@ -73,7 +75,8 @@ func (t Task) SQL() string {
 			filter = "\nwhere " + column(key) + " is not null"
 		case key.Input > 0:
 			first := TaskSource{Column: t.Inputs[0].Columns[0]}
-			sql += fmt.Sprintf("\njoin %s t%d on %s = %s", t.Inputs[key.Input].Name, key.Input, column(key), column(first))
+			sql += fmt.Sprintf("\njoin %s t%d on %s = %s",
+				t.Inputs[key.Input].Name, key.Input, column(key), column(first))
 		}
 	}
 	return sql + filter
