@@ -19,6 +19,20 @@ func TestACatalogEndsTheDoubtAboutAColumnList(t *testing.T) {
 	})
 }
 
+func TestACatalogDoesNotEndTheDoubtAboutASecondScript(t *testing.T) {
+	t.Parallel()
+	forEachDeployment(t, func(t *testing.T, c *policyCluster) {
+		c.sendFolder("eu", map[string]string{"night.sh": `#!/bin/sh
+			mysql -h db -D raw -e "insert into mart.long_sums (total) select id from trips where id > 0"
+			mysql -h db -D mart -e "insert into sums select id from raw.trips"`})
+		for table, column := range map[string]string{"raw.trips": "id", "mart.long_sums": "total", "mart.sums": "n"} {
+			c.sendEvent("eu", fmt.Sprintf(`{"dataStore": {"namespace": "mysql://db:3306", "name": %q,
+				"reporter": "catalog", "columns": [{"name": %q}]}}`, table, column))
+		}
+		c.wantCertain(false, "down raw.trips#id")
+	})
+}
+
 func TestEditingWhatCannotBeRenderedIsANewVersion(t *testing.T) {
 	t.Parallel()
 	forEachDeployment(t, func(t *testing.T, c *policyCluster) {

@@ -95,10 +95,13 @@ func (f *finder) isConfirmed(ctx context.Context, h *hit, versions []plan.Versio
 	}), nil
 }
 
-// hasAllColumnLists reports whether database catalogs list every table of a job.
+// hasAllColumnLists reports whether database catalogs list every table of a job, and its lineage follows them.
 func (f *finder) hasAllColumnLists(ctx context.Context, versions []plan.Version) (bool, error) {
 	var stores []graph.ID
 	for _, v := range versions {
+		if !isDerived(&v) && v.Authority() == graph.ByDefinition && slices.ContainsFunc(v.Content.Writes, isFixed) {
+			return false, nil
+		}
 		for _, d := range slices.Concat(v.Content.Reads, v.Content.Writes) {
 			store, err := f.view.Resolve(ctx, d.Name.ID())
 			if err != nil {
@@ -110,6 +113,12 @@ func (f *finder) hasAllColumnLists(ctx context.Context, versions []plan.Version)
 	stores = graph.SortedSet(stores)
 	listed, err := f.listedByCatalogs(ctx, stores...)
 	return len(stores) > 0 && !slices.ContainsFunc(stores, func(id graph.ID) bool { return !listed[id] }), err
+}
+
+// isFixed reports whether an output has lineage from a scan, which the region does not derive again for new schemas.
+// That is so for all scripts of a job but one.
+func isFixed(w graph.Dataset) bool {
+	return w.Lineage != nil && !w.Lineage.BySQL && len(w.Lineage.Columns)+len(w.Lineage.Inputs) > 0
 }
 
 func isDerived(v *plan.Version) bool {
