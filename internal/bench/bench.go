@@ -83,7 +83,7 @@ var benchmarks = []benchmark{
 	{"scan", "time and memory until a folder of scripts can be queried", (*suite).scan},
 	{"programs", "the same for 5,000 files of Python, of which a tenth move data", (*suite).programs},
 	{"dbt", "a scan of 5,000 models beside dbt parse, and the impact of one file there", (*suite).dbt},
-	{"catalog", "time and memory until a catalog of 100,000 tables can be queried, and a second pull of it", (*suite).catalog},
+	{"catalog", "time and memory until a catalog of -tasks tables can be queried, and a second pull of it", (*suite).catalog},
 	{"querylog", "lines of a query log per second, until their lineage and usage can be queried", (*suite).queryLog},
 	{"doubts", "what doubts add to lineage, with 5,000 unread files", (*suite).doubts},
 	{"sources", "intake, lineage and impact if one source reports each job, and if three do (20 minutes)", (*suite).sources},

@@ -16,62 +16,106 @@ import (
 )
 
 // The shape of the catalog. Every tenth table is a view of the one before.
-const catalogSchemas, tablesInSchema, columnsInTable = 200, 500, 12
+const tablesInSchema, columnsInTable = 500, 12
 
-// catalog measures `headwater scan` of a simulated account of Snowflake that answers at once, and a second scan of it.
+// catalog measures `headwater scan` of a simulated Snowflake account that answers at once, and a second scan of it.
+// The account has as many tables as -tasks says, rounded down to whole schemas.
 func (r *suite) catalog(ctx context.Context) error {
-	data := r.path("catalog")
-	binary, err := r.program(ctx)
-	if err != nil {
-		return err
-	}
+	data, schemas := r.path("catalog"), r.Tasks/tablesInSchema
 	var statements atomic.Int64
 	account := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, request *http.Request) {
 		var body struct{ Statement string }
 		_ = json.NewDecoder(request.Body).Decode(&body) // another request gets no rows
 		statements.Add(1)
-		rows := catalogRows(body.Statement)
+		rows := catalogRows(body.Statement, schemas)
 		_ = json.NewEncoder(w).Encode(map[string]any{"statementHandle": "h", "data": rows, // the scan reports a failure
 			"resultSetMetaData": map[string]any{"numRows": len(rows), "rowType": []map[string]string{{"name": "name"}, {"name": "text"}}}})
 	}))
 	defer account.Close()
 
-	var seconds [2]float64
-	var revisions [2]string
-	var ofScan float64
-	ofServer, _, err := r.serving(ctx, []string{"--data", data}, func(c *client) error {
-		for i := range seconds {
-			scan := exec.CommandContext(ctx, binary, "scan", "--server", c.url, "snowflake://:token@acme-prod?history=0&endpoint="+account.URL)
-			var out bytes.Buffer
-			scan.Stdout, scan.Stderr = &out, &out
-			began := time.Now()
-			peak, err := runWatched(scan)
-			if err != nil || !strings.Contains(out.String(), fmt.Sprint(catalogSchemas*tablesInSchema*11/10, " tasks and data stores stored")) && i == 0 {
-				return fmt.Errorf("the scan is incomplete: %s", errors.Join(err, errors.New(out.String())))
-			}
-			seconds[i], ofScan = time.Since(began).Seconds(), max(ofScan, peak)
-			if revisions[i], err = settledRevision(ctx, c); err != nil {
-				return err
-			}
+	err := r.withProcess(ctx, []string{"--data", data}, func(p *process) error {
+		first, err := r.scanCatalog(ctx, "first scan", p, account.URL, schemas)
+		if err != nil {
+			return err
 		}
-		return nil
-	})
-	if err = errors.Join(err, os.RemoveAll(data)); err != nil {
+		second, err := r.scanCatalog(ctx, "unchanged scan", p, account.URL, schemas)
+		if err != nil {
+			return err
+		}
+		ofScan, ofServer := max(first.peak, second.peak), peakOf(p.cmd.Process)
+		r.check(first.seconds <= 120 && max(ofScan, ofServer) <= 1024, "120 s and 1 GiB",
+			"%d tables with %d columns each, by %d statements: %.0f s; %.0f MiB at the scan, %.0f MiB at the server",
+			schemas*tablesInSchema, columnsInTable, statements.Load()/2, first.seconds, ofScan, ofServer)
+		r.check(first.revision == second.revision, "no change", "a second scan: %.1f s; the graph goes from %s to %s",
+			second.seconds, first.revision, second.revision)
+		heap, err := r.liveHeap(ctx, "catalog", p)
+		r.report("the server's live heap afterwards: %.0f MiB", heap)
 		return err
-	}
-	r.check(seconds[0] <= 120 && max(ofScan, ofServer) <= 1024, "120 s and 1 GiB", "%d tables with %d columns each, by %d statements: %.0f s; %.0f MiB at the scan, %.0f MiB at the server",
-		catalogSchemas*tablesInSchema, columnsInTable, statements.Load()/2, seconds[0], ofScan, ofServer)
-	r.check(revisions[0] == revisions[1], "no change", "a second scan: %.0f s; the graph goes from %s to %s", seconds[1], revisions[0], revisions[1])
-	return nil
+	})
+	return errors.Join(err, os.RemoveAll(data))
 }
 
+// A catalogScan has the duration and the peak memory of the scan command, and the graph's revision after it.
+type catalogScan struct {
+	seconds, peak float64
+	revision      string
+}
+
+// scanCatalog scans an account and waits until the server has settled. It reports the usage and the answers.
+func (r *suite) scanCatalog(ctx context.Context, label string, p *process, account string, schemas int) (
+	s catalogScan, err error) {
+	tables, from := schemas*tablesInSchema, "snowflake://:token@acme-prod?history=0&endpoint="+account
+	scan := exec.CommandContext(ctx, p.cmd.Path, "scan", "--server", p.url, from)
+	var out bytes.Buffer
+	scan.Stdout, scan.Stderr = &out, &out
+	used, err := r.usageOf(ctx, label, func() (err error) {
+		began := time.Now()
+		s.peak, err = runWatched(scan)
+		s.seconds = time.Since(began).Seconds()
+		if err != nil || !strings.Contains(out.String(), fmt.Sprint(tables*11/10, " tasks and data stores stored")) {
+			return fmt.Errorf("the scan is incomplete: %w", errors.Join(err, errors.New(out.String())))
+		}
+		_, err = settle(ctx, p)
+		return err
+	}, p)
+	if err != nil {
+		return s, err
+	}
+	r.reportUsage(label+", a table at the server", used, tables)
+	r.report("%s: CPU %.1f s at the scan, %.1f s at the server; the server's peak so far is %.0f MiB", label,
+		(scan.ProcessState.UserTime() + scan.ProcessState.SystemTime()).Seconds(), used.processor.Seconds(),
+		peakOf(p.cmd.Process))
+
+	// The digest covers one view of each schema, with the table that it reads.
+	var answers []any
+	for i := range schemas {
+		var a struct {
+			Lineage map[string]any
+		}
+		view := fmt.Sprintf("DW.S%d.T%d", i, (10*i+9)%tablesInSchema)
+		if err := p.ask(ctx, catalogQuery, tableVariables("snowflake://acme-prod", view), &a); err != nil {
+			return s, err
+		}
+		s.revision = fmt.Sprint(a.Lineage["revision"])
+		delete(a.Lineage, "revision")
+		answers = append(answers, a.Lineage)
+	}
+	r.reportAnswers(label, answers)
+	return s, nil
+}
+
+const catalogQuery = `query($of: NodeRef!) { lineage(of: $of, direction: UPSTREAM, granularity: COLUMN) {
+	revision complete edges { from to }
+	nodes { node { id name ... on Column { path type ordinal dataStore { kind description owners deletedAt } } } }
+} }`
+
 // catalogRows returns those for a statement of the scan.
-func catalogRows(statement string) (rows [][]string) {
+func catalogRows(statement string, schemas int) (rows [][]string) {
 	switch {
 	case strings.HasPrefix(statement, "SHOW DATABASES"):
 		return [][]string{{"DW", ""}}
 	case strings.Contains(statement, ".schemata"):
-		for i := range catalogSchemas {
+		for i := range schemas {
 			rows = append(rows, []string{fmt.Sprint("S", i)})
 		}
 		return rows
@@ -90,24 +134,4 @@ func catalogRows(statement string) (rows [][]string) {
 		}
 	}
 	return rows
-}
-
-// settledRevision returns the revision of the graph, once that has stayed the same for some seconds.
-func settledRevision(ctx context.Context, c *client) (string, error) {
-	const rest = 3 * time.Second
-	body, err := requestBody(`{ lineage(of: {namespace: "snowflake://acme-prod", name: "DW.S0.T9"}, direction: UPSTREAM) { revision complete } }`, nil)
-	for last := "none"; err == nil; time.Sleep(rest) {
-		var raw bytes.Buffer
-		var answer struct {
-			Data struct{ Lineage struct{ Revision string } }
-		}
-		if err = c.post(ctx, "/graphql", body, &raw); err == nil {
-			err = errors.Join(checkAnswer(raw.Bytes()), json.Unmarshal(raw.Bytes(), &answer))
-		}
-		if answer.Data.Lineage.Revision == last {
-			return last, err
-		}
-		last = answer.Data.Lineage.Revision
-	}
-	return "", err
 }
