@@ -10,7 +10,9 @@ import (
 	"net/http/httptest"
 	"os"
 	"os/exec"
+	"regexp"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"time"
 )
@@ -18,18 +20,28 @@ import (
 // The shape of the catalog. Every tenth table is a view of the one before.
 const tablesInSchema, columnsInTable = 500, 12
 
+var schemaName = regexp.MustCompile(`\bS\d+\b`)
+
 // catalog measures `headwater scan` of a simulated Snowflake account that answers at once, and a second scan of it.
 // The account has as many tables as -tasks says, rounded down to whole schemas.
 func (r *suite) catalog(ctx context.Context) error {
 	data, schemas := r.path("catalog"), r.Tasks/tablesInSchema
 	var statements atomic.Int64
+	var responses sync.Map
 	account := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, request *http.Request) {
 		var body struct{ Statement string }
 		_ = json.NewDecoder(request.Body).Decode(&body) // another request gets no rows
 		statements.Add(1)
-		rows := catalogRows(body.Statement, schemas)
-		_ = json.NewEncoder(w).Encode(map[string]any{"statementHandle": "h", "data": rows, // the scan reports a failure
-			"resultSetMetaData": map[string]any{"numRows": len(rows), "rowType": []map[string]string{{"name": "name"}, {"name": "text"}}}})
+		// All schemas are alike. Encoding each response only once keeps the simulation out of the measured time.
+		kind := schemaName.ReplaceAllString(body.Statement, "")
+		response, ok := responses.Load(kind)
+		if !ok {
+			rows, columns := catalogRows(kind, schemas), []map[string]string{{"name": "name"}, {"name": "text"}}
+			response, _ = json.Marshal(map[string]any{"statementHandle": "h", "data": rows,
+				"resultSetMetaData": map[string]any{"numRows": len(rows), "rowType": columns}})
+			responses.Store(kind, response)
+		}
+		_, _ = w.Write(response.([]byte)) // the scan reports a failure
 	}))
 	defer account.Close()
 
