@@ -26,16 +26,14 @@ type listing struct {
 	ended chan struct{}
 }
 
-// BeginListing announces events that belong together, and that the caller appends in parts before it calls end. From
+// BeginListing announces events about some subjects, which the caller appends in parts before it calls end. From
 // the first change that they make until all are applied, answers have a doubt. If they change nothing, there is none.
 // Settle waits for the call of end.
-func (n *Node) BeginListing(events [][]graph.Delta) (end func()) {
-	l := &listing{subjects: make(map[graph.ID]bool, len(events)), end: math.MaxUint64}
+func (n *Node) BeginListing(subjects []graph.ID) (end func()) {
+	l := &listing{subjects: make(map[graph.ID]bool, len(subjects)), end: math.MaxUint64}
 	l.ended = make(chan struct{})
-	for _, deltas := range events {
-		for i := range deltas {
-			l.subjects[deltas[i].Subject.ID()] = true
-		}
+	for _, id := range subjects {
+		l.subjects[id] = true
 	}
 	all := &n.listings
 	all.mu.Lock()

@@ -265,7 +265,7 @@ func TestListingHasADoubtFromItsFirstChangeOn(t *testing.T) {
 	}{{"b", true}, {"b", false}, {"c", true}} {
 		first, second := job("first", 1, "s", "a"), job("second", 1, "s", c.second)
 		second.Run, second.Time = c.second, second.Time+int64(c.second[0])
-		end := r.node.BeginListing([][]graph.Delta{{first}, {second}})
+		end := r.node.BeginListing([]graph.ID{first.Subject.ID(), second.Subject.ID()})
 		r.wait(r.append(job("unrelated", int(c.second[0]), "s", c.second+"2")))
 		if isDoubted() {
 			t.Errorf("%v: there is a doubt before the first change", c)

@@ -76,9 +76,8 @@ func (n *Node) confirmations(ctx context.Context, deltas []*graph.Delta) (_ map[
 	for _, d := range deltas {
 		keys = append(keys, d.Key())
 	}
-	slices.SortFunc(keys, graph.Key.Compare)
-	stored := plan.NewState()
-	if err := n.store.Load(ctx, plan.Need{Contributions: slices.Compact(keys)}, stored); err != nil {
+	stored, err := n.loadRecords(ctx, keys)
+	if err != nil {
 		return nil, err
 	}
 	v, err := n.store.View(ctx, view.At{})
@@ -104,6 +103,13 @@ func (n *Node) confirmations(ctx context.Context, deltas []*graph.Delta) (_ map[
 	return confirming, n.removeNewlyObserved(ctx, confirming)
 }
 
+// loadRecords returns a state with the records of some contributions. It modifies keys.
+func (n *Node) loadRecords(ctx context.Context, keys []graph.Key) (*plan.State, error) {
+	slices.SortFunc(keys, graph.Key.Compare)
+	stored := plan.NewState()
+	return stored, n.store.Load(ctx, plan.Need{Contributions: slices.Compact(keys)}, stored)
+}
+
 // timeMatters reports whether a stored report has an effect if it is repeated with a later time.
 func timeMatters(ctx context.Context, v view.View, d *graph.Delta) (bool, error) {
 	switch {
@@ -115,11 +121,12 @@ func timeMatters(ctx context.Context, v view.View, d *graph.Delta) (bool, error)
 	var ids graph.IDCache
 	for i := range d.Content.Writes {
 		w := &d.Content.Writes[i]
-		node, err := v.Resolve(ctx, w.Name.ID())
+		id := w.Name.ID()
+		node, err := v.Resolve(ctx, id)
 		if err != nil || !w.RenamedFrom.IsZero() {
 			return true, err
 		}
-		for _, name := range graph.SortedSet(append(w.AliasTargets(&ids), w.Name.ID(), node)) {
+		for _, name := range graph.SortedSet(append(w.AliasTargets(&ids), id, node)) {
 			deletions, err := view.StoredDeletions(v, name)
 			isDropped := deletions.At(plan.Forever) != nil
 			if err != nil || isDropped != (w.Lifecycle == graph.LifecycleDrop) {

@@ -61,7 +61,7 @@ var layout = map[string][]string{
 	"ingest/task/shell":             {"ingest/redact", "internal/budget"},
 	"ingest/declared":               {"graph"},
 	"ingest/scan":                   {"internal/wording", "internal/accept", "graph", "ingest", "ingest/dashboard", "ingest/dashboard/tool", "ingest/dbt", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/task/parser", "ingest/task/shell", "ingest/internal/connector", "ingest/internal/procedures", "ingest/internal/program", "ingest/internal/routines", "ingest/internal/models", "ingest/internal/jinja", "ingest/internal/sqlmesh", "ingest/internal/dataform", "internal/usertext", "internal/budget", "internal/mention", "internal/doubt"},
-	"ingest/dbcatalog":              {"ingest/internal/pgsession", "ingest/internal/address", "graph", "ingest/internal/procedures", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/internal/routines", "ingest/internal/httpsql", "ingest/internal/clickhouse", "internal/mention", "internal/columntype"},
+	"ingest/dbcatalog":              {"ingest/internal/parallel", "ingest/internal/pgsession", "ingest/internal/address", "graph", "ingest/internal/procedures", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/internal/routines", "ingest/internal/httpsql", "ingest/internal/clickhouse", "internal/mention", "internal/columntype"},
 	"ingest/internal/otlp":          {},
 	"ingest/internal/address":       {"ingest/internal/pgsession", "ingest/naming", "ingest/redact"},
 	"ingest/internal/connector":     {"ingest/internal/address", "ingest/naming"},
@@ -79,7 +79,7 @@ var layout = map[string][]string{
 	"ingest/internal/jump":          {"ingest/sql/syntax"},
 	"ingest/internal/procedures":    {"ingest/internal/pgsession", "ingest/internal/jump", "ingest/naming", "ingest/sql/syntax", "ingest/task/shell", "internal/budget"},
 	"ingest/internal/scanned":       {"ingest/internal/pgsession", "ingest", "internal/mention", "graph", "ingest/naming"},
-	"ingest/pull":                   {"internal/accept", "ingest/internal/scanned", "ingest/internal/address", "internal/undo", "internal/dated", "ingest/dbt", "graph", "graph/plan", "graph/view", "ingest", "ingest/dashboard", "ingest/dashboard/tool", "ingest/dbcatalog", "ingest/metadata", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/scan", "ingest/task", "internal/usertext", "internal/retry", "internal/budget", "ingest/internal/footprint", "internal/mention", "internal/doubt"},
+	"ingest/pull":                   {"ingest/internal/parallel", "internal/accept", "ingest/internal/scanned", "ingest/internal/address", "internal/undo", "internal/dated", "ingest/dbt", "graph", "graph/plan", "graph/view", "ingest", "ingest/dashboard", "ingest/dashboard/tool", "ingest/dbcatalog", "ingest/metadata", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/scan", "ingest/task", "internal/usertext", "internal/retry", "internal/budget", "ingest/internal/footprint", "internal/mention", "internal/doubt"},
 
 	// Programs in Python, Java and Scala. Only the package at the top knows data stores.
 	"ingest/internal/program":        {"internal/wording", "ingest/internal/namescope", "ingest/internal/pgsession", "ingest", "ingest/internal/address", "ingest/internal/connector", "ingest/internal/jinja", "ingest/internal/program/bundle", "ingest/internal/program/eval", "ingest/internal/program/frame", "ingest/internal/program/syntax", "ingest/naming", "ingest/task", "ingest/task/shell", "internal/budget"},
@@ -242,6 +242,7 @@ var layout = map[string][]string{
 	"ingest/internal/javascript":        {"internal/budget"},
 	"ingest/internal/dataform":          {"ingest/internal/javascript", "ingest/internal/models", "ingest/sql", "internal/budget", "internal/usertext"},
 	"ingest/internal/sqlmesh":           {"internal/wording", "ingest/internal/jinja", "ingest/internal/models", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "internal/budget"},
+	"ingest/internal/parallel":          {},
 	"ingest/internal/footprint":         {"graph", "ingest", "internal/budget", "internal/columntype"},
 	"internal/scanprocess":              {"ingest", "ingest/scan", "ingest/task", "internal/budget"},
 
@@ -325,7 +326,7 @@ var homes = map[string][]string{
 	"github.com/hashicorp/raft-boltdb/v2":    {"gateway/catalog"},
 	"github.com/hashicorp/go-hclog":          {"gateway/catalog"},
 	"go.etcd.io/bbolt":                       {"gateway/catalog"},
-	"github.com/go-json-experiment/json":     {"gateway/export", "ingest", "ingest/application", "ingest/atlas", "ingest/atlas/export", "ingest/internal/program", "ingest/metadata", "ingest/openlineage", "ingest/querylog", "ingest/source", "ingest/task"},
+	"github.com/go-json-experiment/json":     {"gateway/export", "ingest", "ingest/application", "ingest/atlas", "ingest/atlas/export", "ingest/internal/httpsql", "ingest/internal/program", "ingest/metadata", "ingest/openlineage", "ingest/querylog", "ingest/source", "ingest/task"},
 	"github.com/dop251/goja":                 {"ingest/internal/javascript"},
 	"go.yaml.in/yaml/v3":                     {"internal/accept", "ingest/dbt", "ingest/internal/dataform", "ingest/internal/jinja", "ingest/scan", "ingest/sql/syntax", "ingest/task/parser", "ingest/task/parser/config", "internal/budget", "server"},
 	"github.com/prometheus/client_golang":    {"server"},

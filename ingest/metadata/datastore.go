@@ -177,6 +177,7 @@ func (s *DataStore) delta(m ingest.Message) graph.Delta {
 	w := graph.Dataset{Name: name, Facts: graph.Facts{
 		Kind: strings.ToUpper(s.Kind), Description: s.Description, URL: s.URL, Owners: s.Owners, Tags: Tags(s.Tags, ""),
 	}}
+	w.Facts.Columns = slices.Grow(w.Facts.Columns, len(s.Columns))
 	for i, c := range s.Columns {
 		field := graph.Field{Path: c.Name, Type: c.Type, Description: c.Description, Ordinal: i + 1}
 		if s.Partial {
@@ -210,6 +211,9 @@ func (s *DataStore) delta(m ingest.Message) graph.Delta {
 
 // Tags returns the tags of a column, or of the node itself if column is empty.
 func Tags(values map[string]string, column string) (tags []graph.Tag) {
+	if len(values) == 0 {
+		return nil // sorting allocates even then
+	}
 	for _, name := range slices.Sorted(maps.Keys(values)) {
 		tags = append(tags, graph.Tag{Name: name, Value: values[name], Column: column})
 	}

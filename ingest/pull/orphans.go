@@ -103,8 +103,8 @@ func (t *Tracker) findOrphans(ctx context.Context, candidates, gone map[graph.ID
 
 // commit appends events, and then marks the data stores as deleted that have vanished with them. The catalog of a database
 // has the last word on its tables: they are deleted even if jobs still name them. r may be nil.
-func (t *Tracker) commit(ctx context.Context, events [][]graph.Delta, kind string, at time.Time, r *renaming) (ingest.Receipt, error) {
-	candidates, gone, err := t.madeBy(ctx, events)
+func (t *Tracker) commit(ctx context.Context, l *eventList, kind string, at time.Time, r *renaming) (ingest.Receipt, error) {
+	candidates, gone, err := t.madeBy(ctx, l.events)
 	if err != nil {
 		return ingest.Receipt{}, err
 	}
@@ -113,9 +113,9 @@ func (t *Tracker) commit(ctx context.Context, events [][]graph.Delta, kind strin
 		clear(gone)
 	}
 	if t.options.Begin != nil {
-		defer t.options.Begin(events)()
+		defer t.options.Begin(l.subjects())()
 	}
-	receipt, err := t.append(ctx, events)
+	receipt, err := t.appendList(ctx, l)
 	if err != nil {
 		return receipt, err
 	}

@@ -7,7 +7,6 @@ import (
 	"context"
 	"fmt"
 	"maps"
-	"runtime"
 	"slices"
 	"strconv"
 	"strings"
@@ -17,9 +16,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/ingest"
-	"headwater/ingest/internal/footprint"
 	"headwater/ingest/redact"
-	"headwater/internal/budget"
 	"headwater/internal/doubt"
 	"headwater/internal/undo"
 )
@@ -40,9 +37,9 @@ type Options struct {
 	Decode func(ctx context.Context, body []byte, at time.Time) ingest.Decoded
 	// Admit returns an error if the client in ctx may not report the events. It may remove parts of them.
 	Admit func(ctx context.Context, events [][]graph.Delta) error
-	// Begin is called with the events of a listing before the first is appended, and its result after the last. It is also called
-	// without events for a source that is about to be pulled for the first time.
-	Begin func(events [][]graph.Delta) (end func())
+	// Begin is called with the subjects of a listing before its first event is appended, and its result after the last.
+	// It is also called without subjects for a source that is about to be pulled for the first time.
+	Begin func(subjects []graph.ID) (end func())
 }
 
 // A Tracker knows what each source has reported. It is safe for concurrent use, and these invariants hold:
@@ -134,31 +131,14 @@ func (t *Tracker) Apply(ctx context.Context, name string, u Update) (result inge
 	u.Began = cmp.Or(u.Began, time.Now())
 	old := t.state(name)
 	next := old.clone()
-	problems := slices.Clone(u.Problems)
-	listed := map[key]bool{}
-	var events [][]graph.Delta
-	decoded, err := t.decode(ctx, name, &u)
+	l, err := t.decode(ctx, name, &u, next)
 	if err != nil {
 		return result, err
 	}
-	for i, d := range decoded {
-		where := u.Items[i].Where
-		if d.Resume != nil {
-			d = ingest.Reject("$", "is a message of a hook or a log, which can't be a part of a listing")
-		}
-		if d.Fatal() {
-			result.Rejected = append(result.Rejected, ingest.Problem{Where: where, Reason: d.Rejected[0].Error(), Unread: true})
-		} else if len(d.Deltas) > 0 {
-			if len(d.Rejected) > 0 && u.Kind == TaskManager { // other sources have parsed their items, and list this themselves
-				problems = append(problems, ingest.Problem{Where: where, Reason: d.Rejected[0].Error()})
-			}
-			next.record(d.Deltas, where, listed)
-			events = append(events, d.Deltas)
-		}
-	}
-	result.Accepted, problems = len(events), append(problems, result.Rejected...)
-	events = withoutReplaced(events)
-	next.notePlatforms(u.Kind, events)
+	result.Accepted, result.Rejected = len(l.events), l.rejected
+	listed, problems := l.listed, slices.Concat(u.Problems, l.warnings, l.rejected)
+	l.removeReplaced()
+	next.notePlatforms(u.Kind, l.events)
 	next.noteSearchPaths(&u)
 	next.noteAccepted(&u)
 	var vanished []key
@@ -191,12 +171,12 @@ func (t *Tracker) Apply(ctx context.Context, name string, u Update) (result inge
 		u.Unread = slices.Concat(u.Unread, kept)
 	}
 	deletions := t.deletions(name, vanished, u.Began)
-	events, result.Deleted = append(events, deletions...), len(deletions)
-	if err := cmp.Or(ctx.Err(), t.options.Admit(ctx, events)); err != nil {
+	l.events, result.Deleted = append(l.events, deletions...), len(deletions)
+	if err := cmp.Or(ctx.Err(), t.options.Admit(ctx, l.events)); err != nil {
 		return result, err
 	}
 	if u.preview != nil {
-		*u.preview = events
+		*u.preview = l.events
 		return result, nil
 	}
 	if len(next.Reports) > len(old.Reports) {
@@ -208,7 +188,7 @@ func (t *Tracker) Apply(ctx context.Context, name string, u Update) (result inge
 	if err != nil {
 		return result, err
 	}
-	if result.Receipt, err = t.commit(ctx, events, u.Kind, u.Began, renames); err != nil {
+	if result.Receipt, err = t.commit(ctx, &l.eventList, u.Kind, u.Began, renames); err != nil {
 		return result, err
 	}
 	for k, exists := range listed {
@@ -244,7 +224,7 @@ func (t *Tracker) Remove(ctx context.Context, name string) (result ingest.Applie
 	if err := t.options.Admit(ctx, events); err != nil {
 		return result, err
 	}
-	if result.Receipt, err = t.commit(ctx, events, "", now, nil); err != nil {
+	if result.Receipt, err = t.commit(ctx, &eventList{events: events}, "", now, nil); err != nil {
 		return result, err
 	}
 	result.Deleted = len(events)
@@ -266,48 +246,6 @@ func (t *Tracker) takeTurn(ctx context.Context) error {
 
 func (t *Tracker) endTurn() { <-t.turn }
 
-// decode decodes the items on all cores. Of two that report the same, the later one counts.
-func (t *Tracker) decode(ctx context.Context, name string, u *Update) ([]ingest.Decoded, error) {
-	t.mu.Lock()
-	limit := budget.Growth
-	if t.pulled[name] != "" {
-		limit = budget.PulledGrowth
-	}
-	t.mu.Unlock()
-	var held footprint.Batch
-	decoded := make([]ingest.Decoded, len(u.Items))
-	var wait sync.WaitGroup
-	workers := runtime.GOMAXPROCS(0)
-	for first := range workers {
-		wait.Go(func() {
-			for i := first; i < len(decoded) && ctx.Err() == nil && held.Err(limit) == nil; i += workers {
-				decoded[i] = t.options.Decode(ctx, u.Items[i].Body, u.Began.Add(time.Duration(i)))
-				held.Add(len(u.Items[i].Body), &decoded[i])
-			}
-		})
-	}
-	wait.Wait()
-	if err := held.Err(limit); err != nil {
-		return nil, fmt.Errorf("the listing %w", err)
-	}
-	return decoded, nil
-}
-
-// withoutReplaced removes the events of a listing that a later one replaces. Otherwise each pull would go back and forth between them.
-func withoutReplaced(events [][]graph.Delta) [][]graph.Delta {
-	later := make(map[key]bool, len(events))
-	for i, deltas := range slices.Backward(events) {
-		if d := &deltas[0]; len(deltas) == 1 && d.Run == "" {
-			k := key{Subject: d.Subject, Origin: d.Origin}
-			if later[k] {
-				events[i] = nil
-			}
-			later[k] = true
-		}
-	}
-	return slices.DeleteFunc(events, func(deltas []graph.Delta) bool { return deltas == nil })
-}
-
 // deletions returns the events that delete reports of a source, unless another source has them too.
 func (t *Tracker) deletions(name string, vanished []key, at time.Time) (events [][]graph.Delta) {
 	t.mu.Lock()
@@ -325,32 +263,4 @@ func (t *Tracker) deletions(name string, vanished []key, at time.Time) (events [
 		}
 	}
 	return events
-}
-
-// batchSize is how many events are appended at once.
-const batchSize = 500
-
-// A changeSink is a sink that can leave out the reports that it has already, as a region does.
-type changeSink interface {
-	AppendChanges(ctx context.Context, events [][]graph.Delta) (ingest.Receipt, error)
-}
-
-// append appends events in batches. Each waits until the one before it is applied, so that messages which arrive meanwhile
-// never have more than one batch ahead of them.
-func (t *Tracker) append(ctx context.Context, events [][]graph.Delta) (ingest.Receipt, error) {
-	appendBatch := t.options.Sink.Append
-	if sink, ok := t.options.Sink.(changeSink); ok {
-		appendBatch = sink.AppendChanges
-	}
-	receipt, err := t.options.Sink.Append(ctx, nil)
-	for batch := range slices.Chunk(events, batchSize) {
-		if err == nil {
-			err = t.options.Sink.WaitApplied(ctx, receipt)
-		}
-		if err != nil {
-			break
-		}
-		receipt, err = appendBatch(ctx, batch)
-	}
-	return receipt, err
 }

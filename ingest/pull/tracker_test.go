@@ -245,8 +245,8 @@ func TestEventsOfAPullAreAnnounced(t *testing.T) {
 		t.Fatal(err)
 	}
 	var steps []string
-	tracker.options.Begin = func(events [][]graph.Delta) func() {
-		steps = append(steps, fmt.Sprint("begin ", len(events), ": ", r.jobs()))
+	tracker.options.Begin = func(subjects []graph.ID) func() {
+		steps = append(steps, fmt.Sprint("begin ", len(subjects), ": ", r.jobs()))
 		return func() { steps = append(steps, "end: "+r.jobs()) }
 	}
 	pulled := Update{Listing: ingest.Listing{Items: []ingest.Item{{Where: "folder/d", Body: []byte("d")}}}}

@@ -1,44 +1,18 @@
 package source
 
 import (
-	"bytes"
-	"cmp"
-	"compress/gzip"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
 	"net/url"
 	"time"
 
-	"headwater/graph"
 	"headwater/ingest"
-	"headwater/internal/accept"
-	"headwater/internal/budget"
 )
 
 // ListingPath precedes the name of a source in the path of requests about it.
 const ListingPath = "/api/v1/sources/"
-
-// A listingRequest is the body of a request with an ingest.Listing.
-type listingRequest struct {
-	Description string `json:"description,omitempty"`
-
-	Kind     string           `json:"kind"`
-	Items    []listedItem     `json:"items"`
-	Problems []ingest.Problem `json:"problems,omitempty"`
-	Unread   []ingest.Unread  `json:"unread,omitempty"`
-	Partial  bool             `json:"partial,omitzero"`
-
-	SearchPaths []ingest.SearchPath `json:"searchPaths,omitempty"`
-	Accepted    []accept.Entry      `json:"accepted,omitempty"`
-}
-
-type listedItem struct {
-	Where   string          `json:"where,omitempty"`
-	Message json.RawMessage `json:"message"`
-}
 
 // A ListingResponse is the body of the response to a listing, or to the removal of a source. ingest.Applied explains it.
 type ListingResponse struct {
@@ -54,9 +28,6 @@ type Sources interface {
 	Accept(ctx context.Context, name, kind string, l ingest.Listing) (ingest.Applied, error)
 	Remove(ctx context.Context, name string) (ingest.Applied, error)
 }
-
-// maxKind is the length of the longest kind of a source.
-const maxKind = 40
 
 // Listings returns the handler of PUT, with a listing, and of DELETE for paths that end with {source...}.
 func (h *HTTP) Listings(sources Sources) http.Handler {
@@ -115,43 +86,4 @@ func SendListing(ctx context.Context, name, kind string, listing *ingest.Listing
 		err = fmt.Errorf("the server answered %d: %s", status, a.Error)
 	}
 	return result, err
-}
-
-// encodeListing returns the body of a request, compressed with gzip.
-func encodeListing(kind string, listing *ingest.Listing) ([]byte, error) {
-	q := listingRequest{Kind: kind, Items: make([]listedItem, len(listing.Items)), Problems: listing.Problems, Unread: listing.Unread, Partial: listing.Partial}
-	q.SearchPaths, q.Accepted = listing.SearchPaths, listing.Accepted
-	for i, item := range listing.Items {
-		q.Items[i] = listedItem{item.Where, item.Body}
-	}
-	q.Description = listing.Description
-	var body bytes.Buffer
-	zipped, _ := gzip.NewWriterLevel(&body, gzip.BestSpeed) // the level is valid
-	out := json.NewEncoder(zipped)
-	out.SetEscapeHTML(false)
-	if err := cmp.Or(out.Encode(q), zipped.Close()); err != nil {
-		return nil, err
-	}
-	return body.Bytes(), nil
-}
-
-func decodeListing(body []byte) (kind string, l ingest.Listing, _ error) {
-	// The messages are checked when they are decoded, so only the list and its items count here.
-	const levels = 3
-	if err := budget.JSONOutline(body, levels); err != nil {
-		return "", l, fmt.Errorf("the listing %w", err)
-	}
-	var q listingRequest
-	if json.Unmarshal(body, &q) != nil || q.Items == nil || len(q.Kind) > maxKind {
-		return "", l, &graph.BadInputError{What: `the body must be JSON like {"kind": "folder", "items": [{"where": "…", "message": {…}}]}`}
-	}
-	l = ingest.Listing{Problems: q.Problems, Unread: q.Unread, Partial: q.Partial, SearchPaths: q.SearchPaths}
-	for _, item := range q.Items {
-		l.Items = append(l.Items, ingest.Item{Where: item.Where, Body: item.Message})
-	}
-	if err := accept.Check(q.Accepted); err != nil {
-		return "", l, &graph.BadInputError{What: err.Error()}
-	}
-	l.Description, l.Accepted = q.Description, q.Accepted
-	return q.Kind, l, nil
 }
