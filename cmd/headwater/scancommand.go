@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"runtime/debug"
 	"slices"
 	"strings"
 	"time"
@@ -194,7 +193,7 @@ func (o *scanOptions) read(ctx context.Context, from []string) (scans []scanned,
 	for i, s := range sources {
 		u := s.Read(ctx, "")
 		if s.Kind != pull.Folder {
-			u.Counts, err = o.count(ctx, s.Name, u.Items)
+			u.Counts, err = scan.Count(ctx, u.Items, scan.Options{Name: s.Name, Progress: o.progress.count})
 		}
 		o.progress.clear()
 		if err := cmp.Or(ctx.Err(), err); err != nil {
@@ -215,16 +214,6 @@ func (o *scanOptions) read(ctx context.Context, from []string) (scans []scanned,
 		}
 	}
 	return scans, failed, nil
-}
-
-// count returns how much is understood of a source that is no folder. That holds all its tables a second time, so garbage is collected early.
-func (o *scanOptions) count(ctx context.Context, name string, items []ingest.Item) (ingest.Counts, error) {
-	const manyItems, gcPercent = 20_000, 30
-	if len(items) > manyItems {
-		defer debug.FreeOSMemory()
-		defer debug.SetGCPercent(debug.SetGCPercent(gcPercent))
-	}
-	return scan.Count(ctx, items, scan.Options{Name: name, Progress: o.progress.count})
 }
 
 // send sends the scans to a server, and returns once they can be queried.

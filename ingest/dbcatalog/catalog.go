@@ -3,6 +3,7 @@ package dbcatalog
 import (
 	"cmp"
 	"fmt"
+	"iter"
 	"regexp"
 	"slices"
 	"strings"
@@ -10,10 +11,12 @@ import (
 	"headwater/graph"
 	"headwater/ingest"
 	"headwater/ingest/derive"
+	"headwater/ingest/internal/parallel"
 	"headwater/ingest/internal/routines"
 	"headwater/ingest/metadata"
 	"headwater/ingest/naming"
 	"headwater/ingest/redact"
+	"headwater/ingest/sql"
 	"headwater/ingest/task"
 	"headwater/internal/mention"
 )
@@ -192,7 +195,9 @@ func (c *catalog) listing() ingest.Listing {
 		l.Problems = append(l.Problems, ingest.Problem{Reason: "no schema matches " + strings.Join(c.patterns, ", ")})
 	}
 	slices.SortFunc(c.tables, func(a, b *metadata.DataStore) int { return cmp.Compare(a.Name, b.Name) })
-	for _, t := range c.tables {
+	l.Items = slices.Grow(l.Items, len(c.tables)+len(c.tasks)+len(c.further))[:len(c.tables)]
+	parallel.For(len(c.tables), func(n int) {
+		t := c.tables[n]
 		t.Description, t.Location = redact.Text(t.Description), redact.Address(t.Location)
 		for i := range t.Columns {
 			t.Columns[i].Description = redact.Text(t.Columns[i].Description)
@@ -200,8 +205,8 @@ func (c *catalog) listing() ingest.Listing {
 		slices.Sort(t.Partitions)
 		t.Partitions = slices.Compact(t.Partitions)
 		t.Partitions = t.Partitions[max(len(t.Partitions)-maxPartitions, 0):]
-		l.Items = append(l.Items, ingest.Item{Where: t.Name, Body: t.Message()})
-	}
+		l.Items[n] = ingest.Item{Where: t.Name, Body: t.Message()}
+	})
 	c.listTasks(&l)
 	slices.SortStableFunc(c.further, func(a, b *metadata.DataStore) int { return cmp.Compare(a.Namespace+" "+a.Name, b.Namespace+" "+b.Name) })
 	for _, d := range c.further {
@@ -221,15 +226,13 @@ func (c *catalog) listTasks(l *ingest.Listing) {
 	known := schemasOf(c.tables)
 	known.hidden = c.hiddenColumns
 	slices.SortFunc(c.tasks, func(a, b *task.Task) int { return cmp.Compare(a.ID, b.ID) })
-	for _, t := range c.tasks {
-		t.Description, t.SQL = redact.Text(t.Description), redact.SQL(t.SQL)
+	for t, analyzed := range analyzeTasks(c.tasks, known) {
 		where := strings.TrimSuffix(t.ID, viewSuffix)
 		for _, reason := range t.Problems {
 			l.Problems = append(l.Problems, ingest.Problem{Where: where, Reason: reason})
 		}
 		if t.SQL != "" {
-			step := &task.Step{SQL: t.SQL, Dialect: t.Dialect, Database: t.Database}
-			analysis, names := new(derive.Deriver).Analyze(graph.Name{}, step.Content(), known.columnsOf)
+			step, analysis, names := analyzed.step, analyzed.analysis, analyzed.names
 			for _, p := range append(known.sqlProblems(step, analysis, names), c.followLinks(analysis, names)...) {
 				t.Problems = append(t.Problems, p.String())
 				p.Where = where
@@ -254,5 +257,35 @@ func (c *catalog) listTasks(l *ingest.Listing) {
 	}
 	for i := range l.Unread {
 		l.Unread[i].Reason = redact.Text(l.Unread[i].Reason)
+	}
+}
+
+// An analyzedTask is the analysis of a task's SQL. It is zero for a task without SQL.
+type analyzedTask struct {
+	step     *task.Step
+	analysis *sql.Analysis
+	names    *derive.Names
+}
+
+// analyzeTasks removes the secrets from tasks, and yields them in order with their analyses. It uses all cores.
+func analyzeTasks(tasks []*task.Task, known schemas) iter.Seq2[*task.Task, analyzedTask] {
+	const batchSize = 64 // analyses are large, so only a few are kept at a time
+	return func(yield func(*task.Task, analyzedTask) bool) {
+		for batch := range slices.Chunk(tasks, batchSize) {
+			results := make([]analyzedTask, len(batch))
+			parallel.For(len(batch), func(i int) {
+				t, r := batch[i], &results[i]
+				t.Description, t.SQL = redact.Text(t.Description), redact.SQL(t.SQL)
+				if t.SQL != "" {
+					r.step = &task.Step{SQL: t.SQL, Dialect: t.Dialect, Database: t.Database}
+					r.analysis, r.names = new(derive.Deriver).Analyze(graph.Name{}, r.step.Content(), known.columnsOf)
+				}
+			})
+			for i, t := range batch {
+				if !yield(t, results[i]) {
+					return
+				}
+			}
+		}
 	}
 }

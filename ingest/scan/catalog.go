@@ -43,6 +43,17 @@ type table struct {
 	line int
 	// partitions is how many columns, at the end, are not in its files.
 	partitions int
+	// decode, unless nil, returns the whole table, of which this one has only the name. Only Count sets it.
+	decode func() *table
+}
+
+// description returns the described table with a normalized name, or nil.
+func (c *catalog) description(n graph.Name) *table {
+	t := c.described[n]
+	if t != nil && t.decode != nil {
+		return t.decode()
+	}
+	return t
 }
 
 func newCatalog(outside parser.Catalog) *catalog {
@@ -116,7 +127,7 @@ func (c *catalog) addDerived(w *graph.Dataset, further []string) {
 	} else {
 		c.some[w.Name] = columns
 	}
-	if t := c.described[w.Name]; t != nil && (t.Partial || len(t.Columns) == 0) && len(further) > 0 {
+	if t := c.description(w.Name); t != nil && (t.Partial || len(t.Columns) == 0) && len(further) > 0 {
 		t.complete(columns, whole)
 	}
 }
@@ -145,7 +156,7 @@ func (c *catalog) knownColumns(n graph.Name) ([]string, bool) {
 		return columns, true
 	}
 	columns := slices.Clone(c.some[n.Normalized()])
-	if t := c.described[n.Normalized()]; t != nil {
+	if t := c.description(n.Normalized()); t != nil {
 		columns = appendMissing(columns, t.names())
 	}
 	return append(columns, "*"), len(columns) > 0
@@ -268,7 +279,7 @@ func (c *catalog) columns(n graph.Name) ([]string, bool) {
 		names = append(names, short, full)
 	}
 	for _, n := range names {
-		for _, t := range []*table{c.declared[n], c.described[n]} {
+		for _, t := range []*table{c.declared[n], c.description(n)} {
 			if t != nil && len(t.Columns) > 0 && !t.Partial {
 				return t.names(), true
 			}

@@ -1,6 +1,7 @@
 package scan
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"io/fs"
@@ -8,6 +9,7 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"sync"
 
 	"headwater/graph"
 	"headwater/ingest"
@@ -24,13 +26,36 @@ func Count(ctx context.Context, items []ingest.Item, o Options) (ingest.Counts, 
 	}
 	s.keepSchemas = true
 	for _, item := range items {
-		s.readMessages(&file{text: string(item.Body)})
+		if !s.describeLazily(item.Body) {
+			s.readMessages(&file{text: string(item.Body)})
+		}
 	}
 	s.readJobs(nil)
 	s.analyze()
 	s.countTasks(s.tasks())
 	s.countLineage()
 	return s.listing.Counts, ctx.Err()
+}
+
+// describeLazily adds the table of a message that metadata.DataStore.Message has written, or returns false. Its columns
+// are only decoded if a job uses the table. In a large database catalog, most tables have no view or routine.
+func (s *scanner) describeLazily(message []byte) bool {
+	rest, isTable := bytes.CutPrefix(message, []byte(`{"`+metadata.Member+`":{"namespace":"`))
+	namespace, rest, _ := bytes.Cut(rest, []byte(`"`))
+	rest, hasName := bytes.CutPrefix(rest, []byte(`,"name":"`))
+	name, _, _ := bytes.Cut(rest, []byte(`"`))
+	ref := metadata.Ref{Namespace: string(namespace), Name: string(name)}
+	if !isTable || !hasName || strings.Contains(ref.Namespace+ref.Name, `\`) || ref.In("").Check() != nil {
+		return false
+	}
+	decode := sync.OnceValue(func() *table {
+		if d, _ := metadata.Unmarshal(message); d != nil {
+			return &table{DataStore: *d}
+		}
+		return nil
+	})
+	s.catalog.described[nameOf(ref)] = &table{DataStore: metadata.DataStore{Ref: ref}, decode: decode}
+	return true
 }
 
 // countTasks counts tasks by type.
@@ -163,7 +188,7 @@ func (s *scanner) countLineage() {
 
 // countDoubts counts what is not understood, as the report on quality does. written has whether each written table has a source.
 func (s *scanner) countDoubts(tables, written map[graph.Name]bool) {
-	leads := doubt.OfTwins(slices.Collect(maps.Keys(tables)), nil)
+	leads := doubt.OfTwins(doubt.PossibleTwins(maps.Keys(written), maps.Keys(tables)), nil)
 	for i := range s.listing.Unread {
 		leads = append(leads, doubt.OfUnread(s.name, &s.listing.Unread[i]))
 	}

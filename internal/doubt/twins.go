@@ -1,6 +1,7 @@
 package doubt
 
 import (
+	"iter"
 	"net/netip"
 	"slices"
 	"strings"
@@ -20,9 +21,6 @@ const maxNamesakes = 4
 // whether a scan has made up a namespace; it may be nil.
 func OfTwins(names []graph.Name, isStandIn func(namespace string) bool) (leads []Lead) {
 	// Twins end in the same word. Most names are alone in that, and need no closer look.
-	lastWord := func(n graph.Name) mention.Word {
-		return mention.Named(n.Name[strings.LastIndexByte(n.Name, ':')+1:], 0).Name
-	}
 	counts := make(map[mention.Word]uint8, len(names))
 	for _, n := range names {
 		word := lastWord(n)
@@ -88,4 +86,22 @@ func isAddress(namespace string) bool {
 	_, server, _ := strings.Cut(namespace, "://")
 	_, err := netip.ParseAddrPort(server)
 	return err == nil || strings.HasPrefix(server, "localhost:")
+}
+
+func lastWord(n graph.Name) mention.Word {
+	return mention.Named(n.Name[strings.LastIndexByte(n.Name, ':')+1:], 0).Name
+}
+
+// PossibleTwins returns those of all names that OfTwins needs to find the duplicates of some of them.
+func PossibleTwins(some, all iter.Seq[graph.Name]) (names []graph.Name) {
+	words := map[mention.Word]bool{}
+	for n := range some {
+		words[lastWord(n)] = true
+	}
+	for n := range all {
+		if words[lastWord(n)] {
+			names = append(names, n)
+		}
+	}
+	return names
 }

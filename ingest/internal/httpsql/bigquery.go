@@ -126,10 +126,10 @@ func (b *BigQuery) Query(ctx context.Context, statement string, each func([]stri
 		return err
 	})
 	for count := 0; err == nil; {
-		rows := make([][]json.RawMessage, len(a.Rows))
+		rows := make(textRows, len(a.Rows))
 		for i, row := range a.Rows {
 			for _, cell := range row.F {
-				rows[i] = append(rows[i], cell.V)
+				rows[i] = append(rows[i], textOf(cell.V))
 			}
 		}
 		if err := passOn(rows, each); err != nil {

@@ -3,7 +3,6 @@ package httpsql
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
 	"net/http"
 	"net/url"
@@ -28,8 +27,8 @@ type Databricks struct {
 var ErrCut error = &Refusal{"the result is larger than the server sends at once"}
 
 type databricksChunk struct {
-	Data [][]json.RawMessage `json:"data_array"`
-	Next *int                `json:"next_chunk_index"`
+	Data textRows `json:"data_array"`
+	Next *int     `json:"next_chunk_index"`
 }
 
 // A DatabricksTable is an entry in Unity Catalog's list of tables.

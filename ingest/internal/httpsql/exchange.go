@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"net/http"
 	"time"
 
@@ -24,7 +23,7 @@ func (t transport) exchange(ctx context.Context, method, path string, request, a
 		return 0, err
 	}
 	defer func() { _ = r.Body.Close() }()
-	switch err := json.NewDecoder(io.LimitReader(r.Body, maxPage)).Decode(answer); {
+	switch err := decodePage(r.Body, answer); {
 	case r.StatusCode == http.StatusUnauthorized, isBusy(r.StatusCode), err != nil && r.StatusCode >= http.StatusMultipleChoices:
 		return r.StatusCode, statusError(r, product)
 	case err != nil:
@@ -57,21 +56,6 @@ func (t transport) await(ctx context.Context, cancelPath string, poll func() (ru
 		t.abandon(ctx, cancelPath)
 	}
 	return err
-}
-
-// passOn calls each with some rows.
-func passOn(rows [][]json.RawMessage, each func([]string) error) error {
-	var row []string
-	for _, values := range rows {
-		row = row[:0]
-		for _, value := range values {
-			row = append(row, textOf(value))
-		}
-		if err := each(row); err != nil {
-			return err
-		}
-	}
-	return nil
 }
 
 // checkCount returns an error unless all rows of a result have arrived.

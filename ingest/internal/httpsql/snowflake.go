@@ -2,7 +2,6 @@ package httpsql
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"net/http"
 	"net/url"
@@ -40,7 +39,7 @@ type snowflakeAnswer struct {
 		RowType       []struct{ Name string }
 		PartitionInfo []struct{}
 	}
-	Data [][]json.RawMessage
+	Data textRows
 }
 
 const snowflakePath = "/api/v2/statements"

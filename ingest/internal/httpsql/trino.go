@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"net/http"
 	"net/url"
 	"strings"
@@ -22,7 +21,7 @@ type trino struct{ transport }
 type trinoPage struct {
 	ID      string
 	NextURI string
-	Data    [][]json.RawMessage
+	Data    textRows
 	Error   *struct{ Message, ErrorName string }
 }
 
@@ -82,7 +81,7 @@ func (t trino) page(ctx context.Context, method, path, statement string) (page t
 	if r.StatusCode != http.StatusOK {
 		return page, statusError(r, "Trino")
 	}
-	switch err := json.NewDecoder(io.LimitReader(r.Body, maxPage)).Decode(&page); {
+	switch err := decodePage(r.Body, &page); {
 	case method == http.MethodPost && page.ID == "":
 		return page, statusError(r, "Trino")
 	case err != nil || page.ID == "":
@@ -107,10 +106,14 @@ func (t trino) cancel(ctx context.Context, method, path string) {
 }
 
 // textOf returns a value of JSON as Client has it.
-func textOf(value json.RawMessage) (text string) {
+func textOf(value json.RawMessage) string {
 	if len(value) > 1 && value[0] == '"' && bytes.IndexByte(value, '\\') < 0 { // most need no decoding
 		return strings.ToValidUTF8(string(value[1:len(value)-1]), "\ufffd")
 	}
+	if string(value) == "null" {
+		return ""
+	}
+	var text string
 	if json.Unmarshal(value, &text) != nil {
 		return string(value)
 	}
