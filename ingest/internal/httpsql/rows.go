@@ -2,6 +2,7 @@ package httpsql
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"io"
 	"slices"
@@ -14,7 +15,11 @@ import (
 func decodePage(body io.Reader, page any) error {
 	in := jsontext.NewDecoder(io.LimitReader(body, maxPage),
 		jsontext.AllowDuplicateNames(true), jsontext.AllowInvalidUTF8(true))
-	return json.UnmarshalDecode(in, page, json.MatchCaseInsensitiveNames(true))
+	err := json.UnmarshalDecode(in, page, json.MatchCaseInsensitiveNames(true))
+	if e, ok := errors.AsType[*jsontext.SyntacticError](err); ok {
+		return cmp.Or(e.Err, err) // users never see the text, so the position would not help them
+	}
+	return err
 }
 
 // textRows are rows whose values have been converted by textOf.
