@@ -198,6 +198,7 @@ func (n *Node) write(ctx context.Context, before graph.Mark, b *plannedBatch) er
 		return fmt.Errorf("apply from %d: %w", before.Position+1, err)
 	}
 	n.noteLeads(&b.Batch)
+	n.touched.Add(&b.Batch)
 	n.reconciler.Applied(&b.Batch, b.spans)
 	n.Stats.Batches.Add(1)
 	n.Stats.Changes.Add(b.Mark.Revision - before.Revision)

@@ -15,6 +15,7 @@ import (
 	"headwater/internal/call"
 	"headwater/internal/columntype"
 	"headwater/internal/shared"
+	"headwater/internal/touched"
 	"headwater/region/internal/reconcile"
 	"headwater/region/log"
 )
@@ -85,6 +86,7 @@ func (n *Node) Share(s *call.Server) {
 	shared.LearnSeries.Handle(s, n.learnSeries)
 	shared.AliasesAround.Handle(s, n.aliasesAround)
 	shared.LearnAliases.Handle(s, n.learnAliases)
+	touched.Method.Handle(s, n.Touched)
 	shared.Lives.Handle(s, n.lives)
 	shared.Settle.Handle(s, n.settle)
 	shared.Pending.Handle(s, n.reconciler.Find)

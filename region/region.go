@@ -44,6 +44,7 @@ import (
 	"headwater/ingest/naming"
 	"headwater/ingest/redact"
 	"headwater/internal/scrub"
+	"headwater/internal/touched"
 	"headwater/region/bus"
 	"headwater/region/internal/journal"
 	"headwater/region/internal/reconcile"
@@ -86,6 +87,7 @@ type Node struct {
 	waiting     waitingJobs
 	reconciler  *reconcile.Reconciler
 	listings    listings
+	touched     touched.Log
 	leads       leads
 	learning    learning
 	journal     *journal.Journal

@@ -24,7 +24,7 @@ func (s *Region) openReports(c api.Catalog) {
 		Scan:     reports.Resuming(f, filepath.Join(s.config.Data, "graph", snapshotFile), s.logger),
 		Arrivals: f.Arrivals, Reader: own.Reader, Usage: s.usageForClient, Runs: s.Runs, SQL: s.deriver, Tags: s.tags, Log: s.logger,
 		Doubts: s.doubts, AnyBack: f.AnyBack,
-	}, c, s.metrics)
+	}, reports.CachingDefinitions(f, s.Node.Touched), c, s.metrics)
 	if local, ok := c.(reports.Recorder); ok {
 		s.senders = append(s.senders, func(ctx context.Context) { s.reports.RecordQuality(ctx, local) })
 	}
@@ -42,10 +42,10 @@ func (s *Gateway) openReports() {
 		Scan:     reports.Resuming(f, file, s.Logger),
 		Arrivals: f.Arrivals, Reader: g.Reader(), Usage: g.Usage, UsageNames: g.UsageNames, Runs: g.Runs, SQL: &derive.Deriver{},
 		Tags: s.tags, Log: s.Logger, Doubts: g.Doubts, AnyBack: f.AnyBack,
-	}, g.Catalog, s.metrics)
+	}, reports.CachingDefinitions(f, nil), g.Catalog, s.metrics)
 }
 
-func newReports(sources reports.Sources, c api.Catalog, m *metrics) *reports.Service {
+func newReports(sources reports.Sources, definitions []reports.Definition, c api.Catalog, m *metrics) *reports.Service {
 	if c != nil {
 		sources.Catalog = func() *catalog.State {
 			state, _ := c.Now()
@@ -53,7 +53,7 @@ func newReports(sources reports.Sources, c api.Catalog, m *metrics) *reports.Ser
 		}
 	}
 	sources.Scan = startingOver(sources.Scan)
-	service := reports.New(sources, reports.Definitions())
+	service := reports.New(sources, definitions)
 	st := &service.Stats
 	m.counter("headwater_reports_total", "Reports that were computed.", func() float64 { return float64(st.Reports.Load()) })
 	m.counter("headwater_report_failures_total", "Reports that could not be computed.", func() float64 { return float64(st.Failures.Load()) })

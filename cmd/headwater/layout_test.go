@@ -130,7 +130,7 @@ var layout = map[string][]string{
 	"analysis/heat":          {"analysis/report", "graph", "graph/snapshot", "graph/view"},
 	"analysis/cost":          {"internal/phrase", "analysis/dag", "analysis/report", "graph/snapshot", "internal/doubt"},
 	"analysis/layers":        {"analysis/dag", "analysis/report", "graph", "graph/snapshot", "ingest/sql", "internal/wildcard"},
-	"gateway/reports":        {"internal/phrase", "internal/jobstate", "gateway/feed", "internal/cachefile", "gateway/internal/drift", "gateway/core", "analysis/quality", "graph/plan", "ingest/runs", "ingest/task", "region", "region/cdc", "analysis/tags", "gateway/tagging", "analysis/cost", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/script", "gateway/catalog", "graph", "graph/snapshot", "graph/view", "ingest/application", "ingest/derive", "ingest/usage", "internal/doubt"},
+	"gateway/reports":        {"internal/touched", "gateway/border", "gateway/internal/derived", "internal/phrase", "internal/jobstate", "gateway/feed", "internal/cachefile", "gateway/internal/drift", "gateway/core", "analysis/quality", "graph/plan", "ingest/runs", "ingest/task", "region", "region/cdc", "analysis/tags", "gateway/tagging", "analysis/cost", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/script", "gateway/catalog", "graph", "graph/snapshot", "graph/view", "ingest/application", "ingest/derive", "ingest/usage", "internal/doubt"},
 	"gateway/internal/drift": {"analysis/report", "graph", "graph/plan", "graph/snapshot", "ingest/naming", "internal/columntype", "internal/sqlshape"},
 	// The budget for caches, which any package may import.
 	"internal/memory": {},
@@ -146,6 +146,7 @@ var layout = map[string][]string{
 	"internal/cachefile":            {},
 	"gateway/internal/crossaliases": {"graph", "graph/plan", "graph/view", "internal/shared"},
 	"gateway/internal/crossjobs":    {"gateway/border", "graph", "graph/plan", "graph/view", "internal/jobs", "internal/shared"},
+	"internal/touched":              {"graph", "graph/plan", "internal/call"},
 	"internal/shared":               {"graph/plan", "graph", "internal/call", "internal/doubt"},
 	// Previews and retractions.
 	"internal/undo":           {"graph", "internal/call"},
@@ -178,7 +179,7 @@ var layout = map[string][]string{
 	"internal/environment": {"graph"},
 
 	// A region.
-	"region":                    {"internal/accept", "internal/columntype", "internal/undo", "region/internal/journal", "internal/jobstate", "internal/calendar", "ingest/runs", "region/lifetime", "region/internal/variants", "region/internal/reconcile", "graph", "graph/plan", "graph/view", "ingest", "ingest/declared", "ingest/naming", "ingest/redact", "region/bus", "region/log", "internal/retry", "internal/scrub", "internal/doubt", "internal/mention", "internal/call", "internal/shared", "internal/environment", "internal/wildcard", "internal/dated", "internal/remote"},
+	"region":                    {"internal/touched", "internal/accept", "internal/columntype", "internal/undo", "region/internal/journal", "internal/jobstate", "internal/calendar", "ingest/runs", "region/lifetime", "region/internal/variants", "region/internal/reconcile", "graph", "graph/plan", "graph/view", "ingest", "ingest/declared", "ingest/naming", "ingest/redact", "region/bus", "region/log", "internal/retry", "internal/scrub", "internal/doubt", "internal/mention", "internal/call", "internal/shared", "internal/environment", "internal/wildcard", "internal/dated", "internal/remote"},
 	"region/internal/reconcile": {"internal/shared", "internal/skipped", "graph", "graph/plan", "graph/view", "ingest/declared", "internal/doubt", "internal/retry", "internal/calendar", "region/internal/activity", "region/internal/variants", "internal/jobs", "region/lifetime", "region/log", "internal/dated", "region/internal/jobs"},
 	"region/lifetime":           {"graph", "graph/plan", "graph/view"},
 	"internal/jobs":             {"ingest/application", "internal/skipped", "graph", "graph/plan", "ingest/derive", "ingest/querylog", "internal/calendar", "internal/sqlshape"},

@@ -14,21 +14,26 @@ import (
 	"headwater/internal/doubt"
 )
 
-var (
-	driftReport = Definition{
+var driftReport, connectionsReport = newDriftReport(nil), newConnectionsReport(nil)
+
+func newDriftReport(cache *summaryCache) Definition {
+	return Definition{
 		Name: "drift", Title: "Drift", Description: "Where the repository, the database and the runs disagree.",
 		Compute: func(ctx context.Context, in *Input) (*report.Report, error) {
-			return in.surveyReport(ctx, (*drift.Survey).Drift)
+			return in.surveyReport(ctx, cache, (*drift.Survey).Drift)
 		},
 	}
-	connectionsReport = Definition{
+}
+
+func newConnectionsReport(cache *summaryCache) Definition {
+	return Definition{
 		Name: "connections", Title: "Connections", Description: "Which systems report lineage for each server, where " +
 			"their lineage does not connect, and how to fix it.",
 		Compute: func(ctx context.Context, in *Input) (*report.Report, error) {
-			return in.surveyReport(ctx, in.connections)
+			return in.surveyReport(ctx, cache, in.connections)
 		},
 	}
-)
+}
 
 func (in *Input) connections(survey *drift.Survey) *report.Report {
 	unruled := map[string][]string{}
@@ -44,7 +49,8 @@ func (in *Input) connections(survey *drift.Survey) *report.Report {
 	return survey.Connections()
 }
 
-func (in *Input) surveyReport(ctx context.Context, of func(*drift.Survey) *report.Report) (*report.Report, error) {
+func (in *Input) surveyReport(ctx context.Context, cache *summaryCache, of func(*drift.Survey) *report.Report) (
+	*report.Report, error) {
 	s, err := in.Snapshot(ctx)
 	if err != nil {
 		return nil, err
@@ -54,15 +60,36 @@ func (in *Input) surveyReport(ctx context.Context, of func(*drift.Survey) *repor
 		nodes[i] = snapshot.Node(i)
 	}
 	survey := drift.NewSurvey(s)
-	if err := in.survey(ctx, s, survey, nodes); err != nil {
+	if err := in.survey(ctx, s, survey, nodes, cache.refresh(ctx, s)); err != nil {
 		return nil, err
 	}
 	return of(survey), nil
 }
 
-// survey adds nodes to a survey. They are sorted, so data stores come first.
-func (in *Input) survey(ctx context.Context, s *snapshot.Snapshot, survey *drift.Survey, nodes []snapshot.Node) error {
-	nodes = slices.DeleteFunc(nodes, func(n snapshot.Node) bool { return s.IsProcess(n) && s.Deleted(n) || in.isGap(s.Name(n).Region) })
+// survey adds nodes to a survey. cached is nil, or has their summaries by node, which it uses and updates.
+func (in *Input) survey(ctx context.Context, s *snapshot.Snapshot, survey *drift.Survey, nodes []snapshot.Node,
+	cached []cachedSummary) error {
+	// The summaries of jobs depend on those of data stores.
+	for _, jobs := range [...]bool{false, true} {
+		var unread []snapshot.Node
+		for _, n := range nodes {
+			if s.IsProcess(n) != jobs || jobs && s.Deleted(n) || in.isGap(s.Name(n).Region) {
+				continue
+			}
+			if cached == nil || !survey.Reuse(n, &cached[n].Summary) {
+				unread = append(unread, n)
+			}
+		}
+		if err := in.readSummaries(ctx, s, survey, unread, cached); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// readSummaries is like survey, but reads the contributions of all nodes.
+func (in *Input) readSummaries(ctx context.Context, s *snapshot.Snapshot, survey *drift.Survey, nodes []snapshot.Node,
+	cached []cachedSummary) error {
 	for batch := range slices.Chunk(nodes, batchSize) {
 		versions := make(map[snapshot.Node][]plan.Version, len(batch))
 		if err := in.Read(ctx, func(v view.View) ([]view.Gap, error) {
@@ -75,10 +102,9 @@ func (in *Input) survey(ctx context.Context, s *snapshot.Snapshot, survey *drift
 			return fmt.Errorf("sources: %w", err)
 		}
 		for _, n := range batch {
-			if s.IsProcess(n) {
-				survey.AddJob(n, versions[n])
-			} else {
-				survey.AddStore(n, versions[n])
+			summary := survey.Add(n, versions[n])
+			if cached != nil && len(in.gaps) == 0 {
+				cached[n].Summary = summary
 			}
 		}
 	}
@@ -104,7 +130,7 @@ func (m *qualityMeasurement) readAgreement(ctx context.Context) error {
 		}
 	}
 	slices.Sort(sample)
-	if err := m.survey(ctx, s, m.agreement, slices.Compact(sample)); err != nil || len(suspected) == 0 {
+	if err := m.survey(ctx, s, m.agreement, slices.Compact(sample), nil); err != nil || len(suspected) == 0 {
 		return err
 	}
 	m.query.Twins = map[snapshot.Node]snapshot.Node{}

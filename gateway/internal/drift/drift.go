@@ -2,6 +2,7 @@
 //
 // A [Survey] is given the contributions of all data stores, and then those of all jobs. It keeps only findings, counts and the
 // columns that catalogs have. stores.go checks schemas, jobs.go checks jobs, and servers.go looks for servers with two names.
+// A later survey can reuse the [Summary] of a node instead of its contributions.
 package drift
 
 import (
@@ -72,6 +73,8 @@ type Survey struct {
 	sizes     map[place]int
 	// flows counts the flows between tables, and confirmed those that two kinds of sources report.
 	flows, confirmed int
+	// tableStamps caches the results of tableStamp, by node.
+	tableStamps []uint64
 }
 
 // A place is a namespace in a region.
@@ -93,6 +96,7 @@ func NewSurvey(s *snapshot.Snapshot) *Survey {
 	return &Survey{
 		snapshot: s, columns: map[snapshot.Node][]uint64{}, schemas: map[graph.Name]bool{},
 		jobs: map[snapshot.Node]job{}, servers: map[place]*coverage{}, decided: map[[2]snapshot.Node]bool{},
+		tableStamps: make([]uint64, s.Len()),
 	}
 }
 
@@ -152,7 +156,9 @@ func (v *Survey) report(kinds []report.Kind) *report.Report {
 	}
 	rows := slices.DeleteFunc(slices.Clone(v.rows), func(row report.Row) bool { return rank(&row) < 0 })
 	slices.SortFunc(rows, func(a, b report.Row) int {
-		return cmp.Or(rank(&a)-rank(&b), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Reason, b.Reason))
+		return cmp.Or(rank(&a)-rank(&b), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Namespace, b.Namespace),
+			cmp.Compare(a.Reason, b.Reason), a.Node.Compare(b.Node),
+			slices.CompareFunc(a.Mentions, b.Mentions, graph.ID.Compare))
 	})
 	return &report.Report{Columns: []report.Column{{Key: "fix", Title: "Fix", Type: report.Text}}, Kinds: kinds, Rows: report.List(rows)}
 }

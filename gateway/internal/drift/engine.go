@@ -17,7 +17,7 @@ func (a *account) isOfEngine() bool {
 }
 
 // checkEngine compares such lineage with that of the statement's SQL, and returns the other accounts.
-func (v *Survey) checkEngine(process snapshot.Node, accounts []account) []account {
+func (v *summarizer) checkEngine(process snapshot.Node, accounts []account) []account {
 	var columns []string
 	for _, engine := range accounts {
 		if !engine.isOfEngine() {
@@ -28,11 +28,11 @@ func (v *Survey) checkEngine(process snapshot.Node, accounts []account) []accoun
 			return a.Content.SQL != "" && a.ReportedName() == engine.ReportedName() && a.From <= engine.Record.LastRun().End
 		})
 		if i >= 0 {
-			columns = append(columns, differingColumns(v.snapshot, &accounts[i], engine)...)
+			columns = append(columns, differingColumns(v, &accounts[i], engine)...)
 		}
 	}
 	if columns = slices.Compact(slices.Sorted(slices.Values(columns))); len(columns) > 0 {
-		v.add(process, otherLineage, "", func(e *report.Explanation) string {
+		v.note(otherLineage, func(e *report.Explanation) string {
 			return fmt.Sprintf("The engine and the SQL disagree about the lineage of %s of %s.", report.Enumerate(columns), e.Mention(v.snapshot, v.snapshot.Writes(process)...))
 		})
 	}
@@ -41,13 +41,13 @@ func (v *Survey) checkEngine(process snapshot.Node, accounts []account) []accoun
 
 // differingColumns returns those to which the engine gives a source that the SQL does not use for them, or not one whose values they get.
 // An engine may leave out conditions.
-func differingColumns(s *snapshot.Snapshot, sql *account, engine account) (columns []string) {
+func differingColumns(v *summarizer, sql *account, engine account) (columns []string) {
 	type flow struct {
 		to, from outputColumn
 	}
 	flowsOf := func(a *account) map[flow]graph.Kinds {
 		all := map[flow]graph.Kinds{}
-		a.eachSource(s, func(to snapshot.Node, column string, from snapshot.Node, in *graph.Source) {
+		a.eachSource(v, func(to snapshot.Node, column string, from snapshot.Node, in *graph.Source) {
 			name, _, _ := strings.Cut(strings.ToLower(in.Name.Column), ".") // an engine names no fields of a column
 			column, _, _ = strings.Cut(column, ".")
 			all[flow{outputColumn{to, column}, outputColumn{from, name}}] |= in.Kinds

@@ -3,7 +3,6 @@ package drift
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"math/bits"
 	"path"
 	"slices"
@@ -51,16 +50,16 @@ func accountsOf(versions []plan.Version) (accounts []account) {
 }
 
 // eachSource calls f for each source of each output. column is empty for a source of the whole output.
-func (a *account) eachSource(s *snapshot.Snapshot, f func(to snapshot.Node, column string, from snapshot.Node, in *graph.Source)) {
+func (a *account) eachSource(v *summarizer, f func(to snapshot.Node, column string, from snapshot.Node, in *graph.Source)) {
 	for _, c := range a.contents {
 		for i := range c.Writes {
-			to := s.Find(c.Writes[i].Name.ID())
+			to := v.find(c.Writes[i].Name)
 			if to == snapshot.None || c.Writes[i].Lifecycle == graph.LifecycleDrop {
 				continue
 			}
 			each := func(column string, inputs []graph.Source) {
 				for j := range inputs {
-					if from := s.Find(inputs[j].Name.DataStore().ID()); from != snapshot.None {
+					if from := v.find(inputs[j].Name.DataStore()); from != snapshot.None {
 						f(to, strings.ToLower(column), from, &inputs[j])
 					}
 				}
@@ -74,10 +73,9 @@ func (a *account) eachSource(s *snapshot.Snapshot, f func(to snapshot.Node, colu
 	}
 }
 
-// AddJob adds the contributions of a process. All data stores have been added before.
-func (v *Survey) AddJob(process snapshot.Node, versions []plan.Version) {
+// summarizeJob checks the contributions of a process.
+func (v *summarizer) summarizeJob(process snapshot.Node, versions []plan.Version) {
 	s, accounts := v.snapshot, accountsOf(versions)
-	v.noteDecisions(process, versions)
 	accounts = v.checkEngine(process, accounts)
 	j := job{output: snapshot.None}
 	flows := map[[2]snapshot.Node]sources{}
@@ -88,7 +86,7 @@ func (v *Survey) AddJob(process snapshot.Node, versions []plan.Version) {
 		if a.authority == graph.ByDefinition && a.Record.LastRun() != nil { // dbt's results
 			j.sources |= only(graph.ByRun)
 		}
-		a.eachSource(s, func(to snapshot.Node, _ string, from snapshot.Node, _ *graph.Source) {
+		a.eachSource(v, func(to snapshot.Node, _ string, from snapshot.Node, _ *graph.Source) {
 			if from != to && report.IsStorage(s.Kind(to)) && report.IsStorage(s.Kind(from)) && !s.Deleted(to) {
 				flows[[2]snapshot.Node{from, to}] |= only(a.authority)
 				if j.output == snapshot.None || report.CompareNames(s, to, j.output) < 0 { // IDs would depend on the region
@@ -98,45 +96,67 @@ func (v *Survey) AddJob(process snapshot.Node, versions []plan.Version) {
 		})
 	}
 	for _, reported := range flows {
-		if v.flows++; bits.OnesCount8(uint8(reported)) > 1 {
-			v.confirmed++
+		v.summary.flows++
+		if bits.OnesCount8(uint8(reported)) > 1 {
+			v.summary.confirmed++
 		}
 	}
 	if len(accounts) == 0 {
 		return
 	}
-	v.checkReads(process, &accounts[0])
+	v.checkReads(&accounts[0])
 	if j.output == snapshot.None || s.Kind(process) == "SERVICE" {
 		return
 	}
 
+	v.summary.output, v.summary.sources, v.summary.recurs = v.tableStamp(j.output), j.sources, j.recurs
+	v.checkDeployed(accounts)
+}
+
+// applyJob adds the counts of a job's summary.
+func (v *Survey) applyJob(process snapshot.Node, summary *Summary) {
+	v.flows += int(summary.flows)
+	v.confirmed += int(summary.confirmed)
+	if summary.output == 0 {
+		return
+	}
+	j := job{sources: summary.sources, recurs: summary.recurs}
+	v.eachTable(process, summary, func(table snapshot.Node, _ uint64) {
+		if v.tableStamp(table) == summary.output {
+			j.output = table
+		}
+	})
 	v.jobs[process] = j
+
 	c := v.coverageOf(j.output)
 	c.jobs++
-	for authority, count := range map[graph.Authority]*int{graph.ByDefinition: &c.defined, graph.ByRun: &c.run, graph.ByObservation: &c.logged} {
-		if j.sources.has(authority) {
-			*count++
-		}
+	if j.sources.has(graph.ByDefinition) {
+		c.defined++
 	}
-	v.checkDeployed(process, accounts)
+	if j.sources.has(graph.ByRun) {
+		c.run++
+	}
+	if j.sources.has(graph.ByObservation) {
+		c.logged++
+	}
 }
 
 // systemColumns are those that tables have although their catalogs do not list them.
 var systemColumns = []string{"*", "ctid", "xmin", "xmax", "tableoid", "oid", "rowid", "_rowid"}
 
 // checkReads adds the tables and columns that the text of a job reads, and that the database lacks.
-func (v *Survey) checkReads(process snapshot.Node, text *account) {
+func (v *summarizer) checkReads(text *account) {
 	if text.authority != graph.ByDefinition { // what has run, or exists, has found all that it needed
 		return
 	}
 	s := v.snapshot
 	var tables []snapshot.Node
 	columns := map[snapshot.Node][]string{}
-	text.eachSource(s, func(_ snapshot.Node, _ string, from snapshot.Node, in *graph.Source) {
+	text.eachSource(v, func(_ snapshot.Node, _ string, from snapshot.Node, in *graph.Source) {
 		name, _, _ := strings.Cut(strings.ToLower(in.Name.Column), ".")
 		switch listed := v.columns[from]; {
 		case listed == nil:
-			if len(s.Writers(from)) == 0 && v.schemas[schemaOf(s.Name(from))] && !slices.Contains(tables, from) {
+			if v.isMissing(from) && !slices.Contains(tables, from) {
 				tables = append(tables, from)
 			}
 		case name == "" || slices.Contains(systemColumns, name) || slices.Contains(columns[from], name):
@@ -145,13 +165,13 @@ func (v *Survey) checkReads(process snapshot.Node, text *account) {
 		}
 	})
 	if len(tables) > 0 {
-		v.add(process, missingTable, "", func(e *report.Explanation) string {
+		v.note(missingTable, func(e *report.Explanation) string {
 			return fmt.Sprintf("The job reads %s, which does not exist in the database.", e.Mention(s, tables...))
 		})
 	}
 	for table, names := range columns {
 		slices.Sort(names)
-		v.add(process, missingColumn, "", func(e *report.Explanation) string {
+		v.note(missingColumn, func(e *report.Explanation) string {
 			return fmt.Sprintf("The job reads %s of %s, which does not exist in the database.", report.Enumerate(names), e.Mention(s, table))
 		})
 	}
@@ -164,9 +184,9 @@ type outputColumn struct {
 }
 
 // computations returns from which columns an account computes each column, and whether it aggregates or masks them.
-func (a *account) computations(s *snapshot.Snapshot) map[outputColumn][]string {
+func (a *account) computations(v *summarizer) map[outputColumn][]string {
 	all := map[outputColumn][]string{}
-	a.eachSource(s, func(to snapshot.Node, column string, from snapshot.Node, in *graph.Source) {
+	a.eachSource(v, func(to snapshot.Node, column string, from snapshot.Node, in *graph.Source) {
 		if column != "" && in.Name.Column != "" && from != to && in.Kinds&graph.DirectKinds != 0 {
 			key := outputColumn{to, column}
 			all[key] = append(all[key], fmt.Sprint(from, strings.ToLower(in.Name.Column), in.Kinds&graph.Aggregation != 0, in.Masking))
@@ -180,7 +200,7 @@ func (a *account) computations(s *snapshot.Snapshot) map[outputColumn][]string {
 }
 
 // checkDeployed compares the definition of a job with the best account of what really happens.
-func (v *Survey) checkDeployed(process snapshot.Node, accounts []account) {
+func (v *summarizer) checkDeployed(accounts []account) {
 	isSource := func(a account) bool {
 		return a.authority == graph.ByDefinition && graph.System(a.Record.Origin) == "task"
 	}
@@ -206,12 +226,12 @@ func (v *Survey) checkDeployed(process snapshot.Node, accounts []account) {
 	what = cmp.Or(what, "its last run")
 	var columns []string
 	var tables []snapshot.Node
-	defined, computed := definition.computations(v.snapshot), real.computations(v.snapshot)
+	defined, computed := definition.computations(v), real.computations(v)
 	known := map[snapshot.Node]bool{}
 	for key := range computed {
 		known[key.table] = true
 	}
-	definition.eachSource(v.snapshot, func(to snapshot.Node, column string, from snapshot.Node, _ *graph.Source) {
+	definition.eachSource(v, func(to snapshot.Node, column string, from snapshot.Node, _ *graph.Source) {
 		if !report.IsStorage(v.snapshot.Kind(from)) { // dbt makes an ephemeral model a part of the query
 			delete(defined, outputColumn{to, column})
 		}
@@ -225,12 +245,12 @@ func (v *Survey) checkDeployed(process snapshot.Node, accounts []account) {
 	slices.Sort(tables)
 	switch {
 	case len(columns) > 0:
-		v.add(process, notDeployed, "", func(e *report.Explanation) string {
+		v.note(notDeployed, func(e *report.Explanation) string {
 			return fmt.Sprintf("The job's definition computes %s of %s differently from %s.", report.Enumerate(columns),
 				e.Mention(v.snapshot, slices.Compact(tables)...), what)
 		})
 	case hasOtherText(definition, actual):
-		v.add(process, notDeployed, "", func(*report.Explanation) string {
+		v.note(notDeployed, func(*report.Explanation) string {
 			return fmt.Sprintf("The SQL in the job's definition differs from %s.", what)
 		})
 	}
@@ -301,14 +321,17 @@ const maxTwins = 20
 // findTwins adds and returns the jobs that have a table and a source in common with one whose kinds of sources they lack.
 func (v *Survey) findTwins() map[snapshot.Node]bool {
 	s, twins := v.snapshot, map[snapshot.Node]bool{}
-	for _, process := range slices.Sorted(maps.Keys(v.jobs)) {
+	for process := range s.Processes() {
 		j := v.jobs[process]
+		if !j.recurs {
+			continue
+		}
 		writers := s.Writers(j.output)
 		for _, other := range writers[:min(len(writers), maxTwins)] {
 			o, isJob := v.jobs[other]
 			sharesSource := slices.ContainsFunc(s.Reads(process), func(n snapshot.Node) bool { return n != j.output && slices.Contains(s.Reads(other), n) })
 			// The lowest bit is the kind of source that has the best name.
-			if !isJob || o.sources&j.sources != 0 || o.sources&-o.sources > j.sources&-j.sources || !sharesSource || !j.recurs ||
+			if !isJob || o.sources&j.sources != 0 || o.sources&-o.sources > j.sources&-j.sources || !sharesSource ||
 				v.decided[[2]snapshot.Node{process, other}] || v.decided[[2]snapshot.Node{other, process}] ||
 				v.decided[[2]snapshot.Node{process, snapshot.None}] || v.decided[[2]snapshot.Node{other, snapshot.None}] {
 				continue
@@ -325,11 +348,13 @@ func (v *Survey) findTwins() map[snapshot.Node]bool {
 	return twins
 }
 
-// noteDecisions records the processes from which editors have separated a job.
-func (v *Survey) noteDecisions(process snapshot.Node, versions []plan.Version) {
+// noteDecisions records the processes from which editors have separated a job, and reports whether there are any.
+func (v *Survey) noteDecisions(process snapshot.Node, versions []plan.Version) (found bool) {
 	for _, version := range versions {
 		if c := version.Content; c != nil && c.Declaration != nil && c.Declaration.Kind == graph.JobDeclaration && c.Declaration.Action == graph.Remove {
 			v.decided[[2]snapshot.Node{process, v.snapshot.Find(c.Declaration.From.ID())}] = true
+			found = true
 		}
 	}
+	return found
 }

@@ -18,8 +18,8 @@ func schemaOf(table graph.Name) graph.Name {
 	return table
 }
 
-// AddStore adds the contributions of a data store, also of one that is deleted.
-func (v *Survey) AddStore(store snapshot.Node, versions []plan.Version) {
+// summarizeStore checks the contributions of a data store, also of one that is deleted.
+func (v *summarizer) summarizeStore(store snapshot.Node, versions []plan.Version) {
 	s := v.snapshot
 	var real []graph.Field
 	var wasListed bool
@@ -30,15 +30,9 @@ func (v *Survey) AddStore(store snapshot.Node, versions []plan.Version) {
 			}
 		}
 	}
-	if !s.Deleted(store) && report.IsStorage(s.Kind(store)) {
-		v.coverageOf(store).tables++
-	}
-	if len(real) > 0 {
-		v.coverageOf(store).listed++
-		v.schemas[schemaOf(s.Name(store))] = true
-		for _, c := range real {
-			v.columns[store] = append(v.columns[store], graph.ID{}.Column(c.Path).ColumnHash())
-		}
+	v.found.wasListed, v.found.columns = wasListed, make([]uint64, len(real))
+	for i := range real {
+		v.found.columns[i] = graph.ID{}.Column(real[i].Path).ColumnHash()
 	}
 
 	for i := range versions {
@@ -49,13 +43,40 @@ func (v *Survey) AddStore(store snapshot.Node, versions []plan.Version) {
 		isContract := graph.IsContract(versions[i].Record.Origin)
 		switch {
 		case isContract && len(real) == 0:
-			v.unlisted = append(v.unlisted, unlisted{store, wasListed})
+			v.found.unlisted++
 		case isContract:
 			v.compareSchemas(store, brokenContract, c.Writes[0].Facts.Columns, real)
-		case len(real) > 0 && !slices.ContainsFunc(s.Writers(store), func(n snapshot.Node) bool { return s.Kind(n) == "DBT" }):
+		case len(real) > 0 && !v.isWrittenByDBT(store):
 			v.compareSchemas(store, otherSchema, c.Writes[0].Facts.Schema(), real)
 		}
 	}
+}
+
+// applyStore adds the counts and columns of a data store's summary.
+func (v *Survey) applyStore(store snapshot.Node, d *details) {
+	s := v.snapshot
+	if !s.Deleted(store) && report.IsStorage(s.Kind(store)) {
+		v.coverageOf(store).tables++
+	}
+	if len(d.columns) > 0 {
+		v.coverageOf(store).listed++
+		v.schemas[schemaOf(s.Name(store))] = true
+		v.columns[store] = d.columns
+	}
+	for range d.unlisted {
+		v.unlisted = append(v.unlisted, unlisted{store, d.wasListed})
+	}
+}
+
+func (v *Survey) isWrittenByDBT(store snapshot.Node) bool {
+	s := v.snapshot
+	return slices.ContainsFunc(s.Writers(store), func(n snapshot.Node) bool { return s.Kind(n) == "DBT" })
+}
+
+// isMissing reports whether a database catalog covers the schema of a table without listing it, and no job writes it.
+func (v *Survey) isMissing(table snapshot.Node) bool {
+	s := v.snapshot
+	return len(s.Writers(table)) == 0 && v.columns[table] == nil && v.schemas[schemaOf(s.Name(table))]
 }
 
 // An unlisted is a table with a contract that no catalog has now.
@@ -80,7 +101,7 @@ func (v *Survey) findUnlisted() (unchecked int) {
 
 // compareSchemas adds a finding if the real columns of a table lack defined ones, or have other types. Further columns
 // count if the definition is DDL, which has a type for each.
-func (v *Survey) compareSchemas(store snapshot.Node, kind string, defined, real []graph.Field) {
+func (v *summarizer) compareSchemas(store snapshot.Node, kind string, defined, real []graph.Field) {
 	types := make(map[string]string, len(real))
 	for _, c := range real {
 		types[strings.ToLower(c.Path)] = c.Type
@@ -109,7 +130,7 @@ func (v *Survey) compareSchemas(store snapshot.Node, kind string, defined, real 
 	}
 	if len(parts) > 0 {
 		from := map[string]string{brokenContract: "contract", otherSchema: "definition"}[kind]
-		v.add(store, kind, "", func(*report.Explanation) string {
+		v.note(kind, func(*report.Explanation) string {
 			return fmt.Sprintf("Unlike its %s, the table in the database %s.", from, strings.Join(parts, ", and "))
 		})
 	}
