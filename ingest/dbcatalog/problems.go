@@ -5,6 +5,7 @@ import (
 	"iter"
 	"slices"
 	"strings"
+	"unicode"
 
 	"headwater/graph"
 	"headwater/ingest"
@@ -19,52 +20,46 @@ import (
 
 // schemas has the columns of the tables of a listing.
 type schemas struct {
-	tables map[graph.ID][]*metadata.DataStore
-	// homonyms caches the results of homonymsIn.
-	homonyms map[graph.Name]map[string][]string
-	// hidden has the columns that exist although their tables lack them.
+	columns map[graph.ID][]string
+	// homonyms has the names of columns that share an ID, because they differ only in case.
+	homonyms map[graph.ID][]string
+	// hidden has the columns that exist although columns lacks them.
 	hidden map[graph.ID]bool
 }
 
 func schemasOf(tables []*metadata.DataStore) schemas {
-	s := schemas{tables: make(map[graph.ID][]*metadata.DataStore, len(tables))}
-	s.homonyms = map[graph.Name]map[string][]string{}
+	s := schemas{columns: map[graph.ID][]string{}, homonyms: map[graph.ID][]string{}}
 	for _, t := range tables {
+		if len(t.Columns) == 0 {
+			continue
+		}
 		id := naming.Respell(t.In("")).ID()
-		s.tables[id] = append(s.tables[id], t)
+		names := slices.Grow(s.columns[id], len(t.Columns))
+		for i := range t.Columns {
+			names = append(names, t.Columns[i].Name)
+		}
+		s.columns[id] = names
+		if !hasLetter(names, unicode.IsLower) || !hasLetter(names, unicode.IsUpper) {
+			continue // as in most tables, no two names can differ in case
+		}
+		spellings := map[string][]string{}
+		for _, c := range t.Columns {
+			key := strings.ToLower(c.Name)
+			if spellings[key] = append(spellings[key], c.Name); len(spellings[key]) > 1 {
+				s.homonyms[id.Column(key)] = spellings[key]
+			}
+		}
 	}
 	return s
 }
 
-func (s schemas) columnsOf(table graph.Name) (columns []string, ok bool) {
-	for _, t := range s.tables[table.ID()] {
-		columns = slices.Grow(columns, len(t.Columns))
-		for i := range t.Columns {
-			columns = append(columns, t.Columns[i].Name)
-		}
-	}
-	return columns, len(columns) > 0
+func hasLetter(names []string, is func(rune) bool) bool {
+	return slices.ContainsFunc(names, func(name string) bool { return strings.ContainsFunc(name, is) })
 }
 
-// homonymsIn returns the columns of a table that differ only in case, by their name in lower case.
-func (s schemas) homonymsIn(table graph.Name) map[string][]string {
-	homonyms, ok := s.homonyms[table]
-	if ok {
-		return homonyms
-	}
-	homonyms = map[string][]string{}
-	for _, t := range s.tables[table.ID()] {
-		spellings := make(map[string][]string, len(t.Columns))
-		for _, c := range t.Columns {
-			key := strings.ToLower(c.Name)
-			spellings[key] = append(spellings[key], c.Name)
-			if len(spellings[key]) > 1 {
-				homonyms[key] = spellings[key]
-			}
-		}
-	}
-	s.homonyms[table] = homonyms
-	return homonyms
+func (s schemas) columnsOf(table graph.Name) ([]string, bool) {
+	columns, ok := s.columns[table.ID()]
+	return columns, ok
 }
 
 // sqlProblems returns why the lineage of a task's SQL is incomplete: a statement cannot be parsed, is built when it runs,
@@ -95,8 +90,11 @@ func (s schemas) sqlProblems(step *task.Step, analysis *sql.Analysis, names *der
 
 // homonymProblems returns a problem for each column in use that the graph cannot tell from another of its table.
 func (s schemas) homonymProblems(used iter.Seq2[graph.Name, string]) (problems []ingest.Problem) {
+	if len(s.homonyms) == 0 {
+		return nil
+	}
 	for table, column := range used {
-		if same := s.homonymsIn(table)[strings.ToLower(column)]; same != nil {
+		if same := s.homonyms[table.ID().Column(column)]; same != nil {
 			p := ingest.Problem{Reason: fmt.Sprintf("the columns %s of %s differ only in case, so they are shown as one",
 				strings.Join(same, " and "), table.Name)}
 			if !slices.Contains(problems, p) {

@@ -53,8 +53,8 @@ func (t *Tracker) appendBatch(ctx context.Context, l *eventList, first, end int)
 	// An event may overwrite a table that was skipped, for example under another spelling of its name. The skipped
 	// tables are therefore compared again until none is appended.
 	for {
-		skipped, err := t.decodeChanged(ctx, sink, tables, events)
-		if err != nil {
+		changed, skipped := compareTables(ctx, sink, tables)
+		if err := t.decodeTables(ctx, l.update, tables, changed, events); err != nil {
 			return receipt, err
 		}
 		events = slices.DeleteFunc(events, func(deltas []graph.Delta) bool { return deltas == nil })
@@ -66,10 +66,9 @@ func (t *Tracker) appendBatch(ctx context.Context, l *eventList, first, end int)
 	}
 }
 
-// decodeChanged sets events[i] if the sink lacks tables[i], which may be nil. It returns the tables that the sink has.
-func (t *Tracker) decodeChanged(ctx context.Context, sink changeSink, tables []*listedTable, events [][]graph.Delta) (
-	skipped []*listedTable, err error) {
-	var indexes, changed []int
+// compareTables returns the indexes of the tables that a sink lacks, and the tables that it has. It ignores nil.
+func compareTables(ctx context.Context, sink changeSink, tables []*listedTable) (changed []int, same []*listedTable) {
+	var indexes []int
 	for i, table := range tables {
 		if table != nil {
 			indexes = append(indexes, i)
@@ -87,30 +86,39 @@ func (t *Tracker) decodeChanged(ctx context.Context, sink changeSink, tables []*
 	})
 	for j, isUnchanged := range slices.Concat(unchanged...) {
 		if isUnchanged {
-			skipped = append(skipped, tables[indexes[j]])
+			same = append(same, tables[indexes[j]])
 		} else {
 			changed = append(changed, indexes[j])
 		}
 	}
+	return changed, same
+}
+
+// decodeTables decodes the tables at some indexes into the same indexes of events.
+func (t *Tracker) decodeTables(ctx context.Context, u *Update, tables []*listedTable, indexes []int,
+	events [][]graph.Delta) error {
+	bodies, decoded := make([][]byte, len(indexes)), make([][]graph.Delta, len(indexes))
+	for j, i := range indexes {
+		bodies[j] = u.body(tables[i].item)
+	}
 
 	// The first pass has not counted the messages whose digests it knew.
 	var held footprint.Batch
-	decoded := make([][]graph.Delta, len(changed))
-	parallel.For(len(changed), func(j int) {
-		if table := tables[changed[j]]; held.Err(budget.PulledGrowth) == nil {
-			d := t.options.Decode(ctx, table.message, time.Unix(0, table.time))
-			held.Add(len(table.message), &d)
+	parallel.For(len(indexes), func(j int) {
+		if held.Err(budget.PulledGrowth) == nil {
+			d := t.options.Decode(ctx, bodies[j], time.Unix(0, tables[indexes[j]].time))
+			held.Add(len(bodies[j]), &d)
 			decoded[j] = d.Deltas
 		}
 	})
 	if err := held.Err(budget.PulledGrowth); err != nil {
-		return nil, fmt.Errorf("the listing %w", err)
+		return fmt.Errorf("the listing %w", err)
 	}
 	if err := t.options.Admit(ctx, decoded); err != nil {
-		return nil, err
+		return err
 	}
-	for j, i := range changed {
+	for j, i := range indexes {
 		events[i] = decoded[j]
 	}
-	return skipped, nil
+	return nil
 }

@@ -39,8 +39,8 @@ var messageSeed = maphash.MakeSeed()
 // A listedTable is a table description that is only decoded when it has to be appended.
 type listedTable struct {
 	*digest
-	message []byte
-	time    int64
+	item int // its index in the update
+	time int64
 }
 
 // outline returns the table's event without its facts.
@@ -53,6 +53,8 @@ func (t *listedTable) outline() []graph.Delta {
 type eventList struct {
 	events [][]graph.Delta
 	tables []listedTable
+	// update has the messages of the tables.
+	update *Update
 }
 
 // table returns the table description at an index, or nil.
@@ -112,15 +114,19 @@ func (t *Tracker) decode(ctx context.Context, name string, u *Update, next *stat
 	}
 	t.mu.Unlock()
 
-	l := &decodedListing{listed: make(map[key]bool, len(next.Reports))}
+	l := &decodedListing{eventList: eventList{update: u}, listed: make(map[key]bool, len(next.Reports))}
 	l.events, l.tables = make([][]graph.Delta, 0, len(u.Items)), make([]listedTable, 0, len(u.Items))
 	seen := make(digests, len(next.digests))
 	var held footprint.Batch
 	for first := 0; first < len(u.Items); first += batchSize {
 		batch := make([]decodedItem, min(batchSize, len(u.Items)-first))
+		bodies := make([][]byte, len(batch))
+		for i := range bodies {
+			bodies[i] = u.body(first + i)
+		}
 		parallel.For(len(batch), func(i int) {
 			if ctx.Err() == nil && held.Err(limit) == nil {
-				batch[i] = t.decodeItem(ctx, u, first+i, next.digests, &held)
+				batch[i] = t.decodeItem(ctx, u, first+i, bodies[i], next.digests, &held)
 			}
 		})
 		if err := held.Err(limit); err != nil {
@@ -130,7 +136,7 @@ func (t *Tracker) decode(ctx context.Context, name string, u *Update, next *stat
 		var outlines [][]graph.Delta
 		for i := range batch {
 			d := &batch[i]
-			l.add(u.Items[first+i], d, u.Kind, next)
+			l.add(first+i, d, next)
 			if d.digest != nil {
 				seen[d.hash], outlines = d.digest, append(outlines, d.Deltas)
 			}
@@ -146,8 +152,9 @@ func (t *Tracker) decode(ctx context.Context, name string, u *Update, next *stat
 	return l, nil
 }
 
-// add adds an item of a kind of source, and records its reports in next.
-func (l *decodedListing) add(item ingest.Item, d *decodedItem, kind string, next *state) {
+// add adds the item at an index, and records its reports in next.
+func (l *decodedListing) add(i int, d *decodedItem, next *state) {
+	item, kind := l.update.Items[i], l.update.Kind
 	if d.Fatal() {
 		l.rejected = append(l.rejected, ingest.Problem{Where: item.Where, Reason: d.Rejected[0].Error(), Unread: true})
 		return
@@ -162,7 +169,7 @@ func (l *decodedListing) add(item ingest.Item, d *decodedItem, kind string, next
 	if d.digest == nil {
 		l.events, l.tables = append(l.events, d.Deltas), append(l.tables, listedTable{})
 	} else {
-		l.events, l.tables = append(l.events, nil), append(l.tables, listedTable{d.digest, item.Body, d.Deltas[0].Time})
+		l.events, l.tables = append(l.events, nil), append(l.tables, listedTable{d.digest, i, d.Deltas[0].Time})
 	}
 }
 
@@ -177,9 +184,10 @@ type decodedItem struct {
 var descriptionPrefix = []byte(`{"` + metadata.Member + `"`)
 
 // decodeItem decodes the item at an index, unless its digest is known.
-func (t *Tracker) decodeItem(ctx context.Context, u *Update, i int, known digests, held *footprint.Batch) decodedItem {
+func (t *Tracker) decodeItem(ctx context.Context, u *Update, i int, body []byte, known digests,
+	held *footprint.Batch) decodedItem {
 	// Of two items that report the same, the later one counts.
-	body, at := u.Items[i].Body, u.Began.Add(time.Duration(i))
+	at := u.Began.Add(time.Duration(i))
 	sink, compares := t.options.Sink.(changeSink)
 	compares = compares && u.preview == nil && bytes.HasPrefix(body, descriptionPrefix)
 	var d decodedItem

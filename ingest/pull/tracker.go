@@ -16,6 +16,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/ingest"
+	"headwater/ingest/internal/packed"
 	"headwater/ingest/redact"
 	"headwater/internal/doubt"
 	"headwater/internal/undo"
@@ -87,6 +88,16 @@ type Update struct {
 	Err error
 	// preview, unless nil, gets the events in place of the sink, and nothing is stored.
 	preview *[][]graph.Delta
+	// messages, unless nil, has the bodies of the items.
+	messages *packed.Messages
+}
+
+// body returns that of the item at an index. It must not be called concurrently.
+func (u *Update) body(i int) []byte {
+	if u.messages != nil {
+		return u.messages.Get(i)
+	}
+	return u.Items[i].Body
 }
 
 // readInPart begins the error of a source whose listing is partial.
@@ -101,10 +112,16 @@ const (
 
 // Accept applies a listing that a client has sent for a source which is not in the configuration.
 func (t *Tracker) Accept(ctx context.Context, name, kind string, l ingest.Listing) (ingest.Applied, error) {
+	return t.AcceptPacked(ctx, name, kind, l, nil)
+}
+
+// AcceptPacked is like Accept, but takes the bodies of the items from messages, unless that is nil.
+func (t *Tracker) AcceptPacked(ctx context.Context, name, kind string, l ingest.Listing, messages *packed.Messages) (
+	ingest.Applied, error) {
 	if err := t.checkPushed(name); err != nil {
 		return ingest.Applied{}, err
 	}
-	return t.Apply(ctx, name, Update{Listing: l, Kind: kind})
+	return t.Apply(ctx, name, Update{Listing: l, Kind: kind, messages: messages})
 }
 
 func (t *Tracker) checkPushed(name string) error {

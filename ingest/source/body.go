@@ -56,35 +56,85 @@ func (s *reservation) release() {
 	s.held = 0
 }
 
-// readBody reads and decompresses the body of a request. The caller must call release, also after an error, and must
-// not use the body after that.
-func (h *HTTP) readBody(w http.ResponseWriter, r *http.Request) (b []byte, release func(), err error) {
-	reserved := reservation{total: &h.inFlight, limit: h.options.MaxInFlight}
-	release = reserved.release
+// A bodyReader reads the decompressed body of a request within the limits. After an error, it keeps returning that.
+type bodyReader struct {
+	h          *HTTP
+	in         io.Reader
+	connection *http.ResponseController
+	compressed bool
+	reserved   reservation
+	// size counts the bytes read, and head has the first of them.
+	size int64
+	head [2]byte
+	err  error
+}
+
+// openBody returns the body of a request. The caller must release its reservation.
+func (h *HTTP) openBody(w http.ResponseWriter, r *http.Request) (*bodyReader, error) {
 	if r.ContentLength > h.options.MaxBody {
-		return nil, release, &http.MaxBytesError{Limit: h.options.MaxBody}
+		return nil, &http.MaxBytesError{Limit: h.options.MaxBody}
 	}
-	var in io.Reader = http.MaxBytesReader(w, r.Body, h.options.MaxBody)
-	compressed := false
+	b := &bodyReader{
+		h: h, in: http.MaxBytesReader(w, r.Body, h.options.MaxBody), connection: http.NewResponseController(w),
+		reserved: reservation{total: &h.inFlight, limit: h.options.MaxInFlight},
+	}
 	switch encoding := strings.ToLower(strings.TrimSpace(r.Header.Get("Content-Encoding"))); encoding {
 	case "", "identity":
 	case "gzip", "x-gzip":
-		compressed = true
+		b.compressed = true
 	default:
-		return nil, release, fmt.Errorf("%q: %w", encoding, errEncoding)
+		return nil, fmt.Errorf("%q: %w", encoding, errEncoding)
 	}
-	// A client that stops sending must not occupy the in-flight limit. After a read error the deadline stays: the
-	// server goes on reading for a moment.
-	connection := http.NewResponseController(w)
-	// Errors are ignored: a request without a connection, as in tests, has no deadlines.
-	extendDeadline := func() { _ = connection.SetReadDeadline(time.Now().Add(h.options.BodyTimeout)) }
-	extendDeadline()
-	if compressed {
-		z, err := gzip.NewReader(in)
+	b.extendDeadline()
+	if b.compressed {
+		z, err := gzip.NewReader(b.in)
 		if err != nil {
-			return nil, release, h.bodyError(err, compressed)
+			return nil, h.bodyError(err, b.compressed)
 		}
-		in = z
+		b.in = z
+	}
+	return b, nil
+}
+
+// extendDeadline gives the client time for another chunk. One that stops sending must not occupy the in-flight limit.
+// After a read error the deadline stays: the server goes on reading for a moment.
+func (b *bodyReader) extendDeadline() {
+	// Errors are ignored: a request without a connection, as in tests, has no deadlines.
+	_ = b.connection.SetReadDeadline(time.Now().Add(b.h.options.BodyTimeout))
+}
+
+func (b *bodyReader) Read(p []byte) (int, error) {
+	if b.err != nil {
+		return 0, b.err
+	}
+	n, err := b.in.Read(p[:min(len(p), readChunk-int(b.size%readChunk))])
+	copy(b.head[min(b.size, int64(len(b.head))):], p[:n])
+	b.size += int64(n)
+	switch unreserved := b.size - b.reserved.held; {
+	case err == nil && unreserved < readChunk:
+	case unreserved > 0 && !b.reserved.reserve(unreserved):
+		b.err = errBusy
+	case b.size > b.h.options.MaxBody:
+		b.err = &http.MaxBytesError{Limit: b.h.options.MaxBody}
+	case err == nil:
+		b.extendDeadline()
+	case err != io.EOF:
+		b.err = b.h.bodyError(err, b.compressed)
+	case !b.compressed && b.head == [2]byte{0x1f, 0x8b}:
+		b.err = fmt.Errorf("%w: it is compressed with gzip; set Content-Encoding: gzip", errBody)
+	default:
+		_ = b.connection.SetReadDeadline(time.Time{}) // as in extendDeadline
+		b.err = io.EOF
+	}
+	return n, b.err
+}
+
+// readBody reads and decompresses the body of a request. The caller must call release, also after an error, and must
+// not use the body after that.
+func (h *HTTP) readBody(w http.ResponseWriter, r *http.Request) (b []byte, release func(), err error) {
+	in, err := h.openBody(w, r)
+	if err != nil {
+		return nil, func() {}, err
 	}
 	buf, ok := h.bodyPool.Get().(*bytes.Buffer)
 	if !ok {
@@ -92,7 +142,7 @@ func (h *HTTP) readBody(w http.ResponseWriter, r *http.Request) (b []byte, relea
 	}
 	buf.Reset()
 	release = func() {
-		reserved.release()
+		in.reserved.release()
 		if buf.Cap() <= maxPooledBody {
 			h.bodyPool.Put(buf)
 		}
@@ -100,34 +150,20 @@ func (h *HTTP) readBody(w http.ResponseWriter, r *http.Request) (b []byte, relea
 	buf.Grow(int(max(512, min(r.ContentLength+512, readChunk))))
 	// A large body is kept in parts until it is whole. One buffer that doubles would take four times the size.
 	var parts [][]byte
-	for size := int64(0); ; {
+	for err == nil {
 		if buf.Len() >= maxPooledBody/2 {
 			parts = append(parts, bytes.Clone(buf.Bytes()))
 			buf.Reset()
 		}
-		n, err := io.CopyN(buf, in, readChunk)
-		if n > 0 && !reserved.reserve(n) {
-			return nil, release, errBusy
-		}
-		if size += n; size > h.options.MaxBody {
-			return nil, release, &http.MaxBytesError{Limit: h.options.MaxBody}
-		}
-		if err == io.EOF {
-			break
-		}
-		if err != nil {
-			return nil, release, h.bodyError(err, compressed)
-		}
-		extendDeadline()
+		_, err = io.CopyN(buf, in, readChunk)
+	}
+	if err != io.EOF {
+		return nil, release, err
 	}
 	b = buf.Bytes()
 	if len(parts) > 0 {
 		b = bytes.Join(append(parts, b), nil)
 	}
-	if !compressed && bytes.HasPrefix(b, []byte("\x1f\x8b")) {
-		return nil, release, fmt.Errorf("%w: it is compressed with gzip; set Content-Encoding: gzip", errBody)
-	}
-	_ = connection.SetReadDeadline(time.Time{}) // as in extendDeadline
 	return b, release, nil
 }
 

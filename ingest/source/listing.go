@@ -1,14 +1,17 @@
 package source
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"net/http"
 	"net/url"
 	"time"
 
 	"headwater/ingest"
+	"headwater/ingest/internal/packed"
 )
 
 // ListingPath precedes the name of a source in the path of requests about it.
@@ -31,18 +34,23 @@ type Sources interface {
 
 // Listings returns the handler of PUT, with a listing, and of DELETE for paths that end with {source...}.
 func (h *HTTP) Listings(sources Sources) http.Handler {
-	return h.WithBody(func(w http.ResponseWriter, r *http.Request, body []byte) {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		body, err := h.openBody(w, r)
+		if err != nil {
+			h.writeError(w, r, err)
+			return
+		}
+		defer body.reserved.release()
 		wait, err := waitRequested(r)
 		var applied ingest.Applied
 		switch name := r.PathValue("source"); {
-		case err != nil:
-		case r.Method == http.MethodDelete:
-			applied, err = sources.Remove(r.Context(), name)
+		case err == nil && r.Method != http.MethodDelete:
+			applied, err = acceptListing(r.Context(), sources, name, body)
 		default:
-			var kind string
-			var l ingest.Listing
-			if kind, l, err = decodeListing(body); err == nil {
-				applied, err = sources.Accept(r.Context(), name, kind, l)
+			// Reading the body to its end lifts the deadline, and lets a client that is still sending see an error.
+			_, readErr := io.Copy(io.Discard, body)
+			if err = cmp.Or(readErr, err); err == nil {
+				applied, err = sources.Remove(r.Context(), name)
 			}
 		}
 		h.Stats.Accepted.Add(uint64(applied.Accepted))
@@ -57,6 +65,23 @@ func (h *HTTP) Listings(sources Sources) http.Handler {
 		writeJSON(w, http.StatusOK, ListingResponse{Accepted: applied.Accepted, Deleted: applied.Deleted, Rejected: applied.Rejected,
 			Incomplete: applied.Incomplete, Receipt: applied.Receipt.String()})
 	})
+}
+
+// packedSources are Sources that unpack the messages of a listing a few at a time, as pull.Tracker does.
+type packedSources interface {
+	AcceptPacked(ctx context.Context, name, kind string, l ingest.Listing, m *packed.Messages) (ingest.Applied, error)
+}
+
+// acceptListing applies a listing once all of it has arrived.
+func acceptListing(ctx context.Context, sources Sources, name string, body io.Reader) (ingest.Applied, error) {
+	l, err := readListing(body)
+	if err != nil {
+		return ingest.Applied{}, err
+	}
+	if s, ok := sources.(packedSources); ok {
+		return s.AcceptPacked(ctx, name, l.kind, l.Listing, &l.messages)
+	}
+	return sources.Accept(ctx, name, l.kind, l.unpack())
 }
 
 // ErrNoListings is returned by SendListing if the server is of a version that takes none.

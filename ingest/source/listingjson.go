@@ -6,8 +6,9 @@ import (
 	"cmp"
 	"compress/gzip"
 	"encoding/json"
+	"errors"
 	"fmt"
-	"slices"
+	"io"
 	"strings"
 
 	jsonv2 "github.com/go-json-experiment/json"
@@ -15,6 +16,7 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest"
+	"headwater/ingest/internal/packed"
 	"headwater/internal/accept"
 	"headwater/internal/budget"
 )
@@ -33,6 +35,11 @@ type listingHeader struct {
 	Accepted    []accept.Entry      `json:"accepted,omitempty"`
 }
 
+type listedItem struct {
+	Where   string         `json:"where,omitempty"`
+	Message jsontext.Value `json:"message"`
+}
+
 // maxKind is the length of the longest kind of a source.
 const maxKind = 40
 
@@ -49,13 +56,9 @@ func encodeListing(kind string, l *ingest.Listing) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	type item struct {
-		Where   string         `json:"where,omitempty"`
-		Message jsontext.Value `json:"message"`
-	}
-	items := make([]item, len(l.Items))
+	items := make([]listedItem, len(l.Items))
 	for i, listed := range l.Items {
-		items[i] = item{listed.Where, listed.Body}
+		items[i] = listedItem{listed.Where, listed.Body}
 	}
 
 	var body bytes.Buffer
@@ -66,74 +69,115 @@ func encodeListing(kind string, l *ingest.Listing) ([]byte, error) {
 	return body.Bytes(), err
 }
 
-// decodeListing decodes a body that readBody has returned. The listing stays valid after the body is released.
-func decodeListing(body []byte) (kind string, l ingest.Listing, _ error) {
-	// The messages are checked when they are decoded, so only the list and its items count here.
-	const levels = 3
-	if err := budget.JSONOutline(body, levels); err != nil {
-		return "", l, fmt.Errorf("the listing %w", err)
+// A receivedListing is a listing whose items have no bodies. messages has these under the same indexes.
+type receivedListing struct {
+	ingest.Listing
+	kind     string
+	messages packed.Messages
+}
+
+// unpack returns the listing with its bodies.
+func (l *receivedListing) unpack() ingest.Listing {
+	for i := range l.Items {
+		l.Items[i].Body = l.messages.Get(i)
 	}
-	if len(body) <= maxPooledBody { // its buffer may be reused
-		body = bytes.Clone(body)
+	return l.Listing
+}
+
+// decodeListing is readListing for a body in memory.
+func decodeListing(body []byte) (kind string, _ ingest.Listing, _ error) {
+	l, err := readListing(bytes.NewReader(body))
+	if err != nil {
+		return "", ingest.Listing{}, err
 	}
+	return l.kind, l.unpack(), nil
+}
+
+var errNoListing = &graph.BadInputError{
+	What: `the body must be JSON like {"kind": "folder", "items": [{"where": "…", "message": {…}}]}`,
+}
+
+// readListing reads the body of a request to its end. After an error, body must keep returning that.
+func readListing(body io.Reader) (*receivedListing, error) {
+	l := new(receivedListing)
+	header, err := l.readFields(jsontext.NewDecoder(body, itemOptions))
+	if _, readErr := io.Copy(io.Discard, body); readErr != nil {
+		return nil, readErr
+	}
+	if err == nil {
+		const levels = 3 // down to the fields of problems
+		err = budget.JSONOutline(header, levels)
+	}
+	if exceeded, ok := errors.AsType[*budget.Error](err); ok {
+		return nil, fmt.Errorf("the listing %w", exceeded)
+	}
+
 	var h listingHeader
-	items, rest, ok := cutItems(body)
-	if !ok || json.Unmarshal(rest, &h) != nil || len(h.Kind) > maxKind {
-		const example = `{"kind": "folder", "items": [{"where": "…", "message": {…}}]}`
-		return "", l, &graph.BadInputError{What: "the body must be JSON like " + example}
+	if err != nil || json.Unmarshal(header, &h) != nil || len(h.Kind) > maxKind {
+		return nil, errNoListing
 	}
 	if err := accept.Check(h.Accepted); err != nil {
-		return "", l, &graph.BadInputError{What: err.Error()}
+		return nil, &graph.BadInputError{What: err.Error()}
 	}
-	return h.Kind, ingest.Listing{
-		Items: items, Description: h.Description, Problems: h.Problems, Unread: h.Unread, Partial: h.Partial,
+	l.kind, l.Listing = h.Kind, ingest.Listing{
+		Items: l.Items, Description: h.Description, Problems: h.Problems, Unread: h.Unread, Partial: h.Partial,
 		SearchPaths: h.SearchPaths, Accepted: h.Accepted,
-	}, nil
+	}
+	return l, nil
 }
 
-// A span is where a JSON value is in the text that is being decoded.
-type span struct{ start, end int64 }
-
-// UnmarshalJSONFrom implements jsonv2.UnmarshalerFrom.
-func (s *span) UnmarshalJSONFrom(in *jsontext.Decoder) error {
-	value, err := in.ReadValue()
-	*s = span{in.InputOffset() - int64(len(value)), in.InputOffset()}
-	return err
-}
-
-// cutItems returns the items of a listing, whose messages point into body. It also returns the body with an empty list
-// in their place, which the caller must validate.
-func cutItems(body []byte) (items []ingest.Item, rest []byte, ok bool) {
-	var list []struct {
-		Where   string `json:"where"`
-		Message span   `json:"message"`
+// readFields reads the items of a listing, and returns a JSON object with its other fields.
+func (l *receivedListing) readFields(in *jsontext.Decoder) (header []byte, _ error) {
+	if open, err := in.ReadToken(); err != nil || open.Kind() != '{' {
+		return nil, errNoListing
 	}
-	var at span
-	in := jsontext.NewDecoder(bytes.NewBuffer(body), itemOptions)
-	open, err := in.ReadToken()
-	if err != nil || open.Kind() != '{' {
-		return nil, nil, false
-	}
-	for in.PeekKind() == '"' {
-		name, err := in.ReadToken()
-		switch {
-		case err != nil:
-		case strings.EqualFold(name.String(), "items"):
-			at.start = in.InputOffset()
-			err = jsonv2.UnmarshalDecode(in, &list, itemOptions)
-			at.end = in.InputOffset()
-		default:
-			err = in.SkipValue()
+	header, hasItems := []byte("{"), false
+	for in.PeekKind() != '}' {
+		token, err := in.ReadToken()
+		if err != nil {
+			return nil, err
+		}
+		if name := token.String(); strings.EqualFold(name, "items") {
+			hasItems, err = true, l.readItems(in)
+		} else {
+			var value jsontext.Value
+			value, err = in.ReadValue()
+			header, _ = jsontext.AppendQuote(header, name) // it replaces invalid UTF-8
+			header = append(append(append(header, ':'), value...), ',')
 		}
 		if err != nil {
-			return nil, nil, false
+			return nil, err
 		}
 	}
-
-	items = slices.Grow(items, len(list))
-	for _, item := range list {
-		message := slices.Clip(body[item.Message.start:item.Message.end])
-		items = append(items, ingest.Item{Where: item.Where, Body: message})
+	_, err := in.ReadToken()
+	if _, end := in.ReadToken(); err != nil || end != io.EOF || !hasItems {
+		return nil, errNoListing
 	}
-	return items, slices.Concat(body[:at.start], []byte(":[]"), body[at.end:]), list != nil
+	return append(bytes.TrimSuffix(header, []byte(",")), '}'), nil
+}
+
+// readItems reads the list of items. Their messages are checked against the limits when they are decoded.
+func (l *receivedListing) readItems(in *jsontext.Decoder) error {
+	if open, err := in.ReadToken(); err != nil || open.Kind() != '[' {
+		return errNoListing
+	}
+	l.Items, l.messages = nil, packed.Messages{}
+	var item listedItem
+	var invalid error
+	for count := 1; in.PeekKind() != ']'; count++ {
+		var err error
+		if kind := in.PeekKind(); kind == '{' || kind == 'n' {
+			item = listedItem{Message: item.Message[:0]}
+			err = jsonv2.UnmarshalDecode(in, &item, itemOptions)
+			l.Items = append(l.Items, ingest.Item{Where: item.Where})
+			l.messages.Add(item.Message)
+		} else { // a list that is too long is reported as that, whatever it contains
+			invalid, err = errNoListing, in.SkipValue()
+		}
+		if err := cmp.Or(err, budget.JSONObjects.Check(count)); err != nil {
+			return err
+		}
+	}
+	_, err := in.ReadToken()
+	return cmp.Or(err, invalid)
 }
