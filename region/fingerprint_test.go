@@ -11,7 +11,7 @@ import (
 	"headwater/ingest/naming"
 )
 
-// Whatever happens between two listings, Unchanged predicts what AppendChanges does.
+// Whatever happens between two listings, a report that Unchanged skips is one that AppendChanges leaves out.
 func TestUnchangedAgreesWithAppendChanges(t *testing.T) {
 	random, n := rand.New(rand.NewPCG(1, 66)), start(t, vfs.NewMem(), "data", Options{}).node
 	listed := func(minute int) graph.Delta {
@@ -38,7 +38,7 @@ func TestUnchangedAgreesWithAppendChanges(t *testing.T) {
 			t.Fatal(err)
 		}
 		if step == 150 {
-			if err := n.UseNaming([]NamingRule{{Namespace: other.Subject.Namespace, ToNamespace: "moved"}}); err != nil {
+			if err := n.UseNaming([]NamingRule{{Namespace: other.Subject.Namespace, ToNamespace: "new"}}); err != nil {
 				t.Fatal(err)
 			}
 		}

@@ -57,7 +57,8 @@ func newCatalogTracker(t *testing.T, compares bool) *catalogTracker {
 		return metadata.Decode(ingest.Message{Body: body, Received: at})
 	}
 	o.Admit = func(_ context.Context, events [][]graph.Delta) error {
-		if slices.ContainsFunc(slices.Concat(events...), func(d graph.Delta) bool { return d.Subject.Name == r.refused }) {
+		isRefused := func(d graph.Delta) bool { return d.Subject.Name == r.refused }
+		if slices.ContainsFunc(slices.Concat(events...), isRefused) {
 			return errors.New("forbidden")
 		}
 		return nil
@@ -109,7 +110,8 @@ func TestUnchangedTablesAreNotDecoded(t *testing.T) {
 }
 
 func TestDigestsChangeNoResult(t *testing.T) {
-	r, trackers := rand.New(rand.NewPCG(1, 66)), [2]*catalogTracker{newCatalogTracker(t, false), newCatalogTracker(t, true)}
+	r := rand.New(rand.NewPCG(1, 66))
+	trackers := [2]*catalogTracker{newCatalogTracker(t, false), newCatalogTracker(t, true)}
 	for step := range 300 {
 		u := Update{Kind: Database, Began: time.Unix(int64(1+step), 0), Incremental: r.IntN(8) == 0}
 		u.Partial = r.IntN(8) == 0
@@ -121,7 +123,8 @@ func TestDigestsChangeNoResult(t *testing.T) {
 		for i, c := range trackers {
 			result, err := c.Apply(t.Context(), source, u)
 			s := c.state(source)
-			got[i] = fmt.Sprint(result.Accepted, result.Deleted, result.Incomplete, err, c.contents(), s.Reports, s.Servers)
+			got[i] = fmt.Sprint(result.Accepted, result.Deleted, result.Incomplete, err,
+				c.contents(), s.Reports, s.Servers)
 		}
 		if got[0] != got[1] {
 			t.Fatalf("step %d: %s", step, cmp.Diff(got[0], got[1]))

@@ -12,7 +12,8 @@ import (
 
 func TestListingRoundTrip(t *testing.T) {
 	items := []ingest.Item{{Where: `a"<é`, Body: []byte(`{"a":1.0,"a":"\u00e9<"}`)}, {Body: []byte(`[]`)}}
-	for _, want := range []ingest.Listing{{}, {Items: items, Partial: true, Problems: []ingest.Problem{{Reason: "r"}}}} {
+	partial := ingest.Listing{Items: items, Partial: true, Problems: []ingest.Problem{{Reason: "r"}}}
+	for _, want := range []ingest.Listing{{}, partial} {
 		zipped, err := encodeListing("folder", &want)
 		if err != nil {
 			t.Fatal(err)

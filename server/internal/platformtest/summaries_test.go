@@ -30,7 +30,8 @@ type surveyor struct {
 
 func newSurveyor(t *testing.T, f *feed.Feed, definitions []reports.Definition) *surveyor {
 	s := &surveyor{feed: f}
-	s.Service = reports.New(reports.Sources{Scan: f.Snapshot, Reader: s, Log: slog.New(slog.DiscardHandler)}, definitions)
+	sources := reports.Sources{Scan: f.Snapshot, Reader: s, Log: slog.New(slog.DiscardHandler)}
+	s.Service = reports.New(sources, definitions)
 	t.Cleanup(s.Close)
 	return s
 }
@@ -56,7 +57,8 @@ func (v countingView) Marks() map[string]graph.Mark {
 
 var lastMark atomic.Uint64
 
-func (v countingView) Contributions(ctx context.Context, of []graph.ID, f func(plan.Version) error) ([]view.Gap, error) {
+func (v countingView) Contributions(ctx context.Context, of []graph.ID, f func(plan.Version) error) (
+	[]view.Gap, error) {
 	v.read.Add(int64(len(of)))
 	return v.View.Contributions(ctx, of, f)
 }
@@ -126,7 +128,8 @@ func TestSummariesFollowRandomChanges(t *testing.T) {
 	cached := newSurveyor(t, f, reports.CachingDefinitions(f, nil))
 	table := func() string { return fmt.Sprint("app.t", r.IntN(4)) }
 	name := func() string {
-		return fmt.Sprintf(`{region: %q, namespace: %q, name: "ferry.%s"}`, regionNames[r.IntN(2)], p.namespace, table())
+		return fmt.Sprintf(`{region: %q, namespace: %q, name: "ferry.%s"}`,
+			regionNames[r.IntN(2)], p.namespace, table())
 	}
 	change := func(call string, arguments ...any) { // it may be rejected
 		servertest.Ask(t, g.url, "mutation { "+fmt.Sprintf(call, arguments...)+" { changed } }", nil, nil)
