@@ -95,7 +95,7 @@ func compareTables(ctx context.Context, sink changeSink, tables []*listedTable) 
 }
 
 // decodeTables decodes the tables at some indexes into the same indexes of events.
-func (t *Tracker) decodeTables(ctx context.Context, u *Update, tables []*listedTable, indexes []int,
+func (t *Tracker) decodeTables(ctx context.Context, u *pendingUpdate, tables []*listedTable, indexes []int,
 	events [][]graph.Delta) error {
 	bodies, decoded := make([][]byte, len(indexes)), make([][]graph.Delta, len(indexes))
 	for j, i := range indexes {

@@ -54,7 +54,7 @@ type eventList struct {
 	events [][]graph.Delta
 	tables []listedTable
 	// update has the messages of the tables.
-	update *Update
+	update *pendingUpdate
 }
 
 // table returns the table description at an index, or nil.
@@ -106,7 +106,7 @@ func (l *decodedListing) removeReplaced() {
 
 // decode makes the first pass over an update, and records its reports in next. It admits the table descriptions; the
 // caller must admit the other events.
-func (t *Tracker) decode(ctx context.Context, name string, u *Update, next *state) (*decodedListing, error) {
+func (t *Tracker) decode(ctx context.Context, name string, u *pendingUpdate, next *state) (*decodedListing, error) {
 	t.mu.Lock()
 	limit := budget.Growth
 	if t.pulled[name] != "" {
@@ -184,7 +184,7 @@ type decodedItem struct {
 var descriptionPrefix = []byte(`{"` + metadata.Member + `"`)
 
 // decodeItem decodes the item at an index, unless its digest is known.
-func (t *Tracker) decodeItem(ctx context.Context, u *Update, i int, body []byte, known digests,
+func (t *Tracker) decodeItem(ctx context.Context, u *pendingUpdate, i int, body []byte, known digests,
 	held *footprint.Batch) decodedItem {
 	// Of two items that report the same, the later one counts.
 	at := u.Began.Add(time.Duration(i))

@@ -86,6 +86,11 @@ type Update struct {
 	Cursor      string
 	// Err is why reading ended early.
 	Err error
+}
+
+// A pendingUpdate is an Update that is being applied.
+type pendingUpdate struct {
+	Update
 	// preview, unless nil, gets the events in place of the sink, and nothing is stored.
 	preview *[][]graph.Delta
 	// messages, unless nil, has the bodies of the items.
@@ -93,7 +98,7 @@ type Update struct {
 }
 
 // body returns that of the item at an index. It must not be called concurrently.
-func (u *Update) body(i int) []byte {
+func (u *pendingUpdate) body(i int) []byte {
 	if u.messages != nil {
 		return u.messages.Get(i)
 	}
@@ -121,7 +126,7 @@ func (t *Tracker) AcceptPacked(ctx context.Context, name, kind string, l ingest.
 	if err := t.checkPushed(name); err != nil {
 		return ingest.Applied{}, err
 	}
-	return t.Apply(ctx, name, Update{Listing: l, Kind: kind, messages: messages})
+	return t.apply(ctx, name, pendingUpdate{Update: Update{Listing: l, Kind: kind}, messages: messages})
 }
 
 func (t *Tracker) checkPushed(name string) error {
@@ -140,6 +145,10 @@ func (t *Tracker) checkPushed(name string) error {
 
 // Apply appends the items of an update and the deletions that follow from it. It does not wait until they are applied.
 func (t *Tracker) Apply(ctx context.Context, name string, u Update) (result ingest.Applied, err error) {
+	return t.apply(ctx, name, pendingUpdate{Update: u})
+}
+
+func (t *Tracker) apply(ctx context.Context, name string, u pendingUpdate) (result ingest.Applied, err error) {
 	if err := t.takeTurn(ctx); err != nil {
 		return result, err
 	}
@@ -156,8 +165,8 @@ func (t *Tracker) Apply(ctx context.Context, name string, u Update) (result inge
 	listed, problems := l.listed, slices.Concat(u.Problems, l.warnings, l.rejected)
 	l.removeReplaced()
 	next.notePlatforms(u.Kind, l.events)
-	next.noteSearchPaths(&u)
-	next.noteAccepted(&u)
+	next.noteSearchPaths(&u.Update)
+	next.noteAccepted(&u.Update)
 	var vanished []key
 	switch {
 	case u.Err != nil:
@@ -214,8 +223,8 @@ func (t *Tracker) Apply(ctx context.Context, name string, u Update) (result inge
 		}
 	}
 	next.bury(vanished, u.Began)
-	next.noteUnread(&u, problems, result.Incomplete == "" && !u.Incremental)
-	next.conclude(&u, result.Incomplete, problems)
+	next.noteUnread(&u.Update, problems, result.Incomplete == "" && !u.Incremental)
+	next.conclude(&u.Update, result.Incomplete, problems)
 	return result, t.save(name, next)
 }
 

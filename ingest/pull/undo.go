@@ -17,7 +17,7 @@ func (t *Tracker) Preview(ctx context.Context, name, kind string, l ingest.Listi
 	if err := t.checkPushed(name); err != nil {
 		return nil, result, err
 	}
-	result, err = t.Apply(ctx, name, Update{Listing: l, Kind: kind, preview: &events})
+	result, err = t.apply(ctx, name, pendingUpdate{Update: Update{Listing: l, Kind: kind}, preview: &events})
 	return events, result, err
 }
 
