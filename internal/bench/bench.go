@@ -93,6 +93,7 @@ var benchmarks = []benchmark{
 	{"reports", "time and memory of all reports, and the latency of queries meanwhile", (*suite).reports},
 	{"tags", "time until a tag has reached 10,000 columns, and queries under a policy", (*suite).tags},
 	{"search", "searches by name, by words and with typing errors", (*suite).search},
+	{"browse", "the first browse after a start, and the folders below it", (*suite).browse},
 	{"open", "time to open a store, with and without the checkpoint of its flows", (*suite).open},
 	{"growth", "latency of equally large answers as the platform grows", (*suite).growth},
 	{"hub", "lineage of a data store with very many readers", (*suite).hub},
@@ -121,6 +122,7 @@ var optional = []string{"frontend", "year", "doubts", "sizing", "sources", "hist
 // external are the benchmarks that use only the headwater command and HTTP, so they can put the same load on any
 // revision. For the others, -against runs the other revision's own benchmark.
 var external = []string{
+	"gateway", "sizing", "browse",
 	"queries", "ingest", "sources",
 	"catalog",
 }

@@ -4,9 +4,12 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -18,38 +21,70 @@ import (
 // A site is a gateway and its regions as processes of any release, with the split platform. It uses only their commands
 // and HTTP.
 type site struct {
-	*gatewayRun
-	program, dir string
-	processes    []*process
-	intake       map[string]*client // by region
+	*suite
+	binary, dir string
+	// processes has the regions, and then the gateway.
+	processes     []*process
+	intake        map[string]*client // by region
+	admin, reader *client
+	gatewayFlags  []string
 	// sent counts the events after the first run of all tasks.
 	sent int
+	// rested is when the gateway is willing to compute all reports again.
+	rested time.Time
 }
 
-// withSite starts a site with default settings, fills it, and calls f.
-func (r *suite) withSite(ctx context.Context, program string, f func(*site) error) (err error) {
-	s := &site{gatewayRun: &gatewayRun{suite: r}, program: program, intake: map[string]*client{}}
-	if s.dir, err = os.MkdirTemp(r.Dir, "site-"); err != nil {
+type siteStep = func(*site, context.Context) error
+
+// withSite starts a site with default settings, fills it with plain events, and calls f.
+func (r *suite) withSite(ctx context.Context, binary string, f func(*site) error) error {
+	dir, err := os.MkdirTemp(r.Dir, "site-")
+	if err != nil {
 		return err
 	}
-	defer func() {
-		for _, p := range s.processes {
-			_, _ = p.cmd.Process.Kill(), p.cmd.Wait() // its data are not needed
-		}
-		err = errors.Join(err, os.RemoveAll(s.dir))
-	}()
-	for _, step := range []func(context.Context) error{s.startAll, s.load, s.awaitIdle, s.restrict, s.awaitIdle} {
-		if err := step(ctx); err != nil {
-			return err
-		}
+	load := func(s *site, ctx context.Context) error {
+		return s.sendRuns(ctx, 0, 1, func(t synthetic.Task) [][]byte { return [][]byte{synthetic.AppendEvent(nil, t)} })
 	}
-	return f(s)
+	index := func(s *site, ctx context.Context) error { return awaitWords(ctx, s.admin) }
+	use := func(s *site, _ context.Context) error { return f(s) }
+	s := &site{suite: r, binary: binary, dir: dir}
+	err = s.run(ctx, load, (*site).connect, (*site).restrict, index, (*site).awaitIdle, use)
+	return errors.Join(err, os.RemoveAll(dir))
 }
 
-// startProcess starts a server, and returns once it is ready.
-func (s *site) startProcess(ctx context.Context, address string, args ...string) (*client, error) {
+// withKeptSite takes some steps at a new gateway without an answer cache. Its regions are loaded only once a day.
+func (r *suite) withKeptSite(ctx context.Context, steps ...siteStep) error {
+	binary, err := r.program(ctx)
+	if err != nil {
+		return err
+	}
+	dir, err := r.loadedCopy(fmt.Sprintf("site-%d-%d", r.Tasks, r.Regions), func(dir string) error {
+		load := func(s *site, ctx context.Context) error { return s.sendRuns(ctx, 0, 1, r.messagesOf) }
+		return (&site{suite: r, binary: binary, dir: dir}).run(ctx, load, (*site).awaitIdle)
+	})
+	if err != nil {
+		return err
+	}
+	s := &site{suite: r, binary: binary, dir: dir, gatewayFlags: []string{"--answers", "0"}}
+	return errors.Join(s.run(ctx, slices.Insert(steps, 0, (*site).connect)...), os.RemoveAll(dir))
+}
+
+// run starts the regions, takes some steps, and stops all servers.
+func (s *site) run(ctx context.Context, steps ...siteStep) error {
+	err := s.startRegions(ctx)
+	for i := 0; i < len(steps) && err == nil; i++ {
+		err = steps[i](s, ctx)
+	}
+	for _, p := range slices.Backward(s.processes) {
+		err = errors.Join(err, p.stop())
+	}
+	return err
+}
+
+// start starts a server, and returns once it is ready.
+func (s *site) start(ctx context.Context, address string, args ...string) (*client, error) {
 	data := filepath.Join(s.dir, strconv.Itoa(len(s.processes)))
-	p, err := s.suite.startProcess(ctx, s.program, address, append(args, "--data", data, "--log-level=error")...)
+	p, err := s.startProcess(ctx, s.binary, address, append(args, "--data", data, "--log-level=error")...)
 	if err != nil {
 		return nil, err
 	}
@@ -57,8 +92,27 @@ func (s *site) startProcess(ctx context.Context, address string, args ...string)
 	return p.client, nil
 }
 
-func (s *site) startAll(ctx context.Context) error {
-	free, err := demo.FreeAddresses(2 + s.Regions)
+func (s *site) startRegions(ctx context.Context) error {
+	s.intake = map[string]*client{}
+	free, err := demo.FreeAddresses(s.Regions)
+	for i := 0; i < len(free) && err == nil; i++ {
+		name := "r" + strconv.Itoa(i)
+		s.intake[name], err = s.start(ctx, free[i], "region", "--region", name)
+	}
+	return err
+}
+
+func (s *site) startGateway(ctx context.Context) error {
+	c, err := s.start(ctx, strings.TrimPrefix(s.admin.url, "http://"), append([]string{"gateway"}, s.gatewayFlags...)...)
+	if err == nil {
+		c.token = s.admin.token
+	}
+	return err
+}
+
+// connect starts the gateway for the first time, tells it the regions and their namespaces, and lets it settle.
+func (s *site) connect(ctx context.Context) error {
+	free, err := demo.FreeAddresses(2)
 	if err != nil {
 		return err
 	}
@@ -67,17 +121,13 @@ func (s *site) startAll(ctx context.Context) error {
 	if s.admin.token, s.reader.token, err = writeTokens(tokens); err != nil {
 		return err
 	}
-	if _, err := s.startProcess(ctx, free[0], "gateway", "--name", "g", "--serves", url, "--raft", free[1],
-		"--first", "g="+free[1]+"="+url, "--tokens", tokens); err != nil {
+	s.gatewayFlags = append(s.gatewayFlags,
+		"--name", "g", "--serves", url, "--raft", free[1], "--first", "g="+free[1]+"="+url, "--tokens", tokens)
+	if err := s.startGateway(ctx); err != nil {
 		return err
 	}
-	s.processes[0].token = s.admin.token
-	for i, address := range free[2:] {
-		name := "r" + strconv.Itoa(i)
-		if s.intake[name], err = s.startProcess(ctx, address, "region", "--region", name); err != nil {
-			return err
-		}
-		err = s.mutate(ctx, `setRegion(name: %q, addresses: [%q])`, name, address)
+	for name, region := range s.intake {
+		err = s.mutate(ctx, `setRegion(name: %q, addresses: [%q])`, name, strings.TrimPrefix(region.url, "http://"))
 		for _, namespace := range synthetic.PlatformNamespaces() {
 			namespace += "-" + name
 			err = errors.Join(err, s.mutate(ctx, `setNamespaceRule(namespace: %q, region: %q)`, namespace, name))
@@ -86,40 +136,30 @@ func (s *site) startAll(ctx context.Context) error {
 			return err
 		}
 	}
-	return nil
+	return s.awaitIdle(ctx)
 }
 
-// load sends yesterday's run of each task.
-func (s *site) load(ctx context.Context) error {
-	const batchSize = 200
-	s.log("%s: sending %d tasks", s.program, s.Tasks)
+// sendRuns sends a run of every stride-th task. Run 0 was yesterday, and run 1 is today with other inputs.
+func (s *site) sendRuns(ctx context.Context, run, stride int, messagesOf func(synthetic.Task) [][]byte) error {
 	g, ctx := errgroup.WithContext(ctx)
 	for name, c := range s.intake {
-		g.Go(func() error {
-			var batch []byte
-			for i, p := 0, s.platform(s.Tasks); i < s.Tasks; i++ {
-				if s.regionOfTask(i) == name {
-					t := p.Task(i, 0)
-					s.runInRegion(&t, name)
-					t.Start = t.Start.AddDate(0, 0, -1)
-					batch = synthetic.AppendEvent(append(batch, ','), t)
-				}
-				if len(batch) > 0 && (i%batchSize == 0 || i == s.Tasks-1) {
-					batch[0] = '['
-					batch = append(batch, ']')
-					if err := c.post(ctx, "/api/v1/lineage/batch?wait=applied", batch, new(bytes.Buffer)); err != nil {
-						return err
-					}
-					batch = nil
-				}
+		p := s.platform(s.Tasks)
+		p.Changing = 1000 * run
+		bodies := batches(s.Tasks, func(i int) [][]byte {
+			if i%stride != 0 || s.regionOfTask(i) != name {
+				return nil
 			}
-			return nil
+			t := p.Task(i, run)
+			s.runInRegion(&t, name)
+			t.Start = t.Start.AddDate(0, 0, run-1)
+			return messagesOf(t)
 		})
+		g.Go(func() error { return c.sendBatches(ctx, "?wait=applied", bodies, 1) })
 	}
 	return g.Wait()
 }
 
-// restrict hides a column, and all that it reaches, from the reader. It also has the indexes of searches built.
+// restrict hides a column, and all that it reaches, from the reader.
 func (s *site) restrict(ctx context.Context) error {
 	ref, t := s.table(s.Tasks / 2)
 	if err := errors.Join(s.mutate(ctx, `defineTag(name: "pii")`),
@@ -127,7 +167,7 @@ func (s *site) restrict(ctx context.Context) error {
 		s.mutate(ctx, `setPolicy(tag: "pii", groups: ["privacy"])`)); err != nil {
 		return err
 	}
-	return errors.Join(s.awaitReader(ctx), awaitWords(ctx, s.admin))
+	return s.awaitReader(ctx)
 }
 
 func (s *site) awaitIdle(ctx context.Context) error {
