@@ -148,9 +148,13 @@ func (v *federatedView) describe(
 		}
 		parts := v.parts(node)
 		if len(parts) > 1 {
+			// The node's own parts precede those of its global table or members, as they do after settle. Otherwise
+			// the result would depend on whether the reports happen to have been fetched for another node.
+			isBorrowed := func(n *regionNode) bool { return v.nodeOf(n.entry) != node.base }
 			parts = slices.Clone(parts)
 			slices.SortStableFunc(parts, func(a, b *regionNode) int {
 				return cmp.Or(
+					graph.CompareBools(isBorrowed(a), isBorrowed(b)),
 					graph.CompareBools(a.entry != node.base, b.entry != node.base),
 					graph.CompareBools(a.region != node.base.home, b.region != node.base.home), compareRegions(a.region, b.region))
 			})

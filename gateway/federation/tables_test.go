@@ -211,3 +211,33 @@ func TestEdgesNameGlobalTable(t *testing.T) {
 		}
 	})
 }
+
+// The order of a global table's columns does not depend on whether its reports have been fetched.
+func TestGlobalTableListsItsOwnColumnsFirst(t *testing.T) {
+	rapid.Check(t, func(rt *rapid.T) {
+		c := newComparison(rt, newModel, 2)
+		c.setCatalog(catalog.DeclareTable{Name: "orders", Kind: catalog.Partitioned, Members: []catalog.Name{
+			{Region: "r0", Namespace: "db", Name: "orders"}}})
+		member := process("r0", "a", dataStore("r0", border.GlobalNamespace, "orders"), dataStore("r0", "db", "orders"))
+		member.Content.Writes[0].Facts.Columns = []graph.Field{{Path: "of_member", Type: "int"}}
+		table := process("r1", "b", dataStore("r1", "db", "in"), dataStore("r1", border.GlobalNamespace, "orders"))
+		table.Content.Writes[0].Facts.Columns = []graph.Field{{Path: "own", Type: "int"}}
+		c.report("r0", member, member)
+		c.report("r1", table, table)
+		federation, _ := c.readers()
+		v, err := federation.View(t.Context(), view.At{})
+		if err != nil {
+			rt.Fatal(err)
+		}
+		for _, want := range []view.Want{0, view.WantReports, 0} {
+			var got []graph.Field
+			_, err := v.Nodes(t.Context(), []graph.ID{border.TableName("orders").ID()}, want, func(n view.Node) error {
+				got = n.Facts.Columns
+				return nil
+			})
+			if err != nil || len(got) != 2 || got[0].Path != "own" {
+				rt.Errorf("details %d: columns %v, %v", want, got, err)
+			}
+		}
+	})
+}
