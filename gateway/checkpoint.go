@@ -64,17 +64,17 @@ func (f *follower) restore() error {
 	if c.Format != checkpointFormat || !ok {
 		return nil
 	}
-	f.names = make([]graph.Name, len(c.Names))
-	for i, n := range c.Names {
-		f.names[i] = graph.Name{Kind: graph.DataStoreKind, Region: f.region.Name, Namespace: n[0], Name: n[1]}
+	f.names = nameList{}
+	for _, n := range c.Names {
+		f.names.add(graph.Name{Kind: graph.DataStoreKind, Region: f.region.Name, Namespace: n[0], Name: n[1]})
 	}
-	f.names = append(f.names, c.Foreign...)
+	f.names.add(c.Foreign...)
 	if c.Filter.Outside == "" { // an earlier release has left those out; any unchecked name has checkNames ask for them
 		c.Filter.Outside, lacking = f.region.Name, append(lacking, bus.QualifiedName{Namespace: border.GlobalNamespace})
 	}
 	c.Filter.Names, f.unchecked = append(c.Filter.Names, lacking...), lacking
 	f.filter, f.cursor, f.savedCursor, f.complete = c.Filter, c.Cursor, c.Cursor, true
-	f.addNames(f.names)
+	f.addNames(f.names.all())
 	return nil
 }
 
@@ -86,15 +86,15 @@ func (f *follower) save() error {
 		f.mu.Unlock()
 		return nil
 	}
-	c := checkpoint{checkpointFormat, f.filter, f.cursor, make([][2]string, 0, len(f.names)), nil}
-	for _, n := range f.names {
+	c, names := checkpoint{checkpointFormat, f.filter, f.cursor, [][2]string{}, nil}, f.names
+	f.mu.Unlock()
+	for n := range names.all() {
 		if n.Region == f.region.Name {
 			c.Names = append(c.Names, [2]string{n.Namespace, n.Name})
 		} else {
 			c.Foreign = append(c.Foreign, n)
 		}
 	}
-	f.mu.Unlock()
 	b, err := json.Marshal(c)
 	if err != nil {
 		return err

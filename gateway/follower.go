@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"iter"
 	"reflect"
 	"slices"
 	"sync"
@@ -52,7 +53,7 @@ type follower struct {
 	// indexes has the border index of the current version of the catalog, and those of older versions as long as a view
 	// uses them.
 	indexes  []weak.Pointer[border.Index]
-	names    []graph.Name
+	names    nameList
 	complete bool
 	// namespaces has those of names.
 	namespaces map[string]bool
@@ -113,7 +114,7 @@ func (f *follower) isFailing() bool {
 }
 
 // register makes the follower add names to an index from now on. It returns those that it has so far, for the caller to add.
-func (f *follower) register(index *border.Index) []graph.Name {
+func (f *follower) register(index *border.Index) nameList {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.indexes = append(f.indexes, weak.Make(index))
@@ -245,9 +246,9 @@ func (f *follower) follow(ctx context.Context) error {
 // to follow.
 func (f *follower) snapshot(ctx context.Context, filter bus.Filter) (bus.Cursor, error) {
 	began := time.Now()
-	var names []graph.Name
+	var names nameList
 	cursor, err := f.link.Stream.Snapshot(ctx, filter, func(batch []graph.Name) error {
-		names = append(names, batch...)
+		names.add(batch...)
 		return nil
 	})
 	if err != nil {
@@ -259,7 +260,7 @@ func (f *follower) snapshot(ctx context.Context, filter bus.Filter) (bus.Cursor,
 		f.names, f.cursor, f.complete, f.unchecked = names, cursor, true, nil
 		f.snapshots++
 		f.recountNamespaces()
-		f.addNames(names)
+		f.addNames(names.all())
 	}
 	f.lastContact, f.err = began, nil
 	return cursor, nil
@@ -288,8 +289,7 @@ func (f *follower) apply(e *bus.Entry) error {
 	switch verdict {
 	case bus.Next:
 		f.cursor = e.Cursor()
-		f.names = append(f.names, e.Names...)
-		f.addNames(e.Names)
+		f.appendNames(e.Names...)
 		f.g.sharer.note(e)
 	case bus.Duplicate, bus.Heartbeat:
 	case bus.Diverged:
@@ -306,13 +306,21 @@ func (f *follower) apply(e *bus.Entry) error {
 	return nil
 }
 
+// appendNames adds names to the follower's, and to the indexes. f.mu is held.
+func (f *follower) appendNames(names ...graph.Name) {
+	f.names.add(names...)
+	f.addNames(slices.Values(names))
+}
+
 // addNames adds names to the indexes. f.mu is held.
-func (f *follower) addNames(names []graph.Name) {
+func (f *follower) addNames(names iter.Seq[graph.Name]) {
 	f.noteNamespaces(names)
 	f.indexes = slices.DeleteFunc(f.indexes, func(p weak.Pointer[border.Index]) bool {
 		index := p.Value()
 		if index != nil {
-			index.AddFrom(f.region.Name, names...)
+			for n := range names {
+				index.AddFrom(f.region.Name, n)
+			}
 		}
 		return index == nil
 	})

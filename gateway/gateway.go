@@ -296,7 +296,9 @@ func (g *Gateway) indexFor(state *catalog.State) *border.Index {
 	index := border.New(state)
 	for r := range state.Regions() {
 		if f := g.follower(r.Name); f != nil {
-			index.AddFrom(r.Name, f.register(index)...)
+			for n := range f.register(index).all() {
+				index.AddFrom(r.Name, n)
+			}
 		}
 	}
 	return index

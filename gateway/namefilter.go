@@ -74,6 +74,6 @@ func (f *follower) checkNames(ctx context.Context) {
 	}
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	f.names, f.unchecked, f.savedCursor = append(f.names, names...), f.unchecked[len(asked):], bus.Cursor{}
-	f.addNames(names)
+	f.unchecked, f.savedCursor = f.unchecked[len(asked):], bus.Cursor{}
+	f.appendNames(names...)
 }

@@ -3,6 +3,7 @@ package gateway
 import (
 	"context"
 	"reflect"
+	"slices"
 	"time"
 
 	"headwater/graph"
@@ -28,7 +29,7 @@ func (f *follower) prune(ctx context.Context) error {
 	before, filter, at, isCurrent := f.names, f.filter, f.cursor, f.complete && f.connected
 	snapshots := f.snapshots
 	f.mu.Unlock()
-	if !isCurrent || len(before) == 0 {
+	if !isCurrent || len(before.text) == 0 {
 		return nil
 	}
 
@@ -47,7 +48,7 @@ func (f *follower) prune(ctx context.Context) error {
 	}
 	var kept []graph.Name
 	seen := map[graph.Name]bool{}
-	for _, name := range before {
+	for name := range before.all() {
 		if !seen[name] && stored[name.ID()] {
 			kept = append(kept, name)
 		}
@@ -59,12 +60,13 @@ func (f *follower) prune(ctx context.Context) error {
 	if f.snapshots != snapshots || !reflect.DeepEqual(filter, f.filter) {
 		return nil
 	}
-	f.names = append(kept, f.names[len(before):]...)
+	newer := f.names.since(before)
+	f.names = nameList{}
+	f.names.add(slices.AppendSeq(kept, newer)...)
 	f.recountNamespaces()
 	for namespace, name := range examples { // the one name of a namespace without a rule may be another now
 		if !f.namespaces[namespace] {
-			f.names = append(f.names, name)
-			f.addNames([]graph.Name{name})
+			f.appendNames(name)
 		}
 	}
 	if len(kept) < len(seen) {

@@ -1,6 +1,7 @@
 package gateway
 
 import (
+	"iter"
 	"maps"
 	"slices"
 
@@ -18,8 +19,8 @@ func (f *follower) isOwn(n graph.Name) bool {
 }
 
 // noteNamespaces adds those of some names to the region's. f.mu is held.
-func (f *follower) noteNamespaces(names []graph.Name) {
-	for _, n := range names {
+func (f *follower) noteNamespaces(names iter.Seq[graph.Name]) {
+	for n := range names {
 		if hasOtherScheme(n.Namespace) && f.isOwn(n) {
 			f.withOtherScheme = append(f.withOtherScheme, n)
 			f.g.namespaceChanges.Add(1)
@@ -35,7 +36,7 @@ func (f *follower) noteNamespaces(names []graph.Name) {
 func (f *follower) recountNamespaces() {
 	clear(f.namespaces)
 	f.withOtherScheme = nil
-	f.noteNamespaces(f.names)
+	f.noteNamespaces(f.names.all())
 	f.g.namespaceChanges.Add(1)
 }
 
