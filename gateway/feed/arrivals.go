@@ -2,6 +2,7 @@ package feed
 
 import (
 	"context"
+	"sync"
 
 	"headwater/gateway/federation"
 	"headwater/graph/view"
@@ -14,14 +15,27 @@ func (f *Feed) Arrivals(ctx context.Context) (all []cdc.Arrival, gaps []view.Gap
 	if err != nil {
 		return nil, nil, err
 	}
+	var mu sync.Mutex
+	var asking sync.WaitGroup
 	for name, r := range g.Regions {
-		var arrivals []cdc.Arrival
-		if err = r.reach(ctx); err == nil {
-			arrivals, err = r.Source.Arrivals(ctx)
-		}
-		if all = append(all, arrivals...); err != nil {
-			gaps = append(gaps, view.Gap{Region: name, Reason: federation.GapReason(err)})
-		}
+		asking.Go(func() {
+			arrivals, err := r.arrivals(ctx)
+			mu.Lock()
+			defer mu.Unlock()
+			all = append(all, arrivals...)
+			if err != nil {
+				gaps = append(gaps, view.Gap{Region: name, Reason: federation.GapReason(err)})
+			}
+		})
 	}
+	asking.Wait()
 	return all, gaps, ctx.Err()
+}
+
+func (r Region) arrivals(ctx context.Context) (_ []cdc.Arrival, err error) {
+	defer recoverInto(&err)
+	if err := r.reach(ctx); err != nil {
+		return nil, err
+	}
+	return r.Source.Arrivals(ctx)
 }

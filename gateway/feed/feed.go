@@ -3,6 +3,7 @@
 //
 //	Feed.Scan     all nodes and flows, and their cursor     scan.go
 //	Feed.Follow   the changes after a cursor                follow.go, translate.go
+//	keeper        a snapshot that follows the changes       snapshot.go, changes.go, outline.go, ledger.go
 //	lookup        what names resolve to, and their nodes    lookup.go
 //	cursor        the position in all regions               cursor.go
 //	Handler       both over HTTP                            http.go
@@ -63,6 +64,29 @@ type Graph struct {
 	Index *border.Index
 	// Ask calls a function for all regions at once, and returns a gap for each that it fails for. It is nil for a region on its own.
 	Ask func(context.Context, func(context.Context, *call.Client) error) []view.Gap
+}
+
+// AskRegion is like Ask for one region, and returns its error. That is call.ErrUnknown if the region takes no calls.
+func (g *Graph) AskRegion(ctx context.Context, region string, ask func(context.Context, *call.Client) error) error {
+	err := call.ErrUnknown
+	if g.Ask == nil {
+		return err
+	}
+	if err := g.Regions[region].reach(ctx); err != nil {
+		return err
+	}
+	gaps := g.Ask(ctx, func(ctx context.Context, c *call.Client) error {
+		if c != nil && c.Region == region {
+			err = ask(ctx, c)
+		}
+		return nil
+	})
+	for _, gap := range gaps {
+		if gap.Region == region {
+			return errors.New(gap.Reason)
+		}
+	}
+	return err
 }
 
 // A Region is one region of a Graph.

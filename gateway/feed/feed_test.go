@@ -32,8 +32,10 @@ type testRegion struct {
 func (r *testRegion) Background() view.Reader           { return r.store }
 func (r *testRegion) Head() (bus.Head, <-chan struct{}) { return r.head, nil }
 
-func newTestRegion(t *testing.T) *testRegion {
-	store, err := pebble.Open(t.TempDir(), pebble.Options{Region: "eu"})
+func newTestRegion(t *testing.T) *testRegion { return openTestRegion(t, false) }
+
+func openTestRegion(t *testing.T, onDisk bool) *testRegion {
+	store, err := pebble.Open(t.TempDir(), pebble.Options{Region: "eu", OnDisk: onDisk})
 	if err != nil {
 		t.Fatal(err)
 	}

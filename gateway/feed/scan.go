@@ -25,8 +25,8 @@ type Selection struct {
 	Layers []graph.Layer
 	// Columns adds the columns of data stores.
 	Columns bool
-	// outline, alone, selects what a snapshot needs: the outlines of regions, and of each data store its schema or, if it has
-	// none, the columns that its lineage names.
+	// outline selects what a snapshot needs of each data store: its schema or, if it has none, the columns that its
+	// lineage names.
 	outline bool
 }
 
@@ -40,9 +40,17 @@ const lookupTries = 3
 // The last event is an End. emit may keep the events. A scan takes memory for the IDs of nodes, but none for flows.
 func (f *Feed) Scan(ctx context.Context, what Selection, emit func([]Event) error) error {
 	emit = f.counted(emit)
-	cursor, err := f.scan(ctx, what, eventSink{emit, what.Columns})
+	g, err := f.Graph()
 	if err != nil {
 		return err
+	}
+	s := f.newScan(g, what, eventSink{emit, what.Columns})
+	if err := s.run(ctx); err != nil {
+		return err
+	}
+	cursor := ""
+	if len(s.gaps) == 0 {
+		cursor = s.cursor.String()
 	}
 	f.Stats.Scans.Add(1)
 	return emit([]Event{{Type: End, Cursor: cursor}})
@@ -51,11 +59,10 @@ func (f *Feed) Scan(ctx context.Context, what Selection, emit func([]Event) erro
 // A sink receives what a scan finds, one call at a time. The nodes of a region come before its flows.
 type sink interface {
 	gap(region, reason string) error
-	// unknown returns those of some names whose nodes it needs, and may reuse the list. It tells the resolver about the others.
-	unknown(*resolver, []graph.ID) []graph.ID
+	// names gets the names of a region, and may modify the list. If it calls scan.addNodes, that calls nodes.
+	names(_ context.Context, _ *scan, region string, names []graph.ID) error
 	nodes([]*view.Node) error
 	flows(*flowConverter, []plan.EditedFlow) error
-	columnEnds(*flowConverter, []cdc.ColumnEnd)
 }
 
 // An eventSink emits a scan as events.
@@ -68,7 +75,9 @@ func (s eventSink) gap(region, reason string) error {
 	return s.emit([]Event{{Type: Gap, Region: region, Reason: reason}})
 }
 
-func (eventSink) unknown(_ *resolver, names []graph.ID) []graph.ID { return names }
+func (eventSink) names(ctx context.Context, s *scan, region string, names []graph.ID) error {
+	return s.addNodes(ctx, region, names)
+}
 
 func (s eventSink) nodes(nodes []*view.Node) error {
 	var events []Event
@@ -86,20 +95,24 @@ func (s eventSink) flows(c *flowConverter, flows []plan.EditedFlow) error {
 	return s.emit(events)
 }
 
-// columnEnds does nothing: only outlines have them.
-func (eventSink) columnEnds(*flowConverter, []cdc.ColumnEnd) {}
-
-// scan reads all regions into a sink. It returns their cursor, or "" if there were gaps.
-func (f *Feed) scan(ctx context.Context, what Selection, to sink) (cursor string, _ error) {
-	g, err := f.Graph()
-	if err != nil {
-		return "", err
-	}
-	s := &scan{
-		feed: f, what: what, sink: to, cursor: f.newCursor(g),
+func (f *Feed) newScan(g *Graph, what Selection, to sink) *scan {
+	return &scan{
+		feed: f, graph: g, what: what, sink: to, cursor: f.newCursor(g),
 		resolver: resolver{g.Index, map[graph.ID]graph.ID{}}, emitted: map[[16]byte]struct{}{},
 		gaps: map[string]bool{}, stop: map[string]context.CancelFunc{},
 	}
+}
+
+// recoverInto turns a panic into an error, for goroutines whose caller could not recover it. It must be deferred.
+func recoverInto(err *error) {
+	if v := recover(); v != nil {
+		*err = fmt.Errorf("panic: %v\n%s", v, debug.Stack())
+	}
+}
+
+// run reads all regions into the sink. Unless there are gaps, s.cursor is then that of the flows.
+func (s *scan) run(ctx context.Context) error {
+	g, what := s.graph, s.what
 	reading, all := errgroup.WithContext(ctx)
 	own := map[string]context.Context{}
 	for name := range g.Regions {
@@ -111,11 +124,7 @@ func (f *Feed) scan(ctx context.Context, what Selection, to sink) (cursor string
 	opened.Add(len(g.Regions))
 	for name, r := range g.Regions {
 		reading.Go(func() (failed error) { // for another reason than the region
-			defer func() {
-				if v := recover(); v != nil { // the caller can't recover it in this goroutine
-					failed = fmt.Errorf("panic: %v\n%s", v, debug.Stack())
-				}
-			}()
+			defer recoverInto(&failed)
 			err := r.scan(own[name], what, sync.OnceFunc(opened.Done), func(b *cdc.Batch) error {
 				opened.Wait()
 				failed = s.add(all, name, b)
@@ -129,10 +138,7 @@ func (f *Feed) scan(ctx context.Context, what Selection, to sink) (cursor string
 			return s.addGap(name, federation.GapReason(err))
 		})
 	}
-	if err := reading.Wait(); err != nil || len(s.gaps) > 0 {
-		return "", err
-	}
-	return s.cursor.String(), nil
+	return reading.Wait()
 }
 
 // scan scans a region. It calls opened once the border index has the names of the snapshot, or that has failed.
@@ -152,16 +158,14 @@ func (r Region) scan(ctx context.Context, what Selection, opened func(), emit fu
 		}
 		return emit(b)
 	}
-	if what.outline {
-		return r.Source.Outline(ctx, each)
-	}
 	return r.Source.Scan(ctx, what.Layers, each)
 }
 
-// A scan is the state of one call of Feed.Scan.
+// A scan is the state of one export, or of reading for one snapshot.
 type scan struct {
-	feed *Feed
-	what Selection
+	feed  *Feed
+	graph *Graph
+	what  Selection
 
 	// mu guards all below. It is released while nodes are looked up, so that regions read theirs at the same time.
 	mu     sync.Mutex
@@ -200,7 +204,7 @@ func (s *scan) add(ctx context.Context, region string, b *cdc.Batch) error {
 	for i := range b.Entries {
 		edits := &b.Entries[i].Edits
 		if !s.gaps[region] {
-			if err := s.addNodes(ctx, region, s.sink.unknown(&s.resolver, edits.Nodes)); err != nil {
+			if err := s.sink.names(ctx, s, region, edits.Nodes); err != nil {
 				return err
 			}
 		}
@@ -210,9 +214,6 @@ func (s *scan) add(ctx context.Context, region string, b *cdc.Batch) error {
 		if err := s.sink.flows(&flows, edits.Flows); err != nil {
 			return err
 		}
-	}
-	if !s.gaps[region] {
-		s.sink.columnEnds(&flows, b.Columns)
 	}
 	return nil
 }

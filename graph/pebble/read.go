@@ -24,6 +24,7 @@ type rows struct {
 	mark   graph.Mark
 	// cursors has the iterators of a sweep, by space. It is nil for other readers.
 	cursors map[byte]*cursor
+	brief   bool // see sweep.Brief
 
 	mu        sync.Mutex         // guards iterators
 	iterators []*pebble.Iterator // idle iterators, for reuse
@@ -193,7 +194,7 @@ func (r *rows) Facts(ctx context.Context, names []graph.ID, emit func(graph.ID, 
 			if err != nil {
 				return false, err
 			}
-			facts, err := graph.DecodeFacts(v)
+			facts, err := r.decodeFacts(v)
 			if err != nil {
 				return false, err
 			}

@@ -7,10 +7,13 @@ import (
 	"errors"
 	"math"
 	"slices"
+	"sort"
 	"strings"
+	"sync/atomic"
 
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/internal/keysort"
 )
 
 // A Builder collects nodes and flows. The zero value is ready for use. It is not safe for concurrent use.
@@ -26,9 +29,11 @@ type Builder struct {
 
 	// globals has the members of the global tables.
 	globals map[graph.ID][]graph.ID
-	// reused is set for the nodes that Reuse has added, and reusedClasses has the class for each of the earlier snapshot, plus 1.
-	reused        []bool
-	reusedClasses []uint32
+	// reused is set for the nodes that Reuse has added, the last of them with copier.
+	reused []bool
+	copier copier
+	// version is that of the other nodes.
+	version uint32
 	// hubs numbers the reported hubs from 0. Until Build, hub i is the node -2-i.
 	hubs           map[graph.ID]Node
 	flows          []edge
@@ -88,10 +93,16 @@ func (b *Builder) pathKey(path string) columnKey {
 // capacity is how many columns or flows a snapshot can number, and half the bytes of its names. It is a variable for tests.
 var capacity = math.MaxInt32
 
+var errTooLarge = errors.New("the graph is too large for reports: they take up to 4 GiB of names, " +
+	"two billion columns, and as many flows between tables")
+
+// versions hands out the values of Snapshot.Version.
+var versions atomic.Uint32
+
 // Err returns an error once the builder has more than a snapshot can hold. Build must not be called then.
 func (b *Builder) Err() error {
 	if b.names.Len()/2 >= capacity || max(len(b.columns.items), len(b.flows), len(b.uses), len(b.controls)) > capacity {
-		return errors.New("the graph is too large for reports: they take up to 4 GiB of names, two billion columns, and as many flows between tables")
+		return errTooLarge
 	}
 	return nil
 }
@@ -101,7 +112,7 @@ func (b *Builder) init(nodes int) {
 	if b.index == nil {
 		b.index, b.classOf, b.hubs = make(map[[16]byte]Node, nodes), map[classKey]uint32{}, map[graph.ID]Node{}
 		b.columns.starts, b.pathKeys, b.unlisted = []int32{0}, map[string]columnKey{}, map[nodeColumn]columnKey{}
-		b.nodes = make([]record, 0, nodes)
+		b.nodes, b.version = make([]record, 0, nodes), versions.Add(1)
 	}
 }
 
@@ -123,8 +134,8 @@ func (b *Builder) AddNode(n *view.Node) {
 		return
 	}
 	b.index[key] = node
-	r := record{label: b.label(n.ID, n.Name, &n.Facts), updated: n.Updated}
-	r.deleted = n.Deleted != 0
+	r := record{label: b.label(n.ID, n.Name, &n.Facts), updated: n.Updated, version: b.version}
+	r.deleted, r.irregular = n.Deleted != 0, n.Irregular
 	b.nodes, b.reused = append(b.nodes, r), append(b.reused, false)
 	for _, name := range n.Aliases {
 		b.aliases = append(b.aliases, alias{b.label(name.ID(), name, &graph.Facts{}), node})
@@ -239,35 +250,49 @@ func (b *Builder) Build() *Snapshot {
 	}
 	b.index, b.columns, b.unlisted = nil, lists[columnKey]{}, nil
 	b.sortNodes()
-
-	s := &Snapshot{nodes: b.nodes, buckets: newBuckets(b.nodes), aliases: b.aliases, names: b.names.String(), classes: b.classes, globals: b.globals}
-	for s.dataStores < len(s.nodes) && s.ID(Node(s.dataStores)).Kind() == graph.DataStoreKind {
-		s.dataStores++
-	}
-	slices.SortStableFunc(s.aliases, func(a, b alias) int { return cmp.Compare(a.node, b.node) })
-	for i := range s.aliases {
-		s.aliasOrder = append(s.aliasOrder, int32(i))
-	}
-	slices.SortFunc(s.aliasOrder, func(i, j int32) int { return compareKeys(&s.aliases[i].id, &s.aliases[j].id) })
-
-	s.outOf, s.into = nodeLists(s.Len(), b.uses)
-	s.next, s.before = nodeLists(s.Len(), b.controls)
-	flows, hubs := b.flows, len(b.hubs)
+	nodes, hubs, flows, uses, controls := b.sortedNodes(), len(b.hubs), b.flows, b.uses, b.controls
 	*b = Builder{}
-	s.setFlows(flows, hubs)
-	return s
+	return nodes.connect(hubs, flows, uses, controls)
+}
+
+// sortedNodes returns the builder's nodes, which must be sorted.
+func (b *Builder) sortedNodes() *Nodes {
+	n := &Nodes{Snapshot{
+		nodes: b.nodes, aliases: b.aliases, names: b.names.String(), classes: b.classes, globals: b.globals,
+	}}
+	s := &n.s
+	keysort.Sort(s.aliases, func(a alias) (uint64, uint32) { return 0, uint32(a.node) })
+	s.aliasOrder = orderOfKeys(len(s.aliases), func(i int32) *[16]byte { return &s.aliases[i].id })
+	s.indexNodes()
+	return n
+}
+
+// indexNodes sets what follows from the sorted nodes.
+func (s *Snapshot) indexNodes() {
+	s.buckets, s.ranks = newBuckets(s.nodes), new(atomic.Pointer[[]uint32])
+	s.traits = newTraits(s.nodes, s.classes)
+	s.dataStores = sort.Search(s.Len(), func(n int) bool { return s.ID(Node(n)).Kind() != graph.DataStoreKind })
+}
+
+// orderOfKeys returns the indexes of n keys in the order of the keys. Keys are hashes, so 12 bytes tell them apart.
+func orderOfKeys(n int, key func(int32) *[16]byte) []int32 {
+	order := make([]int32, n)
+	for i := range order {
+		order[i] = int32(i)
+	}
+	keysort.Sort(order, func(i int32) (uint64, uint32) {
+		return binary.BigEndian.Uint64(key(i)[:]), binary.BigEndian.Uint32(key(i)[8:])
+	})
+	return order
 }
 
 // sortNodes sorts the nodes by ID, so that a snapshot does not depend on the order of a scan, and puts the hubs behind them.
 func (b *Builder) sortNodes() {
-	for n := range b.nodes {
-		b.nodes[n].position = Node(n)
+	moved, sorted := make([]Node, len(b.nodes)), make([]record, len(b.nodes))
+	for to, from := range orderOfKeys(len(b.nodes), func(i int32) *[16]byte { return &b.nodes[i].id }) {
+		moved[from], sorted[to] = Node(to), b.nodes[from]
 	}
-	slices.SortFunc(b.nodes, func(x, y record) int { return compareKeys(&x.id, &y.id) })
-	moved := make([]Node, len(b.nodes))
-	for n := range b.nodes {
-		moved[b.nodes[n].position] = Node(n)
-	}
+	b.nodes = sorted
 	move := func(n *Node) {
 		if *n >= 0 {
 			*n = moved[*n]
@@ -298,6 +323,9 @@ func compareKeys(a, b *[16]byte) int {
 // place, and may shorten it.
 func group[T any](n int, edges []edge, item func(edge) (Node, T), tidy func([]T) []T) lists[T] {
 	l := lists[T]{make([]int32, n+1), make([]T, len(edges))}
+	if len(edges) == 0 {
+		return l
+	}
 	for _, e := range edges {
 		at, _ := item(e)
 		l.starts[at]++
@@ -313,7 +341,10 @@ func group[T any](n int, edges []edge, item func(edge) (Node, T), tidy func([]T)
 	}
 	var used int32
 	for i := range n {
-		list := tidy(l.of(Node(i)))
+		list := l.of(Node(i))
+		if len(list) > 1 {
+			list = tidy(list)
+		}
 		l.starts[i] = used
 		used += int32(copy(l.items[used:], list))
 	}

@@ -19,6 +19,7 @@ type Nodes struct{ s Snapshot }
 func (s *Snapshot) Nodes() *Nodes {
 	return &Nodes{Snapshot{
 		nodes: s.nodes, buckets: s.buckets, aliases: s.aliases, aliasOrder: s.aliasOrder, names: s.names, classes: s.classes, globals: s.globals,
+		dataStores: s.dataStores, ranks: s.ranks, traits: s.traits,
 	}}
 }
 
@@ -26,6 +27,21 @@ func (s *Snapshot) Nodes() *Nodes {
 func (n *Nodes) Len() int              { return n.s.Len() }
 func (n *Nodes) Find(id graph.ID) Node { return n.s.Find(id) }
 func (n *Nodes) ID(node Node) graph.ID { return n.s.ID(node) }
+
+// Names yields the ID and the region of each name of a node, its own first.
+func (n *Nodes) Names(node Node) iter.Seq2[graph.ID, string] {
+	return func(yield func(graph.ID, string) bool) {
+		each := func(l *label) bool {
+			var id graph.ID
+			copy(id[:], l.id[:])
+			return yield(id, n.s.classes[l.class].region)
+		}
+		more := each(&n.s.nodes[node].label)
+		for _, a := range n.s.aliasesOf(node) {
+			more = more && each(&a.label)
+		}
+	}
+}
 
 // Joined yields the nodes that have aliases, or are members of global tables. One may be yielded several times.
 func (n *Nodes) Joined() iter.Seq[Node] {
@@ -44,44 +60,31 @@ func (n *Nodes) Joined() iter.Seq[Node] {
 }
 
 // Reuse adds a node of an earlier snapshot, unless it has been added. Neither it nor the flows of its columns may have changed since.
-// All calls must be for the same nodes.
 func (b *Builder) Reuse(from *Nodes, n Node) {
 	s := &from.s
 	b.init(s.Len())
-	if b.reusedClasses == nil {
-		b.reusedClasses = make([]uint32, len(s.classes))
-		b.names.Grow(len(s.names))
+	if b.copier.from != s {
+		b.copier = newCopier(b, s)
 	}
-	r, node := s.nodes[n], Node(len(b.nodes))
-	if _, ok := b.index[r.id]; ok {
+	if _, ok := b.index[s.nodes[n].id]; ok {
 		return
 	}
-	relabel := func(l label) label {
-		if b.reusedClasses[l.class] == 0 {
-			b.reusedClasses[l.class] = b.classNumber(s.classes[l.class]) + 1
-		}
-		name := s.names[l.offset:][:l.length]
-		l.offset, l.class = uint32(b.names.Len()), b.reusedClasses[l.class]-1
-		b.names.WriteString(name)
-		return l
-	}
-	r.label = relabel(r.label)
-	b.index[r.id], b.nodes, b.reused = node, append(b.nodes, r), append(b.reused, true)
+	node := b.copier.copyRecord(n)
+	b.index[s.nodes[n].id], b.reused = node, append(b.reused, true)
 	b.columns.starts = append(b.columns.starts, int32(len(b.columns.items)))
-	i, _ := slices.BinarySearchFunc(s.aliases, n, func(a alias, n Node) int { return int(a.node - n) })
-	for ; i < len(s.aliases) && s.aliases[i].node == n; i++ {
-		b.aliases = append(b.aliases, alias{relabel(s.aliases[i].label), node})
+	for _, a := range s.aliasesOf(n) {
+		b.aliases = append(b.aliases, alias{b.copier.copyLabel(a.label), node})
 	}
 }
 
-// The saved forms of a record or an alias, and of a class.
+// The saved forms of a record or an alias, and of a class. Regions also send them to gateways of other releases.
 type (
 	savedNode struct {
-		ID, Name string
-		Class    uint32
-		Deleted  bool
-		Columns  Columns
-		Updated  int64
+		ID, Name           string
+		Class              uint32
+		Deleted, Irregular bool
+		Columns            Columns
+		Updated            int64
 		// Of is the node of an alias.
 		Of Node
 	}
@@ -104,7 +107,7 @@ func (n *Nodes) Save(out *gob.Encoder) error {
 		}),
 		cachefile.SaveList(out, len(s.nodes), func(i int) savedNode {
 			node := saved(&s.nodes[i].label)
-			node.Columns, node.Updated = s.nodes[i].columns, s.nodes[i].updated
+			node.Columns, node.Updated, node.Irregular = s.nodes[i].columns, s.nodes[i].updated, s.nodes[i].irregular
 			return node
 		}),
 		cachefile.SaveList(out, len(s.aliases), func(i int) savedNode {
@@ -118,10 +121,11 @@ func (n *Nodes) Save(out *gob.Encoder) error {
 
 // Load reads what Save has written into empty nodes.
 func (n *Nodes) Load(in *gob.Decoder) error {
-	s := &n.s
+	s, version := &n.s, versions.Add(1)
 	var names []byte
 	loaded := func(saved *savedNode) label {
 		l := label{offset: uint32(len(names)), length: uint16(len(saved.Name)), deleted: saved.Deleted, class: saved.Class}
+		l.irregular = saved.Irregular
 		copy(l.id[:], saved.ID)
 		names = append(names, saved.Name...)
 		return l
@@ -131,11 +135,15 @@ func (n *Nodes) Load(in *gob.Decoder) error {
 			s.classes = append(s.classes, class{c.Region, c.Namespace, c.Kind, c.Platform, c.Owners, c.Tags})
 		}),
 		cachefile.LoadList(in, func(length int) { s.nodes = make([]record, 0, length) }, func(node savedNode) {
-			s.nodes = append(s.nodes, record{label: loaded(&node), columns: node.Columns, updated: node.Updated})
+			s.nodes = append(s.nodes, record{label: loaded(&node), columns: node.Columns, updated: node.Updated, version: version})
 		}),
 		cachefile.LoadList(in, func(int) {}, func(a savedNode) { s.aliases = append(s.aliases, alias{loaded(&a), a.Of}) }),
 		in.Decode(&s.aliasOrder), in.Decode(&s.globals),
 	)
-	s.names, s.buckets = string(names), newBuckets(s.nodes)
-	return err
+	if err != nil {
+		return err
+	}
+	s.names = string(names)
+	s.indexNodes()
+	return nil
 }

@@ -9,6 +9,7 @@ import (
 	"iter"
 	"slices"
 	"sort"
+	"sync/atomic"
 	"time"
 
 	"headwater/graph"
@@ -47,6 +48,9 @@ type Snapshot struct {
 	dataStores int
 	hubs       int
 	globals    map[graph.ID][]graph.ID // the members of global tables
+	traits     traits
+	// ranks has the result of NameRanks once it is known. Snapshots with the same nodes share it.
+	ranks *atomic.Pointer[[]uint32]
 
 	sources, targets          lists[Flow]
 	into, outOf, before, next lists[Node]
@@ -57,18 +61,17 @@ type label struct {
 	id     [16]byte
 	offset uint32 // in Snapshot.names
 	length uint16
-	// deleted is here, and not in record, because it fills padding.
-	deleted bool
-	class   uint32
+	// These are here, and not in record, because they fill padding.
+	deleted, irregular bool
+	class              uint32
 }
 
 // A record is a data store or a process.
 type record struct {
 	label
 	columns Columns
-	// position is the index that the node had in the builder.
-	position Node
-	updated  int64
+	version uint32
+	updated int64
 }
 
 // An alias is another name of a node.
@@ -125,7 +128,7 @@ func (s *Snapshot) Processes() iter.Seq[Node] { return s.existing(s.dataStores, 
 func (s *Snapshot) existing(from, to int) iter.Seq[Node] {
 	return func(yield func(Node) bool) {
 		for n := from; n < to; n++ {
-			if !s.nodes[n].deleted && !yield(Node(n)) {
+			if !s.Deleted(Node(n)) && !yield(Node(n)) {
 				return
 			}
 		}
@@ -199,15 +202,28 @@ func (s *Snapshot) name(l *label) graph.Name {
 
 // Aliases returns the other names of a node.
 func (s *Snapshot) Aliases(n Node) (names []graph.Name) {
-	i, _ := slices.BinarySearchFunc(s.aliases, n, func(a alias, n Node) int { return int(a.node - n) })
-	for ; i < len(s.aliases) && s.aliases[i].node == n; i++ {
-		names = append(names, s.name(&s.aliases[i].label))
+	for _, a := range s.aliasesOf(n) {
+		names = append(names, s.name(&a.label))
 	}
 	return names
 }
 
+func (s *Snapshot) aliasesOf(n Node) []alias {
+	first := sort.Search(len(s.aliases), func(i int) bool { return s.aliases[i].node >= n })
+	end := first
+	for end < len(s.aliases) && s.aliases[end].node == n {
+		end++
+	}
+	return s.aliases[first:end]
+}
+
 // Kind returns the kind of a data store or process: TABLE, VIEW, SQL …
-func (s *Snapshot) Kind(n Node) string { return s.classes[s.nodes[n].class].kind }
+func (s *Snapshot) Kind(n Node) string {
+	if i := int(s.traits.kind[n]); i < len(s.traits.kinds) {
+		return s.traits.kinds[i]
+	}
+	return s.classes[s.nodes[n].class].kind
+}
 
 // Platform returns the platform of a node, or "".
 func (s *Snapshot) Platform(n Node) string { return s.classes[s.nodes[n].class].platform }
@@ -219,7 +235,13 @@ func (s *Snapshot) Owners(n Node) []string { return s.classes[s.nodes[n].class].
 func (s *Snapshot) Tags(n Node) []string { return s.classes[s.nodes[n].class].tags }
 
 // Deleted reports whether a data store or process is deleted.
-func (s *Snapshot) Deleted(n Node) bool { return s.nodes[n].deleted }
+func (s *Snapshot) Deleted(n Node) bool { return s.traits.deleted[uint(n)/64]>>(uint(n)%64)&1 != 0 }
+
+// Irregular returns view.Node.Irregular of a process.
+func (s *Snapshot) Irregular(n Node) bool { return s.nodes[n].irregular }
+
+// Version is the same in two snapshots of this process only if the node has not been read again in between.
+func (s *Snapshot) Version(n Node) uint32 { return s.nodes[n].version }
 
 // Updated returns when what is reported about a node last changed, in nanoseconds since 1970, or 0.
 func (s *Snapshot) Updated(n Node) int64 { return s.nodes[n].updated }

@@ -81,6 +81,9 @@ func (v *rowView) storedNodes(ctx context.Context, ids []graph.ID, want Want, em
 	rows := v.rows
 	if s, ok := rows.(sweeper); ok && want&WantUncached != 0 && !v.remote() {
 		rows = s.Sweep()
+		if sweep, ok := rows.(interface{ Brief() }); ok && want == WantBrief|WantUncached {
+			sweep.Brief()
+		}
 		defer func() { err = errors.Join(err, rows.Close()) }()
 	}
 	for batch := range slices.Chunk(bases, prefetchBatch) {

@@ -9,7 +9,6 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/plan"
-	"headwater/graph/view"
 	"headwater/region/bus"
 )
 
@@ -34,17 +33,16 @@ func (r Region) Arrivals(ctx context.Context) (arrivals []Arrival, err error) {
 	if err != nil {
 		return nil, err
 	}
-	v, err := r.Node.Background().View(ctx, view.At{})
+	snapshot, err := r.Store.Snapshot()
 	if err != nil {
 		return nil, err
 	}
 	processes, changed := slices.SortedFunc(maps.Keys(mentions), graph.ID.Compare), map[graph.ID]int64{}
-	_, err = v.Contributions(ctx, processes, func(c plan.Version) error {
-		_, isDerived := graph.SourceOrigin(c.Record.Origin)
-		if id := c.ReportedName().ID(); c.Content != nil && !isDerived && !graph.IsDeclaration(c.Record.Origin) {
-			changed[id] = max(changed[id], c.From)
+	err = snapshot.CurrentSince(ctx, processes, func(k graph.Key, since int64) {
+		_, isDerived := graph.SourceOrigin(k.Origin)
+		if !isDerived && !graph.IsDeclaration(k.Origin) && k.Origin != graph.JoinOrigin {
+			changed[k.Subject] = max(changed[k.Subject], since)
 		}
-		return nil
 	})
 	for _, id := range processes {
 		// A process is mentioned again when its SQL is derived again, so only the first mention after the change counts. If the
@@ -54,7 +52,7 @@ func (r Region) Arrivals(ctx context.Context) (arrivals []Arrival, err error) {
 			arrivals = append(arrivals, Arrival{id, changed[id], mentions[id][i]})
 		}
 	}
-	return arrivals, errors.Join(err, v.Close())
+	return arrivals, errors.Join(err, snapshot.Close())
 }
 
 // processMentions returns for each process the times of those entries in a range that list it, and the time of the first entry.

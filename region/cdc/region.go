@@ -67,6 +67,21 @@ func (r Region) Outline(ctx context.Context, emit func(*Batch) error) error {
 	return r.scan(ctx, []graph.Layer{graph.TableLayer, graph.UseLayer, graph.ControlLayer}, true, emit)
 }
 
+// ColumnEnds returns the part of an outline's Columns that was reported under some names of data stores.
+func (r Region) ColumnEnds(ctx context.Context, stores []graph.ID) ([]ColumnEnd, error) {
+	snapshot, err := r.Store.Snapshot()
+	if err != nil {
+		return nil, err
+	}
+	const usualColumns = 16
+	ends := make([]ColumnEnd, 0, usualColumns*len(stores))
+	err = snapshot.ColumnEndsOf(ctx, stores, func(column graph.ID, read, written bool) error {
+		ends = append(ends, ColumnEnd{column, read, written})
+		return nil
+	})
+	return ends, errors.Join(err, snapshot.Close())
+}
+
 func (r Region) scan(ctx context.Context, layers []graph.Layer, columnEnds bool, emit func(*Batch) error) (err error) {
 	head, _, err := r.head()
 	if err != nil {

@@ -1,0 +1,269 @@
+package feed
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"math"
+	"runtime/debug"
+	"slices"
+
+	"golang.org/x/sync/errgroup"
+
+	"headwater/gateway/border"
+	"headwater/gateway/federation"
+	"headwater/graph"
+	"headwater/graph/plan"
+	"headwater/graph/snapshot"
+	"headwater/graph/view"
+	"headwater/region/cdc"
+)
+
+// maxTableLineage returns how many names the scope TableLineage reads at most: one for each KiB of the heap limit.
+func maxTableLineage() int64 {
+	const withoutLimit = 5_000_000
+	if limit := debug.SetMemoryLimit(-1); limit != math.MaxInt64 { // a negative value only reads it
+		return limit >> 10
+	}
+	return withoutLimit
+}
+
+// An outline is the sink that collects nodes and flows for a snapshot. scan.mu guards it.
+//
+// Most nodes are known to one region only, which sends them in the compact form of a snapshot (outlinecalls.go). Those
+// on the border are read through the federation, and their columns are counted here.
+type outline struct {
+	scan  *scan
+	scope Scope
+	// changes is nil if all nodes are read.
+	changes *changeSet
+
+	// sent has the nodes that regions have sent, and read the others.
+	sent, read snapshot.Builder
+	// stores are the data stores in read. Their other names are in scan.targets.
+	stores []graph.ID
+	ledger *ledger
+	gaps   []view.Gap
+	// scanned counts the names of the scope that the scan has listed.
+	scanned, maxScanned int64
+}
+
+func (f *Feed) newOutline(g *Graph, scope Scope) *outline {
+	o := &outline{scope: scope, ledger: newLedger(), maxScanned: math.MaxInt64}
+	if scope == TableLineage {
+		o.maxScanned = maxTableLineage()
+	}
+	o.scan = f.newScan(g, Selection{Layers: scope.layers(), outline: true}, o)
+	return o
+}
+
+func (o *outline) gap(region, reason string) error {
+	o.gaps = append(o.gaps, view.Gap{Region: region, Reason: reason})
+	return nil
+}
+
+func (o *outline) flows(c *flowConverter, flows []plan.EditedFlow) error {
+	o.ledger.add(c.region, flows)
+	return nil
+}
+
+func (o *outline) names(ctx context.Context, _ *scan, region string, names []graph.ID) error {
+	names = slices.DeleteFunc(names, func(name graph.ID) bool { return !o.scope.includes(name) })
+	o.scanned += int64(len(names))
+	if o.scanned > o.maxScanned {
+		return fmt.Errorf("%w: there is not enough memory for more than %d data stores", graph.ErrUnavailable, o.maxScanned)
+	}
+
+	// Names that are numbered in the order of their IDs are much quicker to resolve.
+	for i := 0; i < len(names) && len(o.scan.what.Layers) > 0; i++ {
+		o.ledger.names.number(keyOf(names[i]))
+	}
+	if o.changes == nil {
+		return o.readNames(ctx, region, names)
+	}
+	for _, name := range names {
+		if o.changes.nodes.Find(name) == snapshot.None {
+			o.changes.note(region, name)
+		}
+	}
+	return nil
+}
+
+// readChanged reads the pending names of the changes. Their nodes may have absorbed others, which are then read too.
+func (o *outline) readChanged(ctx context.Context) error {
+	for len(o.changes.pending) > 0 && len(o.gaps) == 0 {
+		pending := o.changes.pending
+		o.changes.pending = map[string][]graph.ID{}
+		var reading errgroup.Group
+		for region, names := range pending {
+			reading.Go(func() (err error) {
+				defer recoverInto(&err)
+				o.scan.mu.Lock()
+				defer o.scan.mu.Unlock()
+				for chunk := range slices.Chunk(graph.SortedSet(names), lookupChunk) {
+					if err := o.readNames(ctx, region, chunk); err != nil || len(o.gaps) > 0 {
+						return err
+					}
+				}
+				return nil
+			})
+		}
+		if err := reading.Wait(); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// readNames adds the nodes that some names of a region resolve to. The region is "" if it is not known.
+func (o *outline) readNames(ctx context.Context, region string, names []graph.ID) error {
+	if len(names) == 0 {
+		return nil
+	}
+	if o.scan.index == nil {
+		return o.readOwn(ctx, names)
+	}
+	return o.scan.addNodes(ctx, region, o.request(ctx, region, names))
+}
+
+// readOwn reads nodes from a region on its own.
+func (o *outline) readOwn(ctx context.Context, names []graph.ID) (err error) {
+	v, err := o.scan.graph.Reader.View(ctx, view.At{})
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, v.Close()) }()
+	want := view.WantUncached
+	if len(o.scan.what.Layers) == 0 {
+		want |= view.WantBrief
+	}
+
+	// A data store without a schema has the columns that its lineage names, which take longer to read.
+	for ids := names; len(ids) > 0; want |= view.WantColumns {
+		var again []graph.ID
+		needsSchema := o.scope == WholeGraph && want&view.WantColumns == 0
+		gaps, err := v.Nodes(ctx, ids, want, func(n view.Node) error {
+			if needsSchema && n.ID.Kind() == graph.DataStoreKind && len(n.Facts.Columns) == 0 {
+				again = append(again, n.ID)
+			} else {
+				o.add(&n)
+			}
+			return nil
+		})
+		for _, gap := range gaps {
+			err = errors.Join(err, o.scan.addGap(gap.Region, gap.Reason))
+		}
+		if err != nil {
+			return err
+		}
+		ids = again
+	}
+	for i := 0; i < len(names) && want&view.WantBrief == 0; i++ {
+		node, err := v.Resolve(ctx, names[i])
+		if err != nil {
+			return err
+		}
+		if node != names[i] {
+			o.scan.targets[names[i]] = node
+		}
+	}
+	return o.read.Err()
+}
+
+func (o *outline) nodes(nodes []*view.Node) error {
+	for _, n := range nodes {
+		o.add(n)
+	}
+	return o.read.Err()
+}
+
+func (o *outline) add(n *view.Node) {
+	o.read.AddNode(n)
+	o.supersede(n.ID)
+	hasColumns := o.scope == WholeGraph && n.ID.Kind() == graph.DataStoreKind
+	if hasColumns {
+		o.stores = append(o.stores, n.ID)
+	}
+	for _, alias := range n.Aliases {
+		id := alias.ID()
+		o.supersede(id)
+		if hasColumns {
+			o.scan.targets[id] = n.ID
+		}
+	}
+}
+
+// supersede invalidates the earlier node with a name that belongs to a node that has just been read.
+func (o *outline) supersede(name graph.ID) {
+	if o.changes != nil {
+		o.changes.invalidate(name)
+	}
+}
+
+// finish returns all nodes. Nothing else may use the outline meanwhile.
+func (o *outline) finish(ctx context.Context) (*snapshot.Nodes, error) {
+	if err := cmp.Or(o.countColumns(ctx), o.sent.Err()); err != nil {
+		return nil, err
+	}
+	if _, err := o.scan.feed.graphOf(o.scan.cursor); err != nil {
+		return nil, err
+	}
+	return o.sent.Build().Nodes().Replace(nil, o.read.Build().Nodes())
+}
+
+// countColumns asks the regions which columns of the data stores in o.read have flows.
+func (o *outline) countColumns(ctx context.Context) error {
+	if len(o.stores) == 0 {
+		return nil
+	}
+	names := o.stores
+	for name := range o.scan.targets {
+		if name.Kind() == graph.DataStoreKind {
+			names = append(names, name)
+		}
+	}
+	names = graph.SortedSet(names)
+	for region := range o.scan.graph.Regions {
+		if o.scan.gaps[region] {
+			continue
+		}
+		err := o.scan.graph.columnEnds(ctx, region, names, func(ends []cdc.ColumnEnd) { o.addColumns(region, ends) })
+		if err != nil {
+			err = cmp.Or(ctx.Err(), o.scan.addGap(region, federation.GapReason(err)))
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (o *outline) addColumns(region string, ends []cdc.ColumnEnd) {
+	r := &o.scan.resolver
+	for _, e := range ends {
+		t := r.table(e.Column.Base())
+		if t == nil {
+			o.read.AddColumn(e.Column.WithBase(r.resolve(e.Column.Base())), e.Read, e.Written)
+			continue
+		}
+		add := func(members []border.Member, read, written bool) {
+			for i := 0; i < len(members) && (read || written); i++ {
+				o.read.AddColumn(e.Column.WithBase(r.resolve(members[i].ID)), read, written)
+			}
+		}
+		add(t.ReadBy(region), e.Read, false)
+		add(t.WrittenBy(region), false, e.Written)
+	}
+}
+
+// unlistedNames returns the names that have been read but that nodes.Find does not resolve, each with its target.
+func (o *outline) unlistedNames(nodes *snapshot.Nodes) map[graph.ID]graph.ID {
+	unlisted := map[graph.ID]graph.ID{}
+	for name, node := range o.scan.targets {
+		if nodes.Find(name) != nodes.Find(node) || o.scan.table(name) != nil {
+			unlisted[name] = node
+		}
+	}
+	return unlisted
+}
