@@ -47,7 +47,9 @@ type Model struct {
 	dag   *dag.DAG
 	// spent has the cost of each process, by node.
 	spent []Amount
-	total Amount
+	// byComponent has the cost of the tasks of each component of dag.
+	byComponent []Amount
+	total       Amount
 	// tasks counts the processes that move data or have a cost, and costed the latter.
 	tasks, costed int
 }
@@ -86,6 +88,12 @@ func (m *Model) without(inactive func(store, task snapshot.Node) bool) *Model {
 		}
 		return list
 	})
+	next.byComponent = make([]Amount, next.dag.Len())
+	for n, spent := range m.spent {
+		if spent != (Amount{}) && s.IsProcess(snapshot.Node(n)) {
+			next.byComponent[next.dag.Component[n]].add(spent)
+		}
+	}
 	return &next
 }
 
@@ -121,16 +129,6 @@ func (m *Model) waiting(list []snapshot.Node, process snapshot.Node) []snapshot.
 		}
 	}
 	return list
-}
-
-// spentIn returns the cost of the tasks of a component.
-func (m *Model) spentIn(c int32) (a Amount) {
-	for _, n := range m.dag.Members(c) {
-		if m.graph.IsProcess(n) {
-			a.add(m.spent[n])
-		}
-	}
-	return a
 }
 
 // own returns the cost of a task, or the part that a data store has of the costs of its writers.

@@ -10,6 +10,7 @@ import (
 	"headwater/analysis/report"
 	"headwater/graph/snapshot"
 	"headwater/internal/doubt"
+	"headwater/internal/keysort"
 	"headwater/internal/phrase"
 )
 
@@ -25,6 +26,8 @@ type shares struct {
 	*Model
 	// rows has the nodes with a cost upstream, those with the largest share first.
 	rows []snapshot.Node
+	// isEnd is set for the nodes that keep their share.
+	isEnd []bool
 	// The other slices are by component.
 	share, chain []Amount
 	ends         []ends
@@ -42,7 +45,10 @@ func (m *Model) Report(ctx context.Context) (*report.Report, error) {
 func (m *Model) report(ctx context.Context, budget int) (*report.Report, error) {
 	n := m.dag.Len()
 	rows := &shares{Model: m, share: make([]Amount, n), chain: make([]Amount, n), ends: make([]ends, n), exact: make([]bool, n)}
-	rows.passOn()
+	rows.isEnd = make([]bool, len(m.dag.Component))
+	if m.costed > 0 {
+		rows.passOn()
+	}
 	estimated, err := rows.sumChains(ctx, budget)
 	if err != nil {
 		return nil, err
@@ -115,7 +121,7 @@ func (r *shares) passOn() {
 	var exits []int32
 	reached := make([]bool, len(r.share)) // by a cost, if only over a control flow
 	for c := int32(len(r.share)) - 1; c >= 0; c-- {
-		if r.share[c].add(r.spentIn(c)); r.share[c] == (Amount{}) && !reached[c] {
+		if r.share[c].add(r.byComponent[c]); r.share[c] == (Amount{}) && !reached[c] {
 			continue
 		}
 		for _, next := range r.dag.Next(c) {
@@ -144,17 +150,14 @@ func (r *shares) passOn() {
 		}
 		if len(exits) == 0 {
 			r.ends[c] = r.countEnds(c)
+			for _, n := range r.dag.Members(c) {
+				r.isEnd[n] = r.ends[c].stores == 0 || s.IsDataStore(n)
+			}
 		}
 	}
-	parts := make([]float32, s.Len())
-	for _, n := range r.rows {
-		parts[n] = float32(r.shareOf(n).partOf(r.total))
-	}
-	slices.SortFunc(r.rows, func(a, b snapshot.Node) int {
-		if order := cmp.Compare(parts[b], parts[a]); order != 0 {
-			return order
-		}
-		return report.CompareNames(s, a, b)
+	ranks := s.NameRanks()
+	keysort.Sort(r.rows, func(n snapshot.Node) (uint64, uint32) {
+		return keysort.Descending(float64(float32(r.shareOf(n).partOf(r.total)))), ranks[n]
 	})
 }
 
@@ -169,14 +172,9 @@ func (r *shares) countEnds(c int32) (e ends) {
 	return e
 }
 
-func (r *shares) isEnd(n snapshot.Node) bool {
-	e := r.ends[r.dag.Component[n]]
-	return e != ends{} && (e.stores == 0 || r.graph.IsDataStore(n))
-}
-
 func (r *shares) shareOf(n snapshot.Node) Amount {
 	c := r.dag.Component[n]
-	if r.isEnd(n) {
+	if r.isEnd[n] {
 		return r.share[c].split(int(cmp.Or(r.ends[c].stores, r.ends[c].tasks)))
 	}
 	return r.share[c]
@@ -222,20 +220,30 @@ func (r *shares) sumChains(ctx context.Context, budget int) (estimated bool, err
 // Len implements report.Rows.
 func (r *shares) Len() int { return len(r.rows) }
 
+// Key implements noderows.Rows.
+func (r *shares) Key(row int) (snapshot.Node, string) {
+	switch n := r.rows[row]; {
+	case r.isEnd[n]:
+		return n, kindEnd
+	case r.graph.IsDataStore(n):
+		return n, kindStore
+	default:
+		return n, kindTask
+	}
+}
+
 // Subject implements report.Rows.
 func (r *shares) Subject(row int) report.Subject {
-	n, kind := r.rows[row], kindTask
-	if r.isEnd(n) {
-		kind = kindEnd
-	} else if r.graph.IsDataStore(n) {
-		kind = kindStore
-	}
+	n, kind := r.Key(row)
 	return report.About(r.graph, n, kind)
 }
 
 // Cell implements report.Rows.
 func (r *shares) Cell(row, column int) report.Cell {
 	n, measure := r.rows[row], column%measures
+	if r.total[measure] == 0 {
+		return report.Cell{}
+	}
 	switch column / measures {
 	case 0:
 		return r.cell(r.own(n), measure)
@@ -253,7 +261,7 @@ func (r *shares) Explain(row int) (e report.Explanation) {
 	s, n := r.graph, r.rows[row]
 	e.Reason = "Accounts for " + r.percent(r.shareOf(n))
 	switch members := len(r.dag.Members(r.dag.Component[n])); {
-	case r.isEnd(n):
+	case r.isEnd[n]:
 		e.Reason += " and has nothing downstream"
 	case members > 1:
 		e.Reason += fmt.Sprintf(", together with a cycle of %d nodes", members)

@@ -213,6 +213,9 @@ func (u *unused) spareMembers() {
 
 // isCore reports whether a node, or a task that writes it, is core.
 func (u *unused) isCore(n snapshot.Node) bool {
+	if len(u.Core) == 0 {
+		return false
+	}
 	return u.Core[n] || u.graph.IsDataStore(n) && slices.ContainsFunc(u.graph.Writers(n), func(task snapshot.Node) bool { return u.Core[task] })
 }
 
@@ -257,6 +260,10 @@ func (u *unused) findEnds() saving {
 
 // addSavings adds to the rows of findings, or to the others, what only they need. It returns what only unused data stores need.
 func (u *unused) addSavings(findings bool) (all saving) {
+	if !slices.ContainsFunc(u.rows, func(row unusedRow) bool { return unusedKinds[row.kind].Finding == findings }) {
+		return all
+	}
+
 	// only has the row to which all paths from a component lead, and unneeded whether they all lead to unused data stores.
 	const several = -1
 	only, unneeded := slices.Repeat([]int32{several}, u.dag.Len()), make([]bool, u.dag.Len())
@@ -265,8 +272,11 @@ func (u *unused) addSavings(findings bool) (all saving) {
 			only[c], unneeded[c] = int32(i), row.kind != littleUsed
 		}
 	}
-	answering := u.answeringTasks()
-	hasOwnPurpose := func(n snapshot.Node) bool { return answering[n] || u.isWanted(n, findings) }
+	purposeful := u.answeringTasks()
+	for n := range purposeful {
+		purposeful[n] = purposeful[n] || u.isWanted(snapshot.Node(n), findings)
+	}
+	hasOwnPurpose := func(n snapshot.Node) bool { return purposeful[n] }
 	for c := range int32(u.dag.Len()) {
 		members, next := u.dag.Members(c), u.dag.Next(c)
 		if len(next) > 0 && !slices.ContainsFunc(members, hasOwnPurpose) {

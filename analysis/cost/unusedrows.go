@@ -4,12 +4,18 @@ import (
 	"fmt"
 
 	"headwater/analysis/report"
+	"headwater/graph/snapshot"
 )
 
 func (k unusedKind) isOfColumns() bool { return k == unusedColumns || k == noColumnReader }
 
 // Len implements report.Rows.
 func (u *unused) Len() int { return len(u.rows) }
+
+// Key implements noderows.Rows.
+func (u *unused) Key(row int) (snapshot.Node, string) {
+	return u.rows[row].node, unusedKinds[u.rows[row].kind].Name
+}
 
 // Subject implements report.Rows.
 func (u *unused) Subject(row int) report.Subject {

@@ -20,11 +20,21 @@ type DAG struct {
 
 // New condenses the graph of the nodes below n. successors appends those of a node to a list.
 func New(n int, successors func(list []snapshot.Node, of snapshot.Node) []snapshot.Node) *DAG {
+	// The search jumps between nodes, so it is much faster if their successors have been listed in order before.
+	starts, edges := make([]int, n+1), make([]snapshot.Node, 0, 2*n)
+	for node := range snapshot.Node(n) {
+		edges = successors(edges, node)
+		starts[node+1] = len(edges)
+	}
+	successors = func(list []snapshot.Node, of snapshot.Node) []snapshot.Node {
+		return append(list, edges[starts[of]:starts[of+1]]...)
+	}
+
 	// This is Tarjan's algorithm without recursion, since chains can be long.
 	const unassigned = -1
 	d := &DAG{
 		Component: slices.Repeat([]int32{unassigned}, n), members: make([]snapshot.Node, 0, n),
-		memberAt: make([]int32, 1, n+1), toAt: make([]int32, 1, n+1),
+		memberAt: make([]int32, 1, n+1), toAt: make([]int32, 1, n+1), next: make([]int32, 0, len(edges)),
 	}
 	type frame struct {
 		node snapshot.Node

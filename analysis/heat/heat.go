@@ -14,6 +14,7 @@ import (
 
 	"headwater/analysis/report"
 	"headwater/graph/snapshot"
+	"headwater/internal/keysort"
 )
 
 const (
@@ -56,8 +57,9 @@ func Compute(ctx context.Context, s *snapshot.Snapshot, demand *report.Demand) (
 		for i, n := range h.order {
 			if amount := pending[n]; amount > tolerance {
 				pending[n], h.heat[n], total, moved = 0, h.heat[n]+amount, total+amount, true
+				share := damping * amount / float64(inputs[i])
 				for input := range snapshot.Ends(s.Sources(n)) {
-					pending[input] += damping * amount / float64(inputs[i])
+					pending[input] += share
 				}
 			}
 		}
@@ -72,12 +74,8 @@ func Compute(ctx context.Context, s *snapshot.Snapshot, demand *report.Demand) (
 	for _, n := range h.order {
 		h.heat[n] = math.Round(h.heat[n]/total*float64(len(h.order))*precision) / precision
 	}
-	slices.SortFunc(h.order, func(a, b snapshot.Node) int {
-		if order := cmp.Compare(h.heat[b], h.heat[a]); order != 0 {
-			return order
-		}
-		return report.CompareNames(s, a, b)
-	})
+	ranks := s.NameRanks()
+	keysort.Sort(h.order, func(n snapshot.Node) (uint64, uint32) { return keysort.Descending(h.heat[n]), ranks[n] })
 	return h, nil
 }
 
@@ -110,6 +108,9 @@ func (h *Heat) Report() *report.Report {
 
 // Len implements report.Rows.
 func (h *Heat) Len() int { return len(h.order) }
+
+// Key returns the node and the kind of a row.
+func (h *Heat) Key(row int) (snapshot.Node, string) { return h.order[row], kind }
 
 // Subject implements report.Rows.
 func (h *Heat) Subject(row int) report.Subject { return report.About(h.graph, h.order[row], kind) }

@@ -15,7 +15,19 @@ const maxIndexed = 20_000
 type Index struct {
 	// Both are sorted by heat. Names are folded.
 	names []string
-	nodes []view.Node
+	nodes []indexed
+}
+
+// An indexed has what the filters of a search look at.
+type indexed struct {
+	id                      graph.ID
+	region, namespace, kind string
+	owners                  []string
+}
+
+func (n *indexed) isSelected(q *view.SearchQuery) bool {
+	name := graph.Name{Kind: graph.DataStoreKind, Region: n.region, Namespace: n.namespace}
+	return q.Selects(&view.Node{ID: n.id, Name: name, Facts: graph.Facts{Kind: n.kind, Owners: n.owners}})
 }
 
 // Index returns the index of the hottest data stores. It has none that nothing depends on and nobody uses.
@@ -27,8 +39,7 @@ func (h *Heat) Index() *Index {
 		}
 		name := s.Name(n)
 		index.names = append(index.names, strings.Clone(view.SearchText(name)))
-		name.Name = ""
-		index.nodes = append(index.nodes, view.Node{ID: s.ID(n), Name: name, Facts: graph.Facts{Kind: s.Kind(n), Owners: s.Owners(n)}})
+		index.nodes = append(index.nodes, indexed{s.ID(n), name.Region, name.Namespace, s.Kind(n), s.Owners(n)})
 	}
 	return index
 }
@@ -36,7 +47,7 @@ func (h *Heat) Index() *Index {
 // Search returns up to limit data stores that matched a query when the index was made: the best class of match first, and the
 // hottest first within a class. It ignores the query's tag and page. A nil Index is empty.
 func (x *Index) Search(q view.SearchQuery, limit int) []graph.ID {
-	if x == nil || len(x.nodes) == 0 || !q.Includes(x.nodes[0].ID) {
+	if x == nil || len(x.nodes) == 0 || !q.Includes(x.nodes[0].id) {
 		return nil
 	}
 	q.Tag = ""
@@ -45,11 +56,11 @@ func (x *Index) Search(q view.SearchQuery, limit int) []graph.ID {
 	for i, name := range x.names {
 		// Ranking a match inside a name is slow, and pointless once there are enough that are as good.
 		enough := len(found[view.MatchPrefix])+len(found[view.MatchWord]) >= limit
-		if enough && !strings.HasPrefix(name, text) || !strings.Contains(name, text) || !q.Selects(&x.nodes[i]) {
+		if enough && !strings.HasPrefix(name, text) || !strings.Contains(name, text) || !x.nodes[i].isSelected(&q) {
 			continue
 		}
 		if class := view.RankName(name, text, graph.ID{}).Class; len(found[class]) < limit {
-			found[class] = append(found[class], x.nodes[i].ID)
+			found[class] = append(found[class], x.nodes[i].id)
 		}
 	}
 	all := slices.Concat(found[:]...)

@@ -24,6 +24,15 @@ func (c *checker) findChains(r rule, limit int, isLink func(snapshot.Node) bool)
 		}
 		return list
 	}
+	links := 0
+	for n := range s.DataStores() {
+		if isLink(n) {
+			links++
+		}
+	}
+	if links <= limit {
+		return nil
+	}
 	d := dag.New(s.Len()+s.Hubs(), successors)
 	length, before := make([]int32, len(d.Component)), slices.Repeat([]snapshot.Node{snapshot.None}, len(d.Component))
 	// extend makes a chain the longest to a node if it is. Ties go by name, so that all servers show the same.

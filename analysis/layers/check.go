@@ -1,7 +1,6 @@
 package layers
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -9,6 +8,7 @@ import (
 	"headwater/analysis/report"
 	"headwater/graph"
 	"headwater/graph/snapshot"
+	"headwater/internal/keysort"
 )
 
 // A rule is an index of rules. The most serious come first.
@@ -70,9 +70,11 @@ type finding struct {
 // A checker holds the findings of a snapshot, and implements report.Rows.
 type checker struct {
 	Options
-	graph    *snapshot.Snapshot
-	layer    []int8 // by node
-	findings []finding
+	graph *snapshot.Snapshot
+	layer []int8 // by node
+	// These are by node too. Rules ask for them about each neighbour.
+	source, hasOneOutput []bool
+	findings             []finding
 	// chains and views have the node before each one on its longest chain.
 	chains, views []snapshot.Node
 	// twins has the other data stores that are like a redundant one.
@@ -84,6 +86,10 @@ type checker struct {
 // A model is a data store in a layer. A source is one in no layer, without inputs.
 func Check(ctx context.Context, s *snapshot.Snapshot, o Options) (*report.Report, error) {
 	c := &checker{Options: o, graph: s, layer: o.Scheme.assign(s)}
+	c.source, c.hasOneOutput = make([]bool, s.Len()), make([]bool, s.Len())
+	for n := range s.DataStores() {
+		c.source[n], c.hasOneOutput[n] = c.countsAsSource(n), s.OutputCount(n) == 1
+	}
 	r := &report.Report{
 		Columns: []report.Column{{Key: "layer", Title: "Layer", Type: report.Text}, {Key: "count", Title: "Count", Type: report.Number}},
 		Kinds:   slices.Clone(rules), Rows: c,
@@ -118,11 +124,9 @@ func Check(ctx context.Context, s *snapshot.Snapshot, o Options) (*report.Report
 		c.findings = slices.DeleteFunc(c.findings, func(f finding) bool { return f.rule.needsAllFlows() })
 		r.Notes = append(r.Notes, "While a region is missing, the rules that check for missing edges are not applied.")
 	}
-	slices.SortFunc(c.findings, func(a, b finding) int {
-		if order := cmp.Or(cmp.Compare(a.rule, b.rule), cmp.Compare(b.count, a.count)); order != 0 {
-			return order
-		}
-		return report.CompareNames(s, a.node, b.node)
+	ranks := s.NameRanks()
+	keysort.Sort(c.findings, func(f finding) (uint64, uint32) { // by rule, and the largest count first
+		return uint64(f.rule)<<32 | uint64(^uint32(f.count)), ranks[f.node]
 	})
 	for i, l := range o.Scheme {
 		r.Summary = append(r.Summary, report.Count("In layer "+l.Name, sizes[i]))
@@ -149,7 +153,9 @@ func (r rule) needsAllFlows() bool {
 
 func (c *checker) isModel(n snapshot.Node) bool { return c.layer[n] != noLayer }
 
-func (c *checker) isSource(n snapshot.Node) bool {
+func (c *checker) isSource(n snapshot.Node) bool { return c.source[n] }
+
+func (c *checker) countsAsSource(n snapshot.Node) bool {
 	// Any model may read a seed. One that no scan has tagged is what dbt builds from no input.
 	isDbt := func(task snapshot.Node) bool { return c.graph.Kind(task) == "DBT" }
 	return !c.isModel(n) && len(c.graph.Sources(n)) == 0 && report.IsStorage(c.graph.Kind(n)) &&
@@ -158,6 +164,11 @@ func (c *checker) isSource(n snapshot.Node) bool {
 
 // Len implements report.Rows.
 func (c *checker) Len() int { return len(c.findings) }
+
+// Key implements noderows.Rows.
+func (c *checker) Key(row int) (snapshot.Node, string) {
+	return c.findings[row].node, rules[c.findings[row].rule].Name
+}
 
 // Subject implements report.Rows.
 func (c *checker) Subject(row int) report.Subject {

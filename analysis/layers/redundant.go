@@ -1,7 +1,6 @@
 package layers
 
 import (
-	"cmp"
 	"crypto/sha256"
 	"encoding/binary"
 	"fmt"
@@ -13,6 +12,7 @@ import (
 	"headwater/analysis/report"
 	"headwater/graph/snapshot"
 	"headwater/ingest/sql"
+	"headwater/internal/keysort"
 )
 
 // maxCompared is of how many data stores the SQL is compared.
@@ -71,7 +71,7 @@ func (c *checker) findRedundant() (uncompared int, err error) {
 			all = append(all, candidate{maphash.Bytes(seed, key), n})
 		}
 	}
-	slices.SortFunc(all, func(a, b candidate) int { return cmp.Compare(a.inputs, b.inputs) })
+	keysort.Sort(all, func(c candidate) (uint64, uint32) { return c.inputs, 0 })
 	byName := func(a, b snapshot.Node) int { return report.CompareNames(s, a, b) }
 	var groups [][]snapshot.Node
 	for from, to := 0, 0; from < len(all); from = to {

@@ -61,7 +61,7 @@ func (c *checker) apply(r rule, n snapshot.Node, inputs, outputs []snapshot.Node
 // isHelperOf reports whether an input of a model is a mere step of it: it feeds nothing else, and has the model's name with a
 // suffix, as in stg_orders_tmp.
 func (c *checker) isHelperOf(input, model snapshot.Node) bool {
-	return c.graph.OutputCount(input) == 1 && strings.HasPrefix(c.graph.Name(input).Name, c.graph.Name(model).Name+"_")
+	return c.hasOneOutput[input] && strings.HasPrefix(c.graph.Name(input).Name, c.graph.Name(model).Name+"_")
 }
 
 // skipped returns the layers between a model or source and a model that are not optional.
@@ -77,7 +77,7 @@ func (c *checker) skipped(from, to snapshot.Node) (names []string) {
 // rejoined returns a model among the inputs of a node that also feeds via, which is another input and feeds nothing else.
 func (c *checker) rejoined(via snapshot.Node, inputs []snapshot.Node) snapshot.Node {
 	first := snapshot.None
-	if !c.isModel(via) || c.graph.OutputCount(via) != 1 {
+	if !c.isModel(via) || !c.hasOneOutput[via] {
 		return first
 	}
 	for _, n := range c.graph.Inputs(nil, via) {
@@ -95,6 +95,16 @@ func (c *checker) findUnusedSources() {
 		name := s.Name(n)
 		return [3]string{name.Region, name.Namespace, name.Name[:strings.LastIndexAny(name.Name, "./")+1]}
 	}
+	var unread []snapshot.Node
+	for n := range s.DataStores() {
+		if c.isSource(n) && len(s.Targets(n))+len(s.Readers(n)) == 0 {
+			unread = append(unread, n)
+		}
+	}
+	if len(unread) == 0 {
+		return
+	}
+
 	// A schema that has models, too, is not one of sources.
 	read, mixed := map[[3]string]bool{}, map[[3]string]bool{}
 	var outputs []snapshot.Node
@@ -107,8 +117,8 @@ func (c *checker) findUnusedSources() {
 			}
 		}
 	}
-	for n := range s.DataStores() {
-		if c.isSource(n) && len(s.Targets(n))+len(s.Readers(n)) == 0 && read[schemaOf(n)] && !mixed[schemaOf(n)] {
+	for _, n := range unread {
+		if read[schemaOf(n)] && !mixed[schemaOf(n)] {
 			c.findings = append(c.findings, finding{node: n, rule: unusedSource})
 		}
 	}

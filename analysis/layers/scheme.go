@@ -84,7 +84,7 @@ func (scheme Scheme) assign(s *snapshot.Snapshot) []int8 {
 	if len(scheme) == 0 {
 		return layers
 	}
-	all, hasTables := scheme.folded(func(string) bool { return true }), false
+	all, hasTables := scheme.matcher(func(string) bool { return true }), false
 	var paths []snapshot.Node
 	for n := range s.DataStores() {
 		if s.Kind(n) == "FILE" {
@@ -96,7 +96,7 @@ func (scheme Scheme) assign(s *snapshot.Snapshot) []int8 {
 	}
 
 	// Where tables make up the layers, folders for landing and export are often named after one of them, without being in its layer.
-	forPaths := scheme.folded(func(pattern string) bool {
+	forPaths := scheme.matcher(func(pattern string) bool {
 		isPrefixOrSchema := !strings.Contains(pattern, "/") && (strings.HasSuffix(pattern, "_*") || strings.HasSuffix(pattern, ".*"))
 		return !hasTables || !isPrefixOrSchema
 	})
@@ -106,30 +106,56 @@ func (scheme Scheme) assign(s *snapshot.Snapshot) []int8 {
 	return layers
 }
 
-// folded returns the scheme with some of its patterns, in lower case.
-func (scheme Scheme) folded(keep func(pattern string) bool) Scheme {
-	folded := slices.Clone(scheme)
+// A matcher has patterns in the order of their layers.
+type matcher []pattern
+
+type pattern struct {
+	text  string // in lower case
+	layer int8
+	pairs pairSet
+}
+
+// A pairSet is a Bloom filter of the pairs of adjacent bytes in a text. A name can only match a pattern if it has all
+// its pairs, which rules out most patterns at once.
+type pairSet [2]uint64
+
+func pairsOf(text string) (set pairSet) {
+	for i := 1; i < len(text); i++ {
+		if text[i-1] != '*' && text[i] != '*' {
+			bit := 29*text[i-1] + text[i]
+			set[bit/64%2] |= 1 << (bit % 64)
+		}
+	}
+	return set
+}
+
+// matcher returns a matcher for some of the scheme's patterns.
+func (scheme Scheme) matcher(keep func(pattern string) bool) (m matcher) {
 	for i, l := range scheme {
-		folded[i].Patterns = nil
 		for _, p := range l.Patterns {
 			if keep(p) {
-				folded[i].Patterns = append(folded[i].Patterns, strings.ToLower(p))
+				p = strings.ToLower(p)
+				m = append(m, pattern{p, int8(i), pairsOf(p)})
 			}
 		}
 	}
-	return folded
+	return m
 }
 
-// layerOf returns the layer of a name in lower case. The shortest rest that matches decides, so the prefix of a table outranks its
-// schema.
-func (scheme Scheme) layerOf(name string) int8 {
-	for end := len(name); end >= 0; {
+// layerOf returns the layer of a name in lower case. The shortest rest that matches decides, so the prefix of a table
+// outranks its schema.
+func (m matcher) layerOf(name string) int8 {
+	has, possible := pairsOf(name), make([]*pattern, 0, 8)
+	for i := range m {
+		if p := &m[i]; p.pairs[0]&^has[0]|p.pairs[1]&^has[1] == 0 {
+			possible = append(possible, p)
+		}
+	}
+	for end := len(name); end >= 0 && len(possible) > 0; {
 		end = strings.LastIndexAny(name[:end], "./")
-		for i := range scheme {
-			for _, p := range scheme[i].Patterns {
-				if wildcard.Match(p, name[end+1:]) {
-					return int8(i)
-				}
+		for _, p := range possible {
+			if wildcard.Match(p.text, name[end+1:]) {
+				return p.layer
 			}
 		}
 	}

@@ -137,6 +137,10 @@ func Measure(ctx context.Context, s *snapshot.Snapshot, q Query) (*Result, error
 		r.offend(store, split)
 	}
 	var groups []*group
+	isDoubted := make([]bool, s.Len())
+	for n := range snapshot.Node(s.Len()) {
+		isDoubted[n] = s.IsProcess(n) && r.doubt(n) != ""
+	}
 	for task := range s.Processes() {
 		hasLineage := len(s.Reads(task))+len(s.Writes(task)) > 0
 		if !hasLineage && (q.Parents[task] || slices.Contains(idleKinds, s.Kind(task))) {
@@ -149,7 +153,7 @@ func Measure(ctx context.Context, s *snapshot.Snapshot, q Query) (*Result, error
 				g.delays = append(g.delays, delay)
 			}
 		}
-		if r.doubt(task) != "" {
+		if isDoubted[task] {
 			r.offend(task, doubtful)
 		} else if !hasLineage {
 			r.offend(task, noLineage)
@@ -163,7 +167,7 @@ func Measure(ctx context.Context, s *snapshot.Snapshot, q Query) (*Result, error
 		if !hasSource && !matters && !objected[store] {
 			continue
 		}
-		accurate := !objected[store] && !slices.ContainsFunc(s.Writers(store), func(task snapshot.Node) bool { return r.doubt(task) != "" })
+		accurate := !objected[store] && !slices.ContainsFunc(s.Writers(store), func(task snapshot.Node) bool { return isDoubted[task] })
 		columns := s.Columns(store)
 		groups = r.groupsOf(groups[:0], store, firstOf(s, s.Writers(store)), store)
 		for _, g := range groups {
@@ -236,10 +240,12 @@ func (r *Result) groupsOf(list []*group, store, task, node snapshot.Node) []*gro
 		}
 	}
 	add := func(key groupKey) {
-		if r.groups[key] == nil {
-			r.groups[key] = &group{groupKey: key}
+		g := r.groups[key]
+		if g == nil {
+			g = &group{groupKey: key}
+			r.groups[key] = g
 		}
-		list = append(list, r.groups[key])
+		list = append(list, g)
 	}
 	add(everything)
 	add(groupKey{bySystem, system})

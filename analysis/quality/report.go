@@ -9,6 +9,7 @@ import (
 
 	"headwater/analysis/report"
 	"headwater/graph/snapshot"
+	"headwater/internal/keysort"
 )
 
 // The kinds of rows that are about groups or days.
@@ -96,11 +97,9 @@ func (r *Result) Report() *report.Report {
 	for _, h := range slices.Backward(r.query.History) {
 		table.days = append(table.days, historyRow(h))
 	}
-	slices.SortFunc(r.offenders, func(a, b offender) int {
-		if order := cmp.Or(cmp.Compare(a.kind, b.kind), cmp.Compare(b.readers, a.readers)); order != 0 {
-			return order
-		}
-		return cmp.Or(report.CompareNames(s, a.node, b.node), cmp.Compare(a.objection, b.objection))
+	ranks := s.NameRanks()
+	keysort.Sort(r.offenders, func(o offender) (uint64, uint32) { // by kind, and the most readers first
+		return uint64(o.kind)<<32 | uint64(^uint32(o.readers)), ranks[o.node]
 	})
 	result := &report.Report{Columns: columns, Rows: table, Kinds: slices.Concat(groupKinds, offences[:],
 		[]report.Kind{{Name: history, Description: "The whole graph on an earlier day."}})}
@@ -177,6 +176,15 @@ func (t *rows) at(i int) (*report.Row, offender) {
 		return nil, t.offenders[i]
 	}
 	return &t.days[i-len(t.offenders)], offender{}
+}
+
+// Key implements noderows.Rows.
+func (t *rows) Key(i int) (snapshot.Node, string) {
+	row, o := t.at(i)
+	if row != nil {
+		return snapshot.None, row.Kind
+	}
+	return o.node, offences[o.kind].Name
 }
 
 func (t *rows) Subject(i int) report.Subject {

@@ -3,6 +3,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"time"
@@ -195,9 +196,6 @@ func (e *Explanation) Mention(s *snapshot.Snapshot, nodes ...snapshot.Node) stri
 
 // CompareNames orders nodes by name. Reports break ties with it, since the order of IDs depends on the names of regions.
 func CompareNames(s *snapshot.Snapshot, a, b snapshot.Node) int {
-	x, y := s.Name(a), s.Name(b)
-	if order := strings.Compare(x.Name, y.Name); order != 0 {
-		return order
-	}
-	return x.Compare(y)
+	ranks := s.NameRanks()
+	return cmp.Compare(ranks[a], ranks[b])
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"headwater/graph"
+	"headwater/internal/noderows"
 )
 
 // A Query selects a page of rows.
@@ -56,8 +57,14 @@ func (r *Report) Select(q Query) (Page, error) {
 	}
 	var p Page
 	var selected []int32
+	keyed, _ := rows.(noderows.Rows)
 	for i := range rows.Len() {
-		s := rows.Subject(i)
+		var s Subject
+		if keyed != nil && q.Namespace == "" && q.Owner == "" {
+			_, s.Kind = keyed.Key(i)
+		} else {
+			s = rows.Subject(i)
+		}
 		finding, ok := isFinding[s.Kind]
 		if !ok || q.Namespace != "" && s.Namespace != q.Namespace || q.Tag != "" && rows.Cell(i, tagColumn).Text != q.Tag ||
 			q.Owner != "" && !slices.ContainsFunc(s.Owners, func(o string) bool { return strings.EqualFold(o, q.Owner) }) {

@@ -11,16 +11,17 @@ import (
 	"headwater/internal/jobstate"
 )
 
-// inactiveJobs returns the jobs that have dormant or one-off flows.
-func (in *Input) inactiveJobs(ctx context.Context, s *snapshot.Snapshot) (map[graph.ID]*jobstate.Job, error) {
-	jobs := map[graph.ID]*jobstate.Job{}
-	for batch := range slices.Chunk(slices.Collect(s.Processes()), batchSize) {
+// inactiveReads returns cost.UnusedQuery.Inactive, which is nil if no job has dormant or one-off flows.
+func (in *Input) inactiveReads(ctx context.Context, s *snapshot.Snapshot) (func(_, _ snapshot.Node) bool, error) {
+	jobs := map[snapshot.Node]*jobstate.Job{}
+	irregular := slices.DeleteFunc(slices.Collect(s.Processes()), func(n snapshot.Node) bool { return !s.Irregular(n) })
+	for batch := range slices.Chunk(irregular, batchSize) {
 		err := in.Read(ctx, func(v view.View) ([]view.Gap, error) {
 			index, ids := jobstate.NewIndex(v), s.IDs(batch...)
 			err := index.Load(ctx, ids)
-			for _, id := range ids {
+			for i, id := range ids {
 				if job := index.Job(id); job.HasInactiveFlows() {
-					jobs[id] = job
+					jobs[batch[i]] = job
 				}
 			}
 			return index.Gaps, err
@@ -29,5 +30,11 @@ func (in *Input) inactiveJobs(ctx context.Context, s *snapshot.Snapshot) (map[gr
 			return nil, fmt.Errorf("the activity of jobs: %w", err)
 		}
 	}
-	return jobs, nil
+	if len(jobs) == 0 {
+		return nil, nil
+	}
+	return func(store, task snapshot.Node) bool {
+		job := jobs[task]
+		return job != nil && !job.Flow(s.ID(store), graph.ID{}).IsActive()
+	}, nil
 }

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
+	"sort"
 	"time"
 
 	"headwater/analysis/cost"
@@ -68,16 +68,13 @@ var unusedReport = Definition{
 		}); err != nil {
 			return nil, fmt.Errorf("deadlines: %w", err)
 		}
-		inactive, err := in.inactiveJobs(ctx, s)
+		inactive, err := in.inactiveReads(ctx, s)
 		if err != nil {
 			return nil, err
 		}
 		r, err := m.Unused(cost.UnusedQuery{
-			Inactive: func(store, task snapshot.Node) bool {
-				job := inactive[s.ID(task)]
-				return job != nil && !job.Flow(s.ID(store), graph.ID{}).IsActive()
-			},
-			Demand: demand, Core: wanted, Gaps: len(in.gaps) > 0, FewReads: in.Number(fewReads), MinDays: min(in.Number(minDays), in.Number(Days)),
+			Inactive: inactive, Demand: demand, Core: wanted, Gaps: len(in.gaps) > 0,
+			FewReads: in.Number(fewReads), MinDays: min(in.Number(minDays), in.Number(Days)),
 			UnreadColumns: func(stores []snapshot.Node) (map[snapshot.Node][]string, error) {
 				return in.unreadColumns(ctx, s, demand, stores)
 			},
@@ -148,45 +145,66 @@ func (in *Input) costs(ctx context.Context) (*cost.Model, error) {
 
 // spending calls each with the sums of the period for those nodes that have any, and for each further name of a job. The nodes are sorted.
 func (in *Input) spending(ctx context.Context, s *snapshot.Snapshot, all []snapshot.Node, each func(snapshot.Node, runs.Spent)) error {
-	from, _ := in.period()
 	type named struct {
 		node   snapshot.Node
 		id     graph.ID
 		region string
 	}
-	var own, further []named
-	for _, n := range all {
-		own = append(own, named{n, s.ID(n), s.Name(n).Region})
-		if s.IsProcess(n) {
-			for _, alias := range s.Aliases(n) {
-				further = append(further, named{n, alias.ID(), alias.Region})
+	from, _ := in.period()
+	ask := func(count int, name func(i int) named) error {
+		var asked []snapshot.Node
+		for next, size := 0, batchSize; next < count; {
+			// Producers' clocks may be ahead of the server's by a moment.
+			began := time.Now()
+			q := health.Question{Topic: health.Spending, From: from, Through: began.Add(time.Hour)}
+			q.IDs, q.Regions, asked = make([]graph.ID, 0, size), make([]string, 0, size), asked[:0]
+			for ; next < count && len(asked) < size; next++ {
+				// A region that is missing would take its whole time limit for each batch.
+				if n := name(next); !in.isGap(n.region) {
+					q.IDs, q.Regions, asked = append(q.IDs, n.id), append(q.Regions, n.region), append(asked, n.node)
+				}
 			}
+			if len(asked) == 0 {
+				break
+			}
+			a, gaps, err := in.Runs(ctx, q)
+			if err = cmp.Or(err, ctx.Err()); err != nil {
+				return fmt.Errorf("runs: %w", err)
+			}
+			in.AddGaps(gaps)
+			for _, f := range a.Found {
+				each(asked[f.Index], f.Spent)
+			}
+			size = nextBatchSize(size, time.Since(began))
 		}
+		return nil
 	}
 
 	// A region reads all that lies between the IDs of a question.
-	slices.SortFunc(further, func(a, b named) int { return a.id.Compare(b.id) })
-	for _, batch := range slices.AppendSeq(slices.Collect(slices.Chunk(own, batchSize)), slices.Chunk(further, batchSize)) {
-		// Producers' clocks may be ahead of the server's by a moment.
-		q := health.Question{Topic: health.Spending, From: from, Through: time.Now().Add(time.Hour)}
-		// A region that is missing would take its whole time limit for each batch.
-		batch = slices.DeleteFunc(batch, func(n named) bool { return in.isGap(n.region) })
-		for _, n := range batch {
-			q.IDs, q.Regions = append(q.IDs, n.id), append(q.Regions, n.region)
-		}
-		if len(batch) == 0 {
-			continue
-		}
-		a, gaps, err := in.Runs(ctx, q)
-		if err = cmp.Or(err, ctx.Err()); err != nil {
-			return fmt.Errorf("runs: %w", err)
-		}
-		in.AddGaps(gaps)
-		for _, f := range a.Found {
-			each(batch[f.Index].node, f.Spent)
+	firstProcess := sort.Search(len(all), func(i int) bool { return s.IsProcess(all[i]) })
+	var further []named
+	for _, n := range all[firstProcess:] {
+		for _, alias := range s.Aliases(n) {
+			further = append(further, named{n, alias.ID(), alias.Region})
 		}
 	}
-	return nil
+	slices.SortFunc(further, func(a, b named) int { return a.id.Compare(b.id) })
+	for _, nodes := range [][]snapshot.Node{all[:firstProcess], all[firstProcess:]} {
+		own := func(i int) named { return named{nodes[i], s.ID(nodes[i]), s.Name(nodes[i]).Region} }
+		if err := ask(len(nodes), own); err != nil {
+			return err
+		}
+	}
+	return ask(len(further), func(i int) named { return further[i] })
+}
+
+// nextBatchSize lets batches grow while regions answer them far within their time limit.
+func nextBatchSize(size int, took time.Duration) int {
+	const quick, maxSize = 50 * time.Millisecond, 16 * batchSize
+	if took < quick {
+		return min(2*size, maxSize)
+	}
+	return max(size/2, batchSize)
 }
 
 // addChosenViews counts it as a read if a database has answered a query from a materialized view.
@@ -223,78 +241,4 @@ func (in *Input) addChosenViews(ctx context.Context, s *snapshot.Snapshot, d *re
 		}
 	}
 	return nil
-}
-
-// unreadColumns implements cost.UnusedQuery.UnreadColumns.
-func (in *Input) unreadColumns(ctx context.Context, s *snapshot.Snapshot, d *report.Demand, stores []snapshot.Node) (map[snapshot.Node][]string, error) {
-	unread := map[snapshot.Node][]string{}
-	for batch := range slices.Chunk(stores, batchSize) {
-		read, columns := map[graph.ID]bool{}, map[graph.ID][]graph.Field{}
-		if err := in.Read(ctx, func(v view.View) ([]view.Gap, error) {
-			ids := s.IDs(batch...)
-			slices.SortFunc(ids, graph.ID.Compare)
-			gaps, err := v.Nodes(ctx, ids, view.WantColumns, func(n view.Node) error {
-				columns[n.ID] = n.Facts.Columns
-				return nil
-			})
-			if err != nil {
-				return gaps, err
-			}
-			q := view.FlowQuery{Layer: graph.ColumnLayer, Dir: graph.Downstream, IncludeColumns: true}
-			more, err := v.Flows(ctx, ids, q, func(flows []view.Flow) error {
-				for _, f := range flows {
-					read[f.From] = true
-				}
-				return nil
-			})
-			return append(gaps, more...), err
-		}); err != nil {
-			return nil, fmt.Errorf("columns: %w", err)
-		}
-		for _, n := range batch {
-			id, known := s.ID(n), true
-			if d.Reads[n] > 0 && len(in.gaps) == 0 {
-				a, err := in.askUsage(ctx, usage.Question{Topic: usage.Counts, Names: namesOf(s, n)})
-				if err != nil {
-					return nil, err
-				}
-				var all usage.Count
-				for _, day := range a.Days {
-					all.Add(day)
-				}
-				for _, c := range all.Columns {
-					read[id.Column(c.Path)] = true
-				}
-				// Queries that were answered from a materialized view do not say which of its columns they need.
-				known = all.Partial == 0 && float64(all.Reads) >= d.Reads[n]
-			}
-			if known {
-				unread[n] = unreadPaths(id, columns[id], read)
-			}
-		}
-		if len(in.gaps) > 0 {
-			return nil, nil
-		}
-	}
-	return unread, nil
-}
-
-// unreadPaths returns the top-level columns of which no part is read.
-func unreadPaths(store graph.ID, columns []graph.Field, read map[graph.ID]bool) (paths []string) {
-	listed := map[string]bool{}
-	top := func(c graph.Field) string {
-		name, _, _ := strings.Cut(c.Path, ".")
-		return name
-	}
-	for _, c := range columns {
-		if read[store.Column(c.Path)] || read[store.Column(top(c))] {
-			listed[strings.ToLower(top(c))] = true
-		}
-	}
-	for _, c := range columns {
-		if key := strings.ToLower(top(c)); !listed[key] {
-			listed[key], paths = true, append(paths, top(c))
-		}
-	}
-	return paths
 }

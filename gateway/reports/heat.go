@@ -6,6 +6,7 @@ import (
 
 	"headwater/analysis/heat"
 	"headwater/analysis/report"
+	"headwater/graph/snapshot"
 	"headwater/internal/doubt"
 	"headwater/internal/phrase"
 )
@@ -38,6 +39,38 @@ var heatReport = Definition{
 	},
 }
 
+// RankWith makes searches independent of the snapshot of the reports. Until a report has built that, heat is computed
+// from what scan returns, which needs only the data stores and their flows and is not kept. RankWith must be called
+// before the service is used.
+func (s *Service) RankWith(scan func(context.Context) (*snapshot.Snapshot, error)) {
+	s.scanTables = scan
+}
+
+// rankingOnly computes the index of heat. It has no rows, and is not among the Definitions.
+var rankingOnly = Definition{
+	Name: "search ranking", Options: []Option{Days},
+	Compute: func(ctx context.Context, in *Input) (*report.Report, error) {
+		// A scan that has failed needs its rest too, since it may have found the graph too large.
+		index, isWhole := in.service.index.Load(), false
+		defer func() { in.service.setIndex(index, time.Since(in.Now), isWhole) }()
+		s, err := in.service.scanTables(ctx)
+		if err != nil {
+			return nil, err
+		}
+		in.AddGaps(s.Gaps)
+		demand, err := in.demand(ctx, s)
+		if err != nil {
+			return nil, err
+		}
+		h, err := heat.Compute(ctx, s, demand)
+		if err != nil {
+			return nil, err
+		}
+		index, isWhole = h.Index(), len(in.gaps) == 0
+		return &report.Report{}, nil
+	},
+}
+
 // Heat changes slowly, and searches are frequent. They have it recomputed after searchRest, or searchRestFactor times as long
 // as that takes. After a failure, or without a region, searchRetry takes the place of searchRest.
 const (
@@ -56,7 +89,11 @@ func (s *Service) HeatIndex() *heat.Index {
 	defer s.mu.Unlock()
 	if now := time.Now(); now.After(s.indexDue) {
 		s.indexDue = now.Add(searchRetry)
-		if e, err := s.entry(&heatReport, nil); err == nil {
+		d := &heatReport
+		if s.scanTables != nil && s.scanned.Load() == nil {
+			d = &rankingOnly
+		}
+		if e, err := s.entry(d, nil); err == nil {
 			_ = s.start(e) // it fails only if the server is stopping
 		}
 	}

@@ -3,7 +3,6 @@ package reports
 import (
 	"context"
 	"fmt"
-	"slices"
 	"strconv"
 
 	"headwater/analysis/layers"
@@ -75,29 +74,37 @@ func (in *Input) scheme(s *snapshot.Snapshot) (scheme layers.Scheme, detected bo
 
 // definitions implements layers.Options.Definitions.
 func (in *Input) definitions(ctx context.Context, s *snapshot.Snapshot, stores []snapshot.Node) (map[snapshot.Node]layers.Definition, error) {
-	definitions := map[snapshot.Node]layers.Definition{}
-	for batch := range slices.Chunk(stores, batchSize) {
-		reporters := make([]snapshot.Node, len(batch))
-		for i, n := range batch {
-			reporters[i] = layers.Reporter(s, n)
+	var defined, reporters []snapshot.Node
+	for _, n := range stores {
+		// The SQL of a task with several outputs may be that of another.
+		if by := layers.Reporter(s, n); by == n || s.IsProcess(by) && len(s.Writes(by)) == 1 {
+			defined, reporters = append(defined, n), append(reporters, by)
 		}
+	}
+	read := func(batch []snapshot.Node, found map[snapshot.Node]*layers.Definition) error {
 		var loader *script.Loader
 		if err := in.Read(ctx, func(v view.View) ([]view.Gap, error) {
 			loader = script.NewLoader(v, in.SQL)
-			err := loader.Load(ctx, s.IDs(reporters...))
+			err := loader.Load(ctx, s.IDs(batch...))
 			return loader.Gaps, err
 		}); err != nil {
-			return nil, fmt.Errorf("SQL: %w", err)
+			return fmt.Errorf("SQL: %w", err)
 		}
-		for i, n := range batch {
-			by := reporters[i]
-			// The SQL of a task with several outputs may be that of another.
-			if text := loader.Text(s.ID(by)); text != "" && (by == n || s.IsProcess(by) && len(s.Writes(by)) == 1) && ctx.Err() == nil {
+		for _, by := range batch {
+			if text := loader.Text(s.ID(by)); text != "" && ctx.Err() == nil {
 				if d, ok := layers.Define(text, loader.Dialect(s.ID(by))); ok {
-					definitions[n] = d
+					found[by] = &d
 				}
 			}
 		}
+		return ctx.Err()
 	}
-	return definitions, ctx.Err()
+	found, err := in.service.sqlDefinitions.load(in, s, reporters, read)
+	definitions := map[snapshot.Node]layers.Definition{}
+	for i, n := range defined {
+		if d := found[reporters[i]]; d != nil {
+			definitions[n] = *d
+		}
+	}
+	return definitions, err
 }

@@ -7,9 +7,8 @@
 //	demand.go                     reads and calls, by node of a snapshot
 //	heat.go, cost.go …            load what an analysis needs, and call it
 //
-// [Input.Snapshot] has gateway/feed build a new snapshot if the graph has changed. Each region sends an outline
-// (region/cdc) with its names, the flows between data stores and processes, and the columns that have flows. Only the
-// nodes that have changed since the last snapshot are read again (gateway/feed/reuse.go); snapshots.go saves the rest.
+// [Input.Snapshot] has gateway/feed apply the edits to the last snapshot if the graph has changed; snapshots.go
+// saves its nodes for the next start. What reports read about single nodes is kept until these change (memo.go).
 // Reasons and nodes are added only to the rows of the requested page (analysis/report/select.go).
 package reports
 

@@ -4,16 +4,14 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"hash/fnv"
-	"math"
 	"runtime/debug"
 	"slices"
-	"strconv"
 	"sync"
 	"sync/atomic"
 	"time"
 
 	"headwater/analysis/heat"
+	"headwater/analysis/layers"
 	"headwater/analysis/report"
 	"headwater/gateway/catalog"
 	"headwater/graph"
@@ -50,6 +48,11 @@ type Service struct {
 	turn    chan struct{}
 	scanned atomic.Pointer[scanned]
 	index   atomic.Pointer[heat.Index]
+	// scanTables is the function given to RankWith, or nil.
+	scanTables func(context.Context) (*snapshot.Snapshot, error)
+	// turn guards the memos.
+	sqlDefinitions memo[*layers.Definition]
+	unreadColumns  memo[[]columnGroup]
 
 	mu      sync.Mutex // guards the fields below, and those of entries
 	entries []*entry   // the last one that was asked for comes last
@@ -267,20 +270,4 @@ func (s *Service) compute(e *entry) (result *Result, err error) {
 	s.Stats.Reports.Add(1)
 	version := versionOf(r)
 	return &Result{r, version, e.key, began, timingSince(began.Add(in.waited)), in.scanned}, nil
-}
-
-// versionOf hashes the rows of a report.
-func versionOf(r *report.Report) string {
-	h := fnv.New64a()
-	var line []byte
-	for i := 0; r.Rows != nil && i < r.Rows.Len(); i++ {
-		subject := r.Rows.Subject(i)
-		line = append(append(append(line[:0], subject.Node[:]...), subject.Kind...), subject.Name...)
-		for column := range r.Columns {
-			cell := r.Rows.Cell(i, column)
-			line = append(strconv.AppendUint(line, math.Float64bits(cell.Number), 16), cell.Text...)
-		}
-		_, _ = h.Write(line)
-	}
-	return strconv.FormatUint(h.Sum64(), 36)
 }

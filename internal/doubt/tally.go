@@ -32,10 +32,21 @@ func (k *Knowledge) Tally(tables iter.Seq[Written]) (t Tally) {
 	for i := 0; k != nil && i < len(k.Parts); i++ {
 		f.parts = append(f.parts, k.Parts[i].indexed())
 	}
+
+	// known has the written tables, but only for the names that leads mention.
 	known := map[mention.Word][]mention.Table{}
+	for _, p := range f.parts {
+		for i := range p.Leads {
+			for _, m := range p.Leads[i].Mentions.Tables {
+				known[m.Name] = nil
+			}
+		}
+	}
 	for w := range tables {
 		table := mention.Named(w.Name, mention.Writes)
-		known[table.Name] = append(known[table.Name], table)
+		if namesakes, isMentioned := known[table.Name]; isMentioned {
+			known[table.Name] = append(namesakes, table)
+		}
 		doubted, split := f.judge(w.ID, table)
 		if t.Written++; split {
 			t.Split++

@@ -1,0 +1,10 @@
+// Package noderows lets code that visits every row of a long report avoid looking up the subject of each.
+package noderows
+
+import "headwater/graph/snapshot"
+
+// Rows is implemented by the report.Rows that are about the nodes of a snapshot.
+type Rows interface {
+	// Key returns the node of a row, which may be snapshot.None, and its kind.
+	Key(row int) (snapshot.Node, string)
+}
