@@ -10,6 +10,7 @@ import (
 	"headwater/gateway/search"
 	"headwater/gateway/tagging"
 	"headwater/graph"
+	"headwater/internal/inventory"
 	"headwater/region/standby"
 )
 
@@ -20,6 +21,9 @@ const wordsFile, firstTagsFile, snapshotFile = "derived-words", "derived-tags", 
 type indexes struct {
 	words     *search.Tracker
 	firstTags *tagging.FirstTags
+	names     *inventory.Service
+	// outlines reads nodes for the snapshots of gateways.
+	outlines *feed.Feed
 }
 
 // openIndexes prepares the region's indexes.
@@ -28,12 +32,17 @@ func (s *Region) openIndexes() {
 		return s.ownGraph(nil), nil // they are of this copy, whether or not another has taken over
 	}
 	dir := filepath.Join(s.config.Data, "graph")
-	x := indexes{newWords(own, s.metrics, s.logger), tagging.NewFirstTags(&feed.Feed{Graph: own}, filepath.Join(dir, firstTagsFile), s.logger)}
+	x := indexes{
+		words:     newWords(own, s.metrics, s.logger),
+		firstTags: tagging.NewFirstTags(&feed.Feed{Graph: own}, filepath.Join(dir, firstTagsFile), s.logger),
+		names:     inventory.ForRegion(&feed.Feed{Graph: s.feedGraph}),
+		outlines:  &feed.Feed{Graph: own},
+	}
 	x.words.SaveTo(filepath.Join(dir, wordsFile))
 	s.metrics.counter("headwater_index_scans_total", "Scans of all nodes to build the search index or the index of directly assigned tags.", func() float64 {
 		return float64(x.words.Scans() + x.firstTags.Scans())
 	})
-	s.indexes, s.senders = x, append(s.senders, x.words.Run, x.firstTags.Run)
+	s.indexes, s.senders = x, append(s.senders, x.words.Run, x.firstTags.Run, x.names.Run)
 }
 
 // A graphWithIndexes is a graph whose copies have its derived indexes, so that a takeover need not build them.

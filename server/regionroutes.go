@@ -45,6 +45,8 @@ func (s *Region) routes() (http.Handler, error) {
 		guard = &policy.Guard{Catalog: catalog, Tags: s.tags.Await}
 	}
 	graphql, err := api.New(api.Options{
+		Inventory: s.indexes.names,
+
 		Notifier: notifier, Reports: s.reports, Words: s.indexes.words, Tags: s.tags, Policy: guard, Doubts: s.doubts, Settle: s.settle,
 		Reader: checkedReader{s}, SQL: s.deriver, Cache: s.cache, Regions: s.regions, NoIntrospection: !bool(s.config.Introspection), Timeout: time.Duration(s.config.Timeout), Log: s.logger, Observe: m.observe, Incomplete: m.incomplete, Refused: m.refuse,
 		Delete: func(ctx context.Context, n graph.Name) (string, error) {
@@ -122,6 +124,8 @@ func (s *Region) routeGateways() (err error) {
 	shared.Restricted.Handle(calls, func(context.Context, bool) (bool, error) { return s.router.restriction.applies(), nil })
 	s.indexes.words.Serve(calls)
 	s.indexes.firstTags.Serve(calls)
+	s.indexes.names.Serve(calls)
+	s.indexes.outlines.Serve(calls)
 	s.router.handle(rpc.Prefix, access.Members, s.whileComplete(s.partialWalks))
 	s.router.handle(call.Prefix, access.Members, s.whileComplete(calls))
 	s.router.handle("PUT "+gateway.RestrictionPath, access.Members, s.router.restriction)

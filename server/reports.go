@@ -43,6 +43,9 @@ func (s *Gateway) openReports() {
 		Arrivals: f.Arrivals, Reader: g.Reader(), Usage: g.Usage, UsageNames: g.UsageNames, Runs: g.Runs, SQL: &derive.Deriver{},
 		Tags: s.tags, Log: s.Logger, Doubts: g.Doubts, AnyBack: f.AnyBack,
 	}, reports.CachingDefinitions(f, nil), g.Catalog, s.metrics)
+	s.reports.RankWith(startingOver(func(ctx context.Context) (*snapshot.Snapshot, error) {
+		return f.Snapshots(feed.TableLineage, nil, "")(ctx)
+	}))
 }
 
 func newReports(sources reports.Sources, definitions []reports.Definition, c api.Catalog, m *metrics) *reports.Service {

@@ -123,14 +123,18 @@ var layout = map[string][]string{
 	"analysis/backfill": {"internal/jobstate", "internal/runuse", "analysis/affected", "analysis/script", "graph", "graph/view", "ingest/derive", "ingest/sql", "ingest/sql/syntax"},
 
 	// Reports on the whole graph.
-	"analysis/quality":       {"analysis/report", "graph/snapshot"},
-	"graph/snapshot":         {"internal/cachefile", "graph", "graph/view"},
-	"analysis/report":        {"graph", "graph/snapshot", "graph/view", "internal/doubt"},
+	"analysis/quality":       {"internal/keysort", "analysis/report", "graph/snapshot"},
+	"graph/snapshot":         {"internal/keysort", "internal/cachefile", "graph", "graph/view"},
+	"analysis/report":        {"internal/noderows", "graph", "graph/snapshot", "graph/view", "internal/doubt"},
+	"internal/keysort":       {},
+	"internal/noderows":      {"graph/snapshot"},
+	"internal/idlist":        {"graph"},
+	"internal/inventory":     {"gateway/border", "gateway/federation", "gateway/feed", "graph", "graph/codec", "graph/plan", "graph/snapshot", "graph/view", "internal/call", "internal/idlist", "internal/keysort"},
 	"analysis/dag":           {"graph/snapshot"},
-	"analysis/heat":          {"analysis/report", "graph", "graph/snapshot", "graph/view"},
-	"analysis/cost":          {"internal/phrase", "analysis/dag", "analysis/report", "graph/snapshot", "internal/doubt"},
-	"analysis/layers":        {"analysis/dag", "analysis/report", "graph", "graph/snapshot", "ingest/sql", "internal/wildcard"},
-	"gateway/reports":        {"internal/touched", "gateway/border", "gateway/internal/derived", "internal/phrase", "internal/jobstate", "gateway/feed", "internal/cachefile", "gateway/internal/drift", "gateway/core", "analysis/quality", "graph/plan", "ingest/runs", "ingest/task", "region", "region/cdc", "analysis/tags", "gateway/tagging", "analysis/cost", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/script", "gateway/catalog", "graph", "graph/snapshot", "graph/view", "ingest/application", "ingest/derive", "ingest/usage", "internal/doubt"},
+	"analysis/heat":          {"internal/keysort", "analysis/report", "graph", "graph/snapshot", "graph/view"},
+	"analysis/cost":          {"internal/keysort", "internal/phrase", "analysis/dag", "analysis/report", "graph/snapshot", "internal/doubt"},
+	"analysis/layers":        {"internal/keysort", "analysis/dag", "analysis/report", "graph", "graph/snapshot", "ingest/sql", "internal/wildcard"},
+	"gateway/reports":        {"internal/keysort", "internal/noderows", "internal/touched", "gateway/border", "gateway/internal/derived", "internal/phrase", "internal/jobstate", "gateway/feed", "internal/cachefile", "gateway/internal/drift", "gateway/core", "analysis/quality", "graph/plan", "ingest/runs", "ingest/task", "region", "region/cdc", "analysis/tags", "gateway/tagging", "analysis/cost", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/script", "gateway/catalog", "graph", "graph/snapshot", "graph/view", "ingest/application", "ingest/derive", "ingest/usage", "internal/doubt"},
 	"gateway/internal/drift": {"analysis/report", "graph", "graph/plan", "graph/snapshot", "ingest/naming", "internal/columntype", "internal/sqlshape"},
 	// The budget for caches, which any package may import.
 	"internal/memory": {},
@@ -197,7 +201,7 @@ var layout = map[string][]string{
 	"region/forward":            {"graph", "graph/pebble", "graph/plan", "graph/view", "ingest/openlineage", "ingest/redact", "region/bus", "internal/retry"},
 	"region/standby":            {"graph", "region/log", "region/term", "internal/retry"},
 	"region/term":               {},
-	"region/rpc":                {"analysis/health", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/usage", "region/rpc/internal/regionpb", "internal/doubt", "internal/call"},
+	"region/rpc":                {"graph/codec", "ingest/runs", "analysis/health", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/usage", "region/rpc/internal/regionpb", "internal/doubt", "internal/call"},
 	// The messages of region/rpc, and what generates them.
 	"region/rpc/internal/regionpb": {},
 	"region/rpc/internal/protogen": {},
@@ -221,11 +225,11 @@ var layout = map[string][]string{
 	"gateway/catalog":      {"internal/accept", "graph", "ingest/naming", "internal/wildcard", "member", "gateway/internal/pattern", "gateway/catalog/internal/gate"},
 	"gateway/export":       {"gateway/feed", "gateway/internal/parquetfile", "graph"},
 	"gateway/notify":       {"internal/jobstate", "internal/doubt", "analysis/tags", "gateway/tagging", "analysis/cause", "analysis/change", "analysis/deadline", "analysis/health", "analysis/upstream", "gateway/catalog", "gateway/core", "graph", "graph/view", "gateway/internal/pattern", "internal/retry"},
-	"gateway/feed":         {"internal/call", "broker", "gateway/border", "gateway/catalog", "gateway/federation", "graph", "graph/plan", "graph/snapshot", "graph/view", "region/bus", "region/cdc", "internal/retry"},
+	"gateway/feed":         {"internal/idlist", "internal/call", "broker", "gateway/border", "gateway/catalog", "gateway/federation", "graph", "graph/plan", "graph/snapshot", "graph/view", "region/bus", "region/cdc", "internal/retry"},
 	"gateway/policy":       {"internal/fieldpath", "access", "analysis/health", "analysis/report", "analysis/tags", "gateway/border", "gateway/catalog", "graph", "graph/plan", "graph/view", "graph/walk", "ingest/runs", "ingest/usage", "internal/columntype", "ingest/metadata"},
 	"gateway/federation":   {"internal/fieldpath", "gateway/border", "graph", "graph/plan", "graph/view", "graph/walk", "internal/call"},
 	"gateway/api":          {"access", "analysis/affected", "gateway/catalog", "gateway/internal/api", "graph", "ingest/derive", "ingest/sql"},
-	"gateway/internal/api": {"internal/accept", "internal/phrase", "internal/fieldpath", "internal/undo", "internal/jobstate", "gateway/internal/executor", "gateway/internal/transport", "graph/snapshot", "analysis/change", "gateway/search", "gateway/policy", "analysis/tags", "gateway/tagging", "access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage", "gateway/internal/pattern", "internal/doubt", "internal/mention", "internal/dated", "gateway/internal/runlineage", "internal/runuse", "internal/columntype"},
+	"gateway/internal/api": {"internal/inventory", "internal/call", "internal/accept", "internal/phrase", "internal/fieldpath", "internal/undo", "internal/jobstate", "gateway/internal/executor", "gateway/internal/transport", "graph/snapshot", "analysis/change", "gateway/search", "gateway/policy", "analysis/tags", "gateway/tagging", "access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage", "gateway/internal/pattern", "internal/doubt", "internal/mention", "internal/dated", "gateway/internal/runlineage", "internal/runuse", "internal/columntype"},
 	// It writes the files of exports.
 	"gateway/internal/parquetfile": {},
 	// GraphQL without a knowledge of the schema.
@@ -266,7 +270,7 @@ var layout = map[string][]string{
 	"internal/clientgen":  {},
 
 	// Programs, and what they share.
-	"server":                        {"internal/runuse", "*"},
+	"server":                        {"internal/inventory", "internal/runuse", "*"},
 	"server/internal/platformtest":  {},
 	"demo":                          {"*"},
 	"demo/shop":                     {"ingest/sql", "ingest/sql/syntax", "internal/spantext"},

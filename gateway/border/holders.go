@@ -46,3 +46,15 @@ func (x *Index) Holders(id graph.ID) []string {
 	defer x.mu.RUnlock()
 	return x.holders[id]
 }
+
+// Held returns the names of one kind that have Holders.
+func (x *Index) Held(kind graph.Kind) (ids []graph.ID) {
+	x.mu.RLock()
+	defer x.mu.RUnlock()
+	for id := range x.holders {
+		if id.Kind() == kind {
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}

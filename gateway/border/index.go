@@ -290,6 +290,17 @@ func (x *Index) IDs() []graph.ID {
 	return ids
 }
 
+// ByRegion returns the names on the border, in any order, by their Region.
+func (x *Index) ByRegion() map[string][]graph.ID {
+	x.mu.RLock()
+	defer x.mu.RUnlock()
+	ids := map[string][]graph.ID{}
+	for id, region := range x.regions {
+		ids[region] = append(ids[region], id)
+	}
+	return ids
+}
+
 func prefix(id graph.ID) uint64 { return binary.BigEndian.Uint64(id[:]) }
 
 // Position returns how much has been added so far.

@@ -105,8 +105,10 @@ func (l *ledger) compact() {
 func (l *ledger) connect(nodes *snapshot.Nodes, r *resolver) (*snapshot.Snapshot, error) {
 	nodeOf, hubs := l.resolveNames(nodes, r)
 
+	type selector = func(*border.Table, string) []border.Member
+
 	// ends returns the node of a name, or some of the members if it is a global table.
-	ends := func(name uint32, region string, members func(*border.Table, string) []border.Member) (all []snapshot.Node) {
+	ends := func(name uint32, region string, members selector) (all []snapshot.Node) {
 		t := r.table(l.names.keys[name].id())
 		if t == nil && nodeOf[name] != snapshot.None {
 			return nodeOf[name : name+1]

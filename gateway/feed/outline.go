@@ -72,7 +72,7 @@ func (o *outline) names(ctx context.Context, _ *scan, region string, names []gra
 	names = slices.DeleteFunc(names, func(name graph.ID) bool { return !o.scope.includes(name) })
 	o.scanned += int64(len(names))
 	if o.scanned > o.maxScanned {
-		return fmt.Errorf("%w: there is not enough memory for more than %d data stores", graph.ErrUnavailable, o.maxScanned)
+		return fmt.Errorf("%w: not enough memory for more than %d data stores", graph.ErrUnavailable, o.maxScanned)
 	}
 
 	// Names that are numbered in the order of their IDs are much quicker to resolve.

@@ -71,7 +71,8 @@ func describeAll(s *snapshot.Snapshot) (lines []string) {
 	for n := range snapshot.Node(s.Len()) {
 		direct := slices.DeleteFunc(slices.Clone(s.Sources(n)), func(f snapshot.Flow) bool { return s.IsHub(f.Node) })
 		lines = append(lines, fmt.Sprint(s.Name(n), s.Aliases(n), s.Kind(n), s.Deleted(n), s.Owners(n), s.Tags(n),
-			s.Columns(n), s.Updated(n), s.Irregular(n), s.NameRanks()[n], direct, s.Inputs(nil, n), s.Writes(n), s.After(n)))
+			s.Columns(n), s.Updated(n), s.Irregular(n), s.NameRanks()[n],
+			direct, s.Inputs(nil, n), s.Writes(n), s.After(n)))
 	}
 	return lines
 }
@@ -90,12 +91,12 @@ func TestEditedSnapshotEqualsNewOne(t *testing.T) {
 		source := &countingSource{Region: cdc.Region{Store: r.store, Node: r}}
 		r.graph.Regions["eu"] = Region{Source: source}
 		whole, names := r.feed.Snapshots(WholeGraph, nil, ""), r.feed.Snapshots(DataStoreNames, nil, "")
-		check := func(next func(context.Context) (*snapshot.Snapshot, error), describe func(*snapshot.Snapshot) []string) {
+		check := func(next func(context.Context) (*snapshot.Snapshot, error), lines func(*snapshot.Snapshot) []string) {
 			got, err := next(t.Context())
 			if err != nil {
 				t.Fatal(err)
 			}
-			if diff := cmp.Diff(describe(r.buildPlainly(t)), describe(got)); diff != "" {
+			if diff := cmp.Diff(lines(r.buildPlainly(t)), lines(got)); diff != "" {
 				t.Fatalf("seed %d, at %v (-new +edited):\n%s", seed, r.head.Cursor, diff)
 			}
 		}

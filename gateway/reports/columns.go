@@ -28,7 +28,9 @@ func (in *Input) unreadColumns(
 		if len(in.gaps) > 0 {
 			return nil
 		}
-		return in.Read(ctx, func(v view.View) ([]view.Gap, error) { return columnsWithoutFlows(ctx, v, s, batch, found) })
+		return in.Read(ctx, func(v view.View) ([]view.Gap, error) {
+			return columnsWithoutFlows(ctx, v, s, batch, found)
+		})
 	}
 	withoutFlows, err := in.service.unreadColumns.load(in, s, stores, read)
 	if err != nil {
@@ -69,7 +71,8 @@ func (in *Input) unreadColumns(
 
 // columnsWithoutFlows adds to found the top-level columns of some sorted data stores that no flow reads any part of.
 func columnsWithoutFlows(
-	ctx context.Context, v view.View, s *snapshot.Snapshot, stores []snapshot.Node, found map[snapshot.Node][]columnGroup,
+	ctx context.Context, v view.View, s *snapshot.Snapshot, stores []snapshot.Node,
+	found map[snapshot.Node][]columnGroup,
 ) ([]view.Gap, error) {
 	ids, columns, read := s.IDs(stores...), map[graph.ID][]graph.Field{}, map[graph.ID]map[uint64]bool{}
 	gaps, err := v.Nodes(ctx, ids, view.WantColumns, func(n view.Node) error {

@@ -13,7 +13,8 @@ func (n *Nodes) Replace(stale []bool, fresh *Nodes) (*Nodes, error) {
 	if old.Len() == 0 {
 		return fresh, nil
 	}
-	b := Builder{nodes: make([]record, 0, old.Len()+added.Len()), classOf: map[classKey]uint32{}, globals: added.globals}
+	b := Builder{nodes: make([]record, 0, old.Len()+added.Len()), classOf: map[classKey]uint32{}}
+	b.globals = added.globals
 	b.names.Grow(len(old.names) + len(added.names))
 
 	// Merge the two sorted lists, and note where each node goes.

@@ -103,7 +103,8 @@ func (s *site) startRegions(ctx context.Context) error {
 }
 
 func (s *site) startGateway(ctx context.Context) error {
-	c, err := s.start(ctx, strings.TrimPrefix(s.admin.url, "http://"), append([]string{"gateway"}, s.gatewayFlags...)...)
+	address := strings.TrimPrefix(s.admin.url, "http://")
+	c, err := s.start(ctx, address, append([]string{"gateway"}, s.gatewayFlags...)...)
 	if err == nil {
 		c.token = s.admin.token
 	}

@@ -80,6 +80,7 @@ import (
 	"headwater/ingest/derive"
 	"headwater/ingest/usage"
 	"headwater/internal/doubt"
+	"headwater/internal/inventory"
 	"headwater/internal/undo"
 )
 
@@ -114,6 +115,8 @@ type Options struct {
 	Settle func(ctx context.Context) []view.Gap
 	// Reports computes the reports on the whole graph, and heat. If it is nil, there are none, and searches rank by name.
 	Reports *reports.Service
+	// Inventory lists all nodes for browse and incidents. If it is nil, they use the snapshot of Reports.
+	Inventory *inventory.Service
 	// Words has the index for searches by words. If it is nil, searches only find names that contain their text.
 	Words *search.Tracker
 	// Catalog is the catalog that gateways share, or that of a server that runs alone. Regions have none.

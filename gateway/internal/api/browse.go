@@ -5,12 +5,11 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"path"
 	"slices"
-	"strings"
 
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/internal/inventory"
 )
 
 // A branch is an entry of a folder: a node, or a folder with the number of the nodes below it.
@@ -37,11 +36,8 @@ func (q *query) Browse(ctx context.Context, kind NodeKind, folder []string, firs
 	if err != nil {
 		return nil, err
 	}
-	all, err := a.inventory(ctx)
-	if err != nil {
-		return nil, err
-	}
-	branches, err := a.branches(ctx, all, kind, folder)
+	var all extent
+	branches, err := a.branches(ctx, &all, kind, folder)
 	if err != nil {
 		return nil, fmt.Errorf("browse: %w", err)
 	}
@@ -69,36 +65,21 @@ func (q *query) Browse(ctx context.Context, kind NodeKind, folder []string, firs
 }
 
 // branches returns the entries of a folder: the folders, and then the nodes, each by name.
-func (a *runAnalysis) branches(ctx context.Context, all inventory, kind NodeKind, folder []string) ([]branch, error) {
+func (a *runAnalysis) branches(ctx context.Context, all *extent, kind NodeKind, folder []string) ([]branch, error) {
 	ctx, cancel := a.readContext(ctx)
 	defer cancel()
-	nodes, err := a.visibleNodes(ctx, all, kind, func(n graph.Name) bool { return len(folder) == 0 || n.Namespace == folder[0] })
+	q := inventory.Query{Kind: graph.DataStoreKind, Folder: folder}
+	if kind == NodeKindProcess {
+		q.Kind = graph.ProcessKind
+	}
+	listed, files, err := a.listFolder(ctx, all, q)
 	if err != nil {
 		return nil, err
 	}
-	var files map[graph.ID]string
-	if kind == NodeKindProcess && len(folder) > 0 && len(nodes) <= maxFiledProcesses {
-		if files, err = a.filesOf(ctx, all.IDs(nodes...)); err != nil {
-			return nil, err
-		}
-	}
-
-	var branches []branch
-	counts := map[string]int{}
-	for _, n := range nodes {
-		name := all.Name(n)
-		if len(folder) == 0 {
-			counts[name.Namespace]++
-			continue
-		}
-		within := folder[1:]
-		switch place, last := placeOf(name, files[all.ID(n)]); {
-		case len(place) < len(within) || !slices.Equal(place[:len(within)], within):
-		case len(place) > len(within):
-			counts[place[len(within)]]++
-		default:
-			branches = append(branches, branch{name: last, count: 1, id: all.ID(n), region: name.Region})
-		}
+	branches, counts := make([]branch, len(listed.Nodes)), listed.Folders
+	for i, n := range listed.Nodes {
+		_, last := inventory.PlaceOf(n.Name, files[n.ID])
+		branches[i] = branch{name: last, count: 1, id: n.ID, region: n.Name.Region}
 	}
 	folders := make([]branch, 0, len(counts)+len(branches))
 	for name, count := range counts {
@@ -110,8 +91,28 @@ func (a *runAnalysis) branches(ctx context.Context, all inventory, kind NodeKind
 	return append(folders, branches...), nil
 }
 
-// maxFiledProcesses is up to how many processes a namespace is arranged by their files. These are not in the snapshot, and are read
-// for each request.
+// listFolder lists a folder. If it is arranged by the files of processes, it also returns those.
+func (a *runAnalysis) listFolder(
+	ctx context.Context, all *extent, q inventory.Query,
+) (*inventory.Listing, map[graph.ID]string, error) {
+	if q.Kind == graph.ProcessKind && len(q.Folder) > 0 {
+		namespace := inventory.Query{Kind: q.Kind, Folder: q.Folder[:1], Flat: true, Limit: maxFiledProcesses + 1}
+		l, err := a.listNodes(ctx, all, namespace)
+		if err != nil {
+			return nil, nil, err
+		}
+		if len(l.Nodes) <= maxFiledProcesses {
+			files, err := a.filesOf(ctx, listedIDs(l.Nodes))
+			l.Nodes = slices.DeleteFunc(l.Nodes, func(n inventory.Node) bool { return !q.Lists(n.Name, files[n.ID], l.Folders) })
+			return l, files, err
+		}
+	}
+	l, err := a.listNodes(ctx, all, q)
+	return l, nil, err
+}
+
+// maxFiledProcesses is up to how many processes a namespace is arranged by their files. These are read for each
+// request.
 const maxFiledProcesses = 20_000
 
 // filesOf returns the files that define some tasks.
@@ -126,33 +127,4 @@ func (a *runAnalysis) filesOf(ctx context.Context, processes []graph.ID) (map[gr
 	})
 	a.gaps = append(a.gaps, gaps...)
 	return files, err
-}
-
-// placeOf returns the folders from the namespace of a node down to it, and the rest of its name. file is the one that defines a
-// process, or empty.
-func placeOf(n graph.Name, file string) (folders []string, last string) {
-	if n.Kind == graph.DataStoreKind {
-		folders = view.ContainerPath(n)
-		last = n.Name
-		for _, folder := range folders {
-			_, last, _ = strings.Cut(last, folder)
-			last = last[min(1, len(last)):]
-		}
-		return folders, last
-	}
-
-	isSlash := func(r rune) bool { return r == '/' }
-	switch dot := strings.LastIndexByte(n.Name, '.'); {
-	case file != "":
-		folder, _ := path.Split(file)
-		return strings.FieldsFunc(folder, isSlash), strings.TrimPrefix(n.Name, folder)
-	case strings.ContainsRune(n.Name, ' '): // a title, or the method and the route of an endpoint
-		return nil, n.Name
-	case strings.Contains(strings.Trim(n.Name, "/"), "/"):
-		parts := strings.FieldsFunc(n.Name, isSlash)
-		return parts[:len(parts)-1], parts[len(parts)-1]
-	case dot > 0 && dot < len(n.Name)-1: // a task of a DAG
-		return []string{n.Name[:dot]}, n.Name[dot+1:]
-	}
-	return nil, n.Name
 }

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"headwater/graph"
+	"headwater/internal/inventory"
 )
 
 // everyInventoryField selects all fields of the lists of the whole graph.
@@ -36,7 +37,7 @@ func TestPlaceOf(t *testing.T) {
 		{graph.ProcessKind, "web", "GET /api/v1.0/orders", "", `[] GET /api/v1.0/orders`},
 		{graph.ProcessKind, "web", "/", "", `[] /`},
 	} {
-		folders, last := placeOf(graph.Name{Kind: c.kind, Namespace: c.namespace, Name: c.name}, c.file)
+		folders, last := inventory.PlaceOf(graph.Name{Kind: c.kind, Namespace: c.namespace, Name: c.name}, c.file)
 		if got := fmt.Sprintf("%q %s", folders, last); got != c.want {
 			t.Errorf("%s %s: %s, want %s", c.namespace, c.name, got, c.want)
 		}

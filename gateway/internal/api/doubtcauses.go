@@ -11,14 +11,15 @@ import (
 	"headwater/internal/doubt"
 )
 
-// surveyDoubts returns the causes of all doubts, and the inventory that it has used. There are none until that is read.
-func surveyDoubts(ctx context.Context) (*runAnalysis, inventory, *doubt.Survey, error) {
+// surveyDoubts returns the causes of all doubts, and what its snapshot lacks. There are none until that is built.
+func surveyDoubts(ctx context.Context) (*runAnalysis, extent, *doubt.Survey, error) {
 	a, err := newRunAnalysis(ctx, nil)
 	if err != nil {
-		return nil, inventory{}, nil, err
+		return nil, extent{}, nil, err
 	}
-	all, err := a.inventory(ctx)
-	if err != nil || all.Snapshot == nil {
+	var all extent
+	s, err := a.snapshot(ctx, &all)
+	if s == nil {
 		return a, all, &doubt.Survey{}, err
 	}
 	readCtx, cancel := a.readContext(ctx)
@@ -27,7 +28,7 @@ func surveyDoubts(ctx context.Context) (*runAnalysis, inventory, *doubt.Survey, 
 	if read := a.untracked().Doubts; read != nil {
 		known = read(readCtx)
 	}
-	survey, err := known.Survey(readCtx, a.view.View, all.Snapshot)
+	survey, err := known.Survey(readCtx, a.view.View, s)
 	return a, all, survey, err
 }
 
@@ -93,7 +94,7 @@ func (m *mutation) AcceptDoubts(ctx context.Context, doubts []*DoubtInput, reaso
 	if err != nil {
 		return nil, fmt.Errorf("causes of doubts: %w", err)
 	}
-	if all.Snapshot == nil {
+	if all.pending {
 		return nil, fmt.Errorf("%w: the graph is still being read; try again in a minute", graph.ErrUnavailable)
 	}
 	checksums := map[string][]string{}

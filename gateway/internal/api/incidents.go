@@ -13,6 +13,7 @@ import (
 	"headwater/gateway/catalog"
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/internal/inventory"
 )
 
 const (
@@ -52,12 +53,9 @@ func (q *query) Incidents(ctx context.Context, at *string, first *int, after *st
 	if err != nil {
 		return nil, err
 	}
-	all, err := a.inventory(ctx)
-	if err != nil {
-		return nil, err
-	}
+	var all extent
 	var b basis
-	found, err := a.findIncidents(ctx, all, &b)
+	found, err := a.findIncidents(ctx, &all, &b)
 	if err != nil {
 		return nil, fmt.Errorf("incidents: %w", err)
 	}
@@ -106,7 +104,7 @@ func (a *runAnalysis) loadIncidents(ctx context.Context, incidents []incident) e
 }
 
 // findIncidents returns all incidents, the most urgent first. It records in b what they rest on.
-func (a *runAnalysis) findIncidents(ctx context.Context, all inventory, b *basis) ([]incident, error) {
+func (a *runAnalysis) findIncidents(ctx context.Context, all *extent, b *basis) ([]incident, error) {
 	readCtx, cancel := a.readContext(ctx)
 	defer cancel()
 	declared, err := a.declaredDeadlines(readCtx, a.view)
@@ -160,22 +158,25 @@ func (a *runAnalysis) findIncidents(ctx context.Context, all inventory, b *basis
 }
 
 // troubledNodes returns the data stores and processes that have a problem.
-func (a *runAnalysis) troubledNodes(ctx context.Context, all inventory, declared health.Declarations, b *basis) ([]graph.ID, error) {
+func (a *runAnalysis) troubledNodes(ctx context.Context, all *extent, declared health.Declarations, b *basis) ([]graph.ID, error) {
 	// The history of a node is kept under its names, so the nodes themselves need not be read.
 	var watched []*view.Node
-	for _, kind := range []NodeKind{NodeKindProcess, NodeKindDatastore} {
-		nodes, err := a.visibleNodes(ctx, all, kind, func(graph.Name) bool { return true })
-		if err != nil {
+	for _, kind := range []graph.Kind{graph.ProcessKind, graph.DataStoreKind} {
+		room := maxWatched - len(watched)
+		listed, err := a.listNodes(ctx, all, inventory.Query{Kind: kind, Flat: true, Limit: room + 1})
+		if err != nil || all.pending {
+			*b = basis{}
 			return nil, err
 		}
-		if room := maxWatched - len(watched); len(nodes) > room {
+		nodes := listed.Nodes
+		if len(nodes) > room {
 			nodes, b.cut = nodes[:room], fmt.Sprintf("only %d processes and data stores were examined; use rootCause to check a specific one", maxWatched)
 		}
 		for _, n := range nodes {
-			watched = append(watched, &view.Node{ID: all.ID(n), Name: all.Name(n), Aliases: all.Aliases(n)})
+			watched = append(watched, &view.Node{ID: n.ID, Name: n.Name, Aliases: n.Aliases})
 		}
-		if kind == NodeKindProcess && len(nodes) > 0 {
-			b.runsOf = all.IDs(nodes...)
+		if kind == graph.ProcessKind && len(nodes) > 0 {
+			b.runsOf = listedIDs(nodes)
 		}
 	}
 	if err := a.addGlobalNames(ctx, watched); err != nil {

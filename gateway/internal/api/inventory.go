@@ -2,61 +2,92 @@ package api
 
 import (
 	"context"
+	"errors"
+	"slices"
 	"time"
 
 	"headwater/graph"
 	"headwater/graph/snapshot"
 	"headwater/graph/view"
+	"headwater/internal/call"
 	"headwater/internal/doubt"
+	"headwater/internal/inventory"
 )
 
-// An inventory has the names of all data stores and processes, also those that the client may not see. Its snapshot is nil while
-// the first one is being built.
-type inventory struct{ *snapshot.Snapshot }
+// An extent says how much of the graph the lists behind an answer have had.
+type extent struct {
+	// pending is set while the names are being read for the first time.
+	pending bool
+	// age is 0 unless the lists may lack the changes of that much time.
+	age  time.Duration
+	gaps []view.Gap
+}
 
-// inventory returns the snapshot that the reports share.
-func (a *runAnalysis) inventory(ctx context.Context) (inventory, error) {
+// snapshot returns the snapshot that the reports share, and adds what it lacks to all. It returns nil while the first
+// one is being built.
+func (a *runAnalysis) snapshot(ctx context.Context, all *extent) (*snapshot.Snapshot, error) {
 	if a.untracked().Reports == nil {
-		return inventory{}, badInput("this server can't list all of its nodes")
+		return nil, badInput("this server can't list all of its nodes")
 	}
 	ctx, cancel := a.readContextFor(ctx, reportShare)
 	defer cancel()
 	s, err := a.untracked().Reports.Snapshot(ctx)
-	return inventory{s}, err
+	if s == nil {
+		all.pending = true
+		return nil, err
+	}
+	if !graph.SameRevisions(s.Marks, a.view.Marks()) {
+		all.age = max(all.age, time.Since(s.Time))
+	}
+	all.gaps = append(all.gaps, s.Gaps...)
+	return s, nil
 }
 
-// visibleNodes returns the data stores or processes that a function selects and the client may see, sorted by ID.
-func (a *runAnalysis) visibleNodes(ctx context.Context, all inventory, kind NodeKind, selects func(graph.Name) bool) ([]snapshot.Node, error) {
-	if all.Snapshot == nil {
-		return nil, nil
-	}
-	each := all.DataStores()
-	if kind == NodeKindProcess {
-		each = all.Processes()
-	}
-	var nodes []snapshot.Node
-	for n := range each {
-		if selects(all.Name(n)) {
-			nodes = append(nodes, n)
+// listNodes lists the nodes that a query selects and the client may see, and adds what the list lacks to all.
+func (a *runAnalysis) listNodes(ctx context.Context, all *extent, q inventory.Query) (*inventory.Listing, error) {
+	waiting, cancel := a.readContextFor(ctx, reportShare)
+	defer cancel()
+	until, _ := waiting.Deadline()
+	visible := a.visibleNodes(ctx, q.Kind)
+	l, err := a.untracked().Inventory.List(ctx, q, visible, until)
+	if errors.Is(err, call.ErrUnknown) {
+		s, err := a.snapshot(ctx, all)
+		if s == nil {
+			return &inventory.Listing{}, err
 		}
+		return inventory.Of(s, q, visible)
 	}
-	if a.view.restricted == nil {
-		return nodes, nil
+	if err == nil {
+		*all = extent{all.pending || l.Pending, max(all.age, l.Age), append(all.gaps, l.Gaps...)}
 	}
+	return l, err
+}
 
-	// Only its name tells whether a process without flows is hidden, so processes have to be read.
-	if kind == NodeKindProcess {
-		if _, err := a.view.restricted.Conceal(ctx, all.IDs(nodes...)...); err != nil {
-			return nil, err
-		}
+// visibleNodes returns the filter for the nodes that the client may see, or nil if it may see all.
+func (a *runAnalysis) visibleNodes(ctx context.Context, kind graph.Kind) inventory.Filter {
+	if a.view.restricted == nil {
+		return nil
 	}
-	visible := nodes[:0]
-	for _, n := range nodes {
-		if shown, _ := a.view.restricted.ConcealNow(all.ID(n)); shown == all.ID(n) {
-			visible = append(visible, n)
+	return func(nodes []inventory.Node) ([]inventory.Node, error) {
+		// Only its name tells whether a process without flows is hidden, so processes have to be read.
+		if kind == graph.ProcessKind {
+			if _, err := a.view.restricted.Conceal(ctx, listedIDs(nodes)...); err != nil {
+				return nil, err
+			}
 		}
+		return slices.DeleteFunc(nodes, func(n inventory.Node) bool {
+			shown, _ := a.view.restricted.ConcealNow(n.ID)
+			return shown != n.ID
+		}), nil
 	}
-	return visible, nil
+}
+
+func listedIDs(nodes []inventory.Node) []graph.ID {
+	ids := make([]graph.ID, len(nodes))
+	for i := range nodes {
+		ids[i] = nodes[i].ID
+	}
+	return ids
 }
 
 // A coverage has the fields with which a list of the whole graph says what it lacks.
@@ -70,17 +101,17 @@ type coverage struct {
 const maxInventoryAge = 10 * time.Second
 
 // coverageOf returns that of a list that was made from an inventory. The list is not complete if b.cut is set.
-func (a *runAnalysis) coverageOf(ctx context.Context, all inventory, b basis) (c coverage, err error) {
-	if all.Snapshot == nil {
+func (a *runAnalysis) coverageOf(ctx context.Context, all extent, b basis) (c coverage, err error) {
+	if all.pending {
 		b.own = append(b.own, doubt.New(doubt.Pending, nil, "the names of all nodes are still being read"))
 		b.complete = true // it is not cut
 		c.Doubts, c.Certain, err = a.doubts(ctx, a.view, b)
 		return c, err
 	}
-	if age := time.Since(all.Time); age > maxInventoryAge && !graph.SameRevisions(all.Marks, a.view.Marks()) {
+	if age := all.age; age > maxInventoryAge {
 		b.own = append(b.own, doubt.New(doubt.Pending, nil, "the names of all nodes were read %s ago, so newer ones may be missing", age.Round(time.Second)))
 	}
-	c.Complete, _, c.Gaps = a.completeness(b.cut != "", all.Gaps)
+	c.Complete, _, c.Gaps = a.completeness(b.cut != "", all.gaps)
 	b.complete, b.gaps = c.Complete, gapValues(c.Gaps)
 	c.Doubts, c.Certain, err = a.doubts(ctx, a.view, b)
 	return c, err
