@@ -146,3 +146,15 @@ func TestCurrentSinceEqualsVersions(t *testing.T) {
 		}
 	}
 }
+
+func TestCachedArrivalsEqualNewOnes(t *testing.T) {
+	r := newTestRegion(t)
+	for i := range 5 {
+		r.addJob(t, fmt.Sprint("job", i), true)
+		got, _, err := r.feed.Arrivals(t.Context())
+		want, err2 := cdc.Region{Store: r.store, Node: r}.Arrivals(t.Context())
+		if err != nil || err2 != nil || len(got) != i+1 || !slices.Equal(got, want) {
+			t.Fatalf("got %v, %v; want %v, %v", got, err, want, err2)
+		}
+	}
+}

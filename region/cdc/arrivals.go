@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"sync"
 
 	"headwater/graph"
 	"headwater/graph/plan"
@@ -23,7 +24,20 @@ type Arrival struct {
 const arrivalEntries = 10_000
 
 // Arrivals implements Source.
-func (r Region) Arrivals(ctx context.Context) (arrivals []Arrival, err error) {
+func (r Region) Arrivals(ctx context.Context) ([]Arrival, error) {
+	return (&cachingRegion{Region: r}).Arrivals(ctx)
+}
+
+// A cachingRegion remembers the processes of the entries that Arrivals has last read. Decoding their edits is three
+// quarters of its work.
+type cachingRegion struct {
+	Region
+
+	mu        sync.Mutex // guards processes
+	processes map[bus.Cursor][]graph.ID
+}
+
+func (r *cachingRegion) Arrivals(ctx context.Context) (arrivals []Arrival, err error) {
 	first, last, err := r.Store.StreamBounds(ctx)
 	if err != nil || last == 0 {
 		return nil, err
@@ -56,32 +70,47 @@ func (r Region) Arrivals(ctx context.Context) (arrivals []Arrival, err error) {
 }
 
 // processMentions returns for each process the times of those entries in a range that list it, and the time of the first entry.
-func (r Region) processMentions(ctx context.Context, first, last uint64) (mentions map[graph.ID][]int64, began int64, _ error) {
-	mentions = map[graph.ID][]int64{}
+func (r *cachingRegion) processMentions(
+	ctx context.Context, first, last uint64,
+) (mentions map[graph.ID][]int64, began int64, _ error) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	known := r.processes
+	mentions, r.processes = map[graph.ID][]int64{}, make(map[bus.Cursor][]graph.ID, len(known))
 	for stored, err := range r.Store.Stream(ctx, first) {
 		if err != nil || stored.Sequence > last {
 			return mentions, began, err
 		}
 		entry, err := bus.DecodeEntry(stored.Value)
-		var encoded []byte
-		if err == nil {
-			encoded, err = r.Store.Edits(stored.Sequence)
-		}
-		var edits plan.Edits
-		if err == nil && encoded != nil { // an earlier release has written none
-			err = edits.UnmarshalBinary(encoded)
+		processes, ok := known[entry.Cursor()]
+		if err == nil && !ok {
+			processes, err = r.editedProcesses(stored.Sequence)
 		}
 		if err != nil {
 			return nil, 0, fmt.Errorf("entry %d of the change stream: %w", stored.Sequence, err)
 		}
+		r.processes[entry.Cursor()] = processes
 		if began == 0 {
 			began = entry.At
 		}
-		for _, id := range edits.Nodes {
-			if id.Kind() == graph.ProcessKind {
-				mentions[id] = append(mentions[id], entry.At)
-			}
+		for _, id := range processes {
+			mentions[id] = append(mentions[id], entry.At)
 		}
 	}
 	return mentions, began, nil
+}
+
+// editedProcesses returns the processes that the edits of an entry list.
+func (r Region) editedProcesses(sequence uint64) (processes []graph.ID, _ error) {
+	encoded, err := r.Store.Edits(sequence)
+	var edits plan.Edits
+	if err == nil && encoded != nil { // an earlier release has written none
+		err = edits.UnmarshalBinary(encoded)
+	}
+	for _, id := range edits.Nodes {
+		if id.Kind() == graph.ProcessKind {
+			processes = append(processes, id)
+		}
+	}
+	return processes, err
 }

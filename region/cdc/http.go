@@ -78,6 +78,9 @@ func (p *packedColumns) UnmarshalBinary(b []byte) error {
 
 // Handler serves a source. It does not authenticate; the caller must. Requests end when their contexts do.
 func Handler(s Source) http.Handler {
+	if local, ok := s.(Region); ok {
+		s = &cachingRegion{Region: local}
+	}
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		var q request
 		if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, maxRequest)).Decode(&q); err != nil {
