@@ -23,7 +23,6 @@ import (
 	"fmt"
 	"io/fs"
 	"path"
-	"runtime"
 	"slices"
 	"strings"
 	"sync"
@@ -32,6 +31,7 @@ import (
 	"headwater/graph"
 	"headwater/ingest"
 	"headwater/ingest/internal/models"
+	"headwater/ingest/internal/parallel"
 	"headwater/ingest/internal/program"
 	"headwater/ingest/redact"
 	"headwater/ingest/task"
@@ -231,19 +231,16 @@ func (s *scanner) recognize(name string) (f file, p ingest.Problem) {
 
 // each calls f for 0 to n-1 on all cores, unless the scan is cancelled. step names the work for Options.Progress, or is empty.
 func (s *scanner) each(step string, n int, f func(i int)) {
-	var next, done atomic.Int64
-	var wait sync.WaitGroup
-	for range min(n, runtime.GOMAXPROCS(0)) {
-		wait.Go(func() {
-			for i := int(next.Add(1)) - 1; i < n && s.ctx.Err() == nil; i = int(next.Add(1)) - 1 {
-				f(i)
-				if s.progress != nil && step != "" {
-					s.progress(step, int(done.Add(1)), n)
-				}
-			}
-		})
-	}
-	wait.Wait()
+	var done atomic.Int64
+	parallel.For(n, func(i int) {
+		if s.ctx.Err() != nil {
+			return
+		}
+		f(i)
+		if s.progress != nil && step != "" {
+			s.progress(step, int(done.Add(1)), n)
+		}
+	})
 }
 
 // guess records an assumption, once.
