@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"headwater/analysis/health"
+	"headwater/graph"
 	"headwater/graph/view"
 )
 
@@ -17,8 +18,8 @@ func (g *Gateway) Runs(ctx context.Context, q health.Question) (all health.Answe
 		}
 
 		// origins has the index in q of each name in own.
-		own, origins := q, []int(nil)
-		own.IDs, own.Regions = nil, nil
+		own, origins := q, make([]int, 0, len(q.IDs))
+		own.IDs, own.Regions = make([]graph.ID, 0, len(q.IDs)), nil
 		for i, id := range q.IDs {
 			if q.Regions[i] == f.region.Name {
 				own.IDs, origins = append(own.IDs, id), append(origins, i)

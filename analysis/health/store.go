@@ -78,8 +78,12 @@ type Store struct {
 	mu    sync.Mutex // guards the fields below
 	cache memory.Cache[graph.ID, *entry]
 	// stripes count the changes of the names that belong to each.
-	stripes [1024]uint64
+	stripes [stripeCount]uint64
+	// periods has the newest first.
+	periods []*period
 }
+
+const stripeCount = 1024
 
 // An entry is an immutable history with its problems.
 type entry struct {
@@ -122,15 +126,23 @@ func (s *Store) Edit(state ingest.State, edit func(*runs.Recorder)) (committed f
 		for _, id := range r.Changed {
 			*s.stripe(id)++
 			s.cache.Delete(id)
+			for _, p := range s.periods {
+				delete(p.sums, sumKey(id[:]))
+			}
 		}
 	}
 }
 
-func (s *Store) stripe(id graph.ID) *uint64 { return &s.stripes[id.Prefix()%uint64(len(s.stripes))] }
+func (s *Store) stripe(id graph.ID) *uint64 { return &s.stripes[stripeOf(id)] }
+
+func stripeOf(id graph.ID) uint64 { return id.Prefix() % stripeCount }
 
 // Expire is an ingest.Expiry.
 func (s *Store) Expire(state ingest.State, now time.Time) ingest.Expired {
 	runs.Expire(state, s.oldest(now))
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.dropExpiredPeriods(now)
 	return ingest.Expired{}
 }
 
@@ -179,18 +191,6 @@ func (s *Store) Answer(ctx context.Context, state State, q Question, now time.Ti
 		}
 	}
 	return a, nil
-}
-
-// spending answers a question about Spending. It is asked about all tasks, so it bypasses the cache.
-func (s *Store) spending(state State, q Question, now time.Time) (a Answer, _ error) {
-	spent, err := runs.ReadSpent(state, q.IDs, Later(q.From, s.oldest(now)).UnixNano(), q.Through.UnixNano())
-	empty := &runs.History{}
-	for i := range spent {
-		if spent[i] != (runs.Spent{}) {
-			a.Found = append(a.Found, Found{Index: i, History: empty, Spent: spent[i]})
-		}
-	}
-	return a, cmp.Or(err, state.Err())
 }
 
 // entry returns the entry of a name, from the cache if it is there and its writers have not changed.

@@ -1,7 +1,10 @@
 // Package memory divides one budget among the caches of a process, and provides a cache that stays within its share.
 package memory
 
-import "sync/atomic"
+import (
+	"runtime/debug"
+	"sync/atomic"
+)
 
 // A Share is the size of one cache in bytes when memory is plentiful. In a small container, all shares shrink alike.
 type Share int64
@@ -14,7 +17,8 @@ const (
 	Known     Share = 64 << 20  // names that the graph's writer knows to be stored
 	Log       Share = 160 << 20 // the log's block cache and its newest entries
 	LogState  Share = 32 << 20  // values that the log's transactions have read
-	Histories Share = 256 << 20 // run histories
+	Histories Share = 192 << 20 // run histories
+	RunSums   Share = 64 << 20  // what the runs of each job have cost
 
 	// Intake.
 	Statements Share = 128 << 20 // analyzed statements from query logs
@@ -30,8 +34,8 @@ const (
 	Operators      Share = 32 << 20 // the operators of edges
 
 	// Total is the budget of a region, which has more caches than a gateway.
-	Total = Blocks + Facts + Known + Log + LogState + Histories + Statements + LogTables + Sessions + Coverage +
-		Answers + Summaries + Expressions + Operators
+	Total = Blocks + Facts + Known + Log + LogState + Histories + RunSums + Statements + LogTables + Sessions +
+		Coverage + Answers + Summaries + Expressions + Operators
 )
 
 const (
@@ -43,6 +47,9 @@ const (
 
 // missingSteps is how far the shares have shrunk.
 var missingSteps atomic.Int64
+
+// HeapLimit returns the heap limit of the process, or math.MaxInt64 if it has none.
+func HeapLimit() int64 { return debug.SetMemoryLimit(-1) } // a negative value only reads the limit
 
 // SetHeapLimit fits the budget to the heap limit of the process. Call it before any cache is created.
 func SetHeapLimit(bytes int64) {
