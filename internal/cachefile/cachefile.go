@@ -18,7 +18,8 @@ type header struct {
 	Cursor  string
 }
 
-// Read reads a file with a function, and returns its cursor. It returns an error if the file is damaged, or has another version.
+// Read reads a file with a function, and returns its cursor. It returns an error if the file is damaged. A file
+// of another version, which is normal after an upgrade, counts as os.ErrNotExist.
 func Read(name string, version int, load func(*gob.Decoder) error) (cursor string, _ error) {
 	f, err := os.Open(name)
 	if err != nil {
@@ -31,7 +32,7 @@ func Read(name string, version int, load func(*gob.Decoder) error) (cursor strin
 		return "", err
 	}
 	if h.Version != version {
-		return "", fmt.Errorf("it has version %d, and this release %d", h.Version, version)
+		return "", fmt.Errorf("%w in version %d, only in %d", os.ErrNotExist, version, h.Version)
 	}
 	return h.Cursor, load(in)
 }

@@ -2,6 +2,7 @@ package cachefile
 
 import (
 	"encoding/gob"
+	"errors"
 	"os"
 	"path/filepath"
 	"slices"
@@ -30,8 +31,8 @@ func TestFileIsReadWholeOrNotAtAll(t *testing.T) {
 	if cursor, err := Read(name, 1, loaded.Load); err != nil || cursor != "cursor" || !slices.Equal(loaded.list, saved.list) {
 		t.Fatalf("cursor %q, %d elements, %v", cursor, len(loaded.list), err)
 	}
-	if _, err := Read(name, 2, new(numbers).Load); err == nil {
-		t.Error("another version was read")
+	if _, err := Read(name, 2, new(numbers).Load); !errors.Is(err, os.ErrNotExist) {
+		t.Errorf("another version: %v", err)
 	}
 	whole, _ := os.ReadFile(name)
 	flipped := slices.Clone(whole)
