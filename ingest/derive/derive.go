@@ -171,8 +171,14 @@ func (m *contentBuilder) addFlow(w *graph.Dataset, f *sql.Target) {
 	var openStar graph.Kinds // the kinds of such a source that is a star
 	// openValues is set if the values of such a source arrive, or a part of the statement was skipped.
 	openValues := f.Statement != nil && len(f.Statement.Warnings) > 0
+	stores := map[*sql.Table]graph.Name{} // most sources share a few tables, whose names are costly to resolve
 	source := func(s *sql.Source, kinds graph.Kinds) (graph.Source, bool) {
-		n, ok := m.names.dataStore(s.Table)
+		n, ok := stores[s.Table]
+		if !ok {
+			if n, ok = m.names.dataStore(s.Table); ok {
+				stores[s.Table], named = n, append(named, n)
+			}
+		}
 		if !ok {
 			if through, ok := m.throughView(s.Table, s.Column); ok {
 				through.Kinds |= kinds
@@ -186,7 +192,6 @@ func (m *contentBuilder) addFlow(w *graph.Dataset, f *sql.Target) {
 			}
 			return graph.Source{}, false
 		}
-		named = append(named, n)
 		if s.Column != "*" {
 			n.Column = s.Column
 		}

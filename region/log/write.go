@@ -154,8 +154,12 @@ func (l *Log) commit(group []*request) {
 	l.commitMu.Lock()
 	defer l.commitMu.Unlock()
 	now := time.Now()
-	b := l.db.NewBatch()
-	defer func() { _ = b.Close() }() // it only gives its memory back
+	size := 0
+	for _, r := range group {
+		size += len(r.stored) + len(r.changes)
+	}
+	b := l.db.NewBatchWithSize(size + size/8) // keys and lengths take some more
+	defer func() { _ = b.Close() }()          // it only gives its memory back
 	_, first := l.Bounds()
 	last := first
 	var records []pendingEdit
