@@ -1,7 +1,6 @@
 package scan
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"io/fs"
@@ -40,12 +39,8 @@ func Count(ctx context.Context, items []ingest.Item, o Options) (ingest.Counts, 
 // describeLazily adds the table of a message that metadata.DataStore.Message has written, or returns false. Its columns
 // are only decoded if a job uses the table. In a large database catalog, most tables have no view or routine.
 func (s *scanner) describeLazily(message []byte) bool {
-	rest, isTable := bytes.CutPrefix(message, []byte(`{"`+metadata.Member+`":{"namespace":"`))
-	namespace, rest, _ := bytes.Cut(rest, []byte(`"`))
-	rest, hasName := bytes.CutPrefix(rest, []byte(`,"name":"`))
-	name, _, _ := bytes.Cut(rest, []byte(`"`))
-	ref := metadata.Ref{Namespace: string(namespace), Name: string(name)}
-	if !isTable || !hasName || strings.Contains(ref.Namespace+ref.Name, `\`) || ref.In("").Check() != nil {
+	ref, ok := metadata.Peek(message)
+	if !ok || ref.In("").Check() != nil {
 		return false
 	}
 	decode := sync.OnceValue(func() *table {
