@@ -11,7 +11,6 @@ import (
 	"io"
 	"os"
 	"os/signal"
-	"runtime/debug"
 	"slices"
 	"syscall"
 
@@ -166,7 +165,7 @@ func main() {
 	// Go does not know the memory limit of a container, and lets garbage grow to the size of what is in use. If the limit can't be
 	// read, that stays so.
 	_, _ = memlimit.Set(memlimit.WithRatio(heapShare))
-	memory.SetHeapLimit(debug.SetMemoryLimit(-1)) // a negative value only reads the limit
+	memory.SetHeapLimit(memory.HeapLimit())
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	context.AfterFunc(ctx, stop) // a second interrupt ends the process at once
 	os.Exit(run(ctx, os.Args[1:], asScreen(os.Stdout), os.Stderr))

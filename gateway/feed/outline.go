@@ -6,7 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
-	"runtime/debug"
+	"runtime"
 	"slices"
 
 	"golang.org/x/sync/errgroup"
@@ -17,13 +17,15 @@ import (
 	"headwater/graph/plan"
 	"headwater/graph/snapshot"
 	"headwater/graph/view"
+	"headwater/internal/memory"
+	"headwater/internal/parallel"
 	"headwater/region/cdc"
 )
 
 // maxTableLineage returns how many names the scope TableLineage reads at most: one for each KiB of the heap limit.
 func maxTableLineage() int64 {
 	const withoutLimit = 5_000_000
-	if limit := debug.SetMemoryLimit(-1); limit != math.MaxInt64 { // a negative value only reads it
+	if limit := memory.HeapLimit(); limit != math.MaxInt64 {
 		return limit >> 10
 	}
 	return withoutLimit
@@ -129,18 +131,17 @@ func (o *outline) readNames(ctx context.Context, region string, names []graph.ID
 
 // readOwn reads nodes from a region on its own.
 func (o *outline) readOwn(ctx context.Context, names []graph.ID) (err error) {
+	if len(o.scan.what.Layers) == 0 {
+		return o.readOwnNames(ctx, names)
+	}
 	v, err := o.scan.graph.Reader.View(ctx, view.At{})
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, v.Close()) }()
-	want := view.WantUncached
-	if len(o.scan.what.Layers) == 0 {
-		want |= view.WantBrief
-	}
 
 	// A data store without a schema has the columns that its lineage names, which take longer to read.
-	for ids := names; len(ids) > 0; want |= view.WantColumns {
+	for ids, want := names, view.WantUncached; len(ids) > 0; want |= view.WantColumns {
 		var again []graph.ID
 		needsSchema := o.scope == WholeGraph && want&view.WantColumns == 0
 		gaps, err := v.Nodes(ctx, ids, want, func(n view.Node) error {
@@ -151,24 +152,63 @@ func (o *outline) readOwn(ctx context.Context, names []graph.ID) (err error) {
 			}
 			return nil
 		})
-		for _, gap := range gaps {
-			err = errors.Join(err, o.scan.addGap(gap.Region, gap.Reason))
-		}
-		if err != nil {
+		if err = errors.Join(err, o.addGaps(gaps)); err != nil {
 			return err
 		}
 		ids = again
 	}
-	for i := 0; i < len(names) && want&view.WantBrief == 0; i++ {
-		node, err := v.Resolve(ctx, names[i])
+	for _, name := range names {
+		node, err := v.Resolve(ctx, name)
 		if err != nil {
 			return err
 		}
-		if node != names[i] {
-			o.scan.targets[names[i]] = node
+		if node != name {
+			o.scan.targets[name] = node
 		}
 	}
 	return o.read.Err()
+}
+
+// readOwnNames is readOwn for the scopes without flows. It uses several cores, since a user is waiting for the names.
+func (o *outline) readOwnNames(ctx context.Context, names []graph.ID) error {
+	const minPart = 125 // shorter parts would spend their time on seeks
+	type result struct {
+		nodes []view.Node
+		gaps  []view.Gap
+		err   error
+	}
+	parts := slices.Collect(slices.Chunk(names, max(minPart, len(names)/runtime.GOMAXPROCS(0)+1)))
+	results := make([]result, len(parts))
+	parallel.For(len(parts), func(i int) {
+		r := &results[i]
+		v, err := o.scan.graph.Reader.View(ctx, view.At{})
+		if r.err = err; err != nil {
+			return
+		}
+		defer func() { r.err = errors.Join(r.err, v.Close()) }()
+		r.nodes = make([]view.Node, 0, len(parts[i]))
+		r.gaps, r.err = v.Nodes(ctx, parts[i], view.WantUncached|view.WantBrief, func(n view.Node) error {
+			r.nodes = append(r.nodes, n)
+			return nil
+		})
+	})
+
+	for _, r := range results {
+		if err := errors.Join(r.err, o.addGaps(r.gaps)); err != nil {
+			return err
+		}
+		for i := range r.nodes {
+			o.add(&r.nodes[i])
+		}
+	}
+	return o.read.Err()
+}
+
+func (o *outline) addGaps(gaps []view.Gap) (err error) {
+	for _, gap := range gaps {
+		err = errors.Join(err, o.scan.addGap(gap.Region, gap.Reason))
+	}
+	return err
 }
 
 func (o *outline) nodes(nodes []*view.Node) error {

@@ -11,7 +11,6 @@ import (
 	"headwater/graph"
 	"headwater/ingest"
 	"headwater/ingest/derive"
-	"headwater/ingest/internal/parallel"
 	"headwater/ingest/internal/routines"
 	"headwater/ingest/metadata"
 	"headwater/ingest/naming"
@@ -19,6 +18,7 @@ import (
 	"headwater/ingest/sql"
 	"headwater/ingest/task"
 	"headwater/internal/mention"
+	"headwater/internal/parallel"
 )
 
 // reporter is the reporter of the data stores of a listing.

@@ -9,8 +9,8 @@ import (
 	"headwater/graph"
 	"headwater/ingest"
 	"headwater/ingest/internal/footprint"
-	"headwater/ingest/internal/parallel"
 	"headwater/internal/budget"
+	"headwater/internal/parallel"
 )
 
 // batchSize is how many events are decoded or appended at once.

@@ -12,9 +12,9 @@ import (
 	"headwater/graph"
 	"headwater/ingest"
 	"headwater/ingest/internal/footprint"
-	"headwater/ingest/internal/parallel"
 	"headwater/ingest/metadata"
 	"headwater/internal/budget"
+	"headwater/internal/parallel"
 )
 
 // A listing is read twice, a batch at a time. The first pass (this file) checks all of it, so that a rejected listing

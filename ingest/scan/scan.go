@@ -31,10 +31,10 @@ import (
 	"headwater/graph"
 	"headwater/ingest"
 	"headwater/ingest/internal/models"
-	"headwater/ingest/internal/parallel"
 	"headwater/ingest/internal/program"
 	"headwater/ingest/redact"
 	"headwater/ingest/task"
+	"headwater/internal/parallel"
 	"headwater/internal/usertext"
 )
 
