@@ -103,6 +103,11 @@ func (n *Node) lastChange(ctx context.Context, s *plan.State, d *graph.Delta) (i
 // deriveMoment plans what is derived from a period of d's subject at a moment, unless that is stored already. It lowers m.until
 // to the next time at which either may differ.
 func (n *Node) deriveMoment(ctx context.Context, s *plan.State, d *graph.Delta, reported *plan.Period, m *moment, planned func(plan.Planned)) error {
+	if reported.To == plan.Forever {
+		if err := n.notePruned(ctx, reportKey{d.Subject, d.Origin}, reported); err != nil {
+			return err
+		}
+	}
 	var derived *graph.Content
 	if reported.Content != nil {
 		var err error

@@ -177,7 +177,10 @@ func (n *Node) dependents(ctx context.Context, v view.View, id graph.ID, most in
 	if err != nil {
 		return nil, err
 	}
-	var keys []graph.Key
+	keys := n.pruned.dependents(id, node)
+	if most > 0 && len(keys) >= most {
+		return keys[:most], nil
+	}
 	for _, dir := range [...]graph.Direction{graph.Downstream, graph.Upstream} {
 		_, err := v.Flows(ctx, []graph.ID{node}, view.FlowQuery{Layer: graph.UseLayer, Dir: dir, FromDeleted: true}, func(flows []view.Flow) error {
 			for _, f := range flows {

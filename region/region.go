@@ -85,6 +85,7 @@ type Node struct {
 	series      seriesIndex
 	derivations derivations
 	waiting     waitingJobs
+	pruned      prunedUses
 	reconciler  *reconcile.Reconciler
 	listings    listings
 	touched     touched.Log
@@ -132,7 +133,8 @@ func New(store view.Store, l *log.Log, o Options) (*Node, error) {
 	if mark.Position > 0 {
 		n.derivations.clock.others = time.Now().UnixNano()
 	}
-	if err := cmp.Or(n.waiting.load(l), n.loadRules(), n.openLeads(), n.openLearned(), n.openJournal()); err != nil {
+	if err := cmp.Or(n.waiting.load(l, waitingKey), n.pruned.load(l, prunedKey),
+		n.loadRules(), n.openLeads(), n.openLearned(), n.openJournal()); err != nil {
 		return nil, err
 	}
 	first, last := l.Bounds()

@@ -1,6 +1,7 @@
 package region
 
 import (
+	"errors"
 	"time"
 
 	"headwater/graph"
@@ -69,7 +70,9 @@ func (n *Node) trim(mode trimMode) (err error) {
 	if n.options.Standbys != nil {
 		through = n.options.Standbys.Trimmable(through)
 	}
-	settled, err := n.reconciler.Checkpoint(mode == syncAndStop, func() error { return n.waiting.save(n.log) })
+	settled, err := n.reconciler.Checkpoint(mode == syncAndStop, func() error {
+		return errors.Join(n.waiting.save(n.log, waitingKey), n.pruned.save(n.log, prunedKey))
+	})
 	if err != nil {
 		return err
 	}

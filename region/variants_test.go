@@ -362,3 +362,28 @@ func TestActivity(t *testing.T) {
 		})
 	}
 }
+
+func TestVariantFollowsTheSchemaOfAnInputThatItHasLost(t *testing.T) {
+	for _, restarts := range []bool{false, true} {
+		r := start(t, vfs.NewMem(), "data", reconciling())
+		for _, d := range reportsOf(
+			"0 j: INSERT INTO t (a) SELECT a FROM s1",
+			"1 j: INSERT INTO t (a) SELECT a FROM s2",
+			"2 j: INSERT INTO t (b) SELECT b FROM s1 JOIN s3 USING (x)",
+			"3 j: INSERT INTO t (a) SELECT a FROM s2 UNION SELECT a FROM s4",
+		) {
+			r.append(d)
+			r.settle()
+		}
+		if restarts {
+			r = r.restartWith(reconciling())
+			r.settle()
+		}
+		r.append(reportsOf("4 k: > s3(x)")...)
+		r.settle()
+		got := columnFlows(t, r.node, "s1", "s3", "t")
+		if !strings.Contains(got, "s1.b>t.b") || strings.Contains(got, "s3") {
+			t.Errorf("restart %v: want b from s1, and nothing from s3; got\n%s", restarts, got)
+		}
+	}
+}

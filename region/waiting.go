@@ -36,9 +36,18 @@ const maxWaiting = 100_000
 
 // set replaces the tables that a job waits for.
 func (w *waitingJobs) set(job reportKey, tables [][]string) {
+	var names []string
+	for _, t := range tables {
+		names = append(names, lastPart(t[len(t)-1]))
+	}
+	w.setNames(job, names)
+}
+
+// setNames replaces the names under which a job is listed.
+func (w *waitingJobs) setNames(job reportKey, names []string) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if len(tables) == 0 && w.names[job] == nil || len(w.names) >= maxWaiting && w.names[job] == nil {
+	if slices.Equal(names, w.names[job]) || len(w.names) >= maxWaiting && w.names[job] == nil {
 		return
 	}
 	for _, name := range w.names[job] {
@@ -51,8 +60,8 @@ func (w *waitingJobs) set(job reportKey, tables [][]string) {
 		delete(w.byID, id)
 	}
 	w.changed = true
-	for _, t := range tables {
-		w.add(job, lastPart(t[len(t)-1]))
+	for _, name := range names {
+		w.add(job, name)
 	}
 }
 
@@ -92,10 +101,11 @@ func lastPart(name string) string {
 	return strings.ToLower(name[strings.LastIndexByte(name, '.')+1:])
 }
 
-const waitingKey = "waiting"
+// The keys under which the log stores Node.waiting and Node.pruned.
+const waitingKey, prunedKey = "waiting", "pruned"
 
-func (w *waitingJobs) load(l *log.Log) error {
-	b, err := l.Meta(waitingKey)
+func (w *waitingJobs) load(l *log.Log, key string) error {
+	b, err := l.Meta(key)
 	if err != nil || b == nil {
 		return err
 	}
@@ -114,7 +124,7 @@ func (w *waitingJobs) load(l *log.Log) error {
 }
 
 // save stores the jobs with the log if they have changed.
-func (w *waitingJobs) save(l *log.Log) error {
+func (w *waitingJobs) save(l *log.Log, key string) error {
 	w.mu.Lock()
 	if !w.changed {
 		w.mu.Unlock()
@@ -127,5 +137,5 @@ func (w *waitingJobs) save(l *log.Log) error {
 	if err != nil {
 		return err
 	}
-	return l.SetMeta(waitingKey, b.Bytes())
+	return l.SetMeta(key, b.Bytes())
 }
