@@ -226,6 +226,10 @@ func (s *search) inspect(ctx context.Context, root *view.Node, inputs []reader, 
 				return !slices.ContainsFunc(inputs, func(r reader) bool { return slices.Contains(r.outputs, l.to.Base()) })
 			})
 		}
+		if s.Change == Retype { // the search follows the flows
+			s.noteUnchecked(root, inputs, stored)
+			return finding{}, nil
+		}
 		f := s.inspectFlows(inputs, own, stored, code == nil && s.scripts.IsReport(task))
 		if !f.fails {
 			return f, nil
@@ -247,9 +251,6 @@ func (s *search) inspect(ctx context.Context, root *view.Node, inputs []reader, 
 
 // inspectFlows is inspect for a task of which only the stored flows are known. namesAll is set if it has no way to copy all columns.
 func (s *search) inspectFlows(inputs []reader, own []alteration, stored []link, namesAll bool) finding {
-	if s.Change == Retype { // the search follows the flows
-		return finding{}
-	}
 	for _, l := range stored {
 		for _, a := range own {
 			next := step{prev: a.step, cause: NamesColumn,

@@ -37,6 +37,12 @@ func familyOf(typ string) family {
 	return unknownFamily
 }
 
+// changesFamily reports whether a new type may forbid operations that a column allows. was may be nil.
+func changesFamily(was *graph.Field, typ string) bool {
+	now := familyOf(typ)
+	return now != unknownFamily && (was == nil || familyOf(was.Type) != now)
+}
+
 // allowed has the families that the first operand of an operator or a function can have. Both operands count for arithmetic.
 var allowed = map[string][]family{
 	"+": {number, date}, "-": {number, date}, "*": {number}, "/": {number}, "%": {number},
@@ -52,11 +58,10 @@ var strictDialects = []string{"postgres", "duckdb", "trino", "presto", "athena",
 // inspectTypes returns what it does to a script if columns get another type. was is the column of the root, and may be nil.
 func inspectTypes(ctx context.Context, code *script.Script, altered []alteration, was *graph.Field, typ string) (f finding) {
 	c, now := catalogBefore(code, altered), familyOf(typ)
-	compatible := now != unknownFamily && was != nil && familyOf(was.Type) == now
 	for _, a := range altered {
 		store := a.step.node.ID
 		var wrong, own []syntax.Span
-		if !compatible {
+		if changesFamily(was, typ) {
 			wrong = misuses(code, lastPart(a.column), now)
 		}
 		if len(wrong) > 0 {

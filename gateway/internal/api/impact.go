@@ -110,6 +110,9 @@ func (q *query) Impact(ctx context.Context, of NodeRef, change affected.Change, 
 		if len(result.Entries) == 0 {
 			b.own = s.doubtOfAbsence(ctx, v, root)
 		}
+		if jobs := result.Unchecked(); len(jobs) > 0 {
+			b.own = append(b.own, doubt.OfUncheckedType(jobs))
+		}
 		m.Doubts, m.Certain, err = s.doubts(ctx, v, b)
 	}
 	return m, err
