@@ -63,6 +63,8 @@ type Survey struct {
 	columns  map[snapshot.Node][]uint64
 	schemas  map[graph.Name]bool
 	unlisted []unlisted
+	// listedAt has details.listedAt, by node.
+	listedAt []int64
 	// decided has the pairs of processes that editors keep apart. The second is snapshot.None for one that stays apart from all.
 	decided map[[2]snapshot.Node]bool
 	// jobs has the kinds of sources of each job that fills a table from others.
@@ -96,7 +98,7 @@ func NewSurvey(s *snapshot.Snapshot) *Survey {
 	return &Survey{
 		snapshot: s, columns: map[snapshot.Node][]uint64{}, schemas: map[graph.Name]bool{},
 		jobs: map[snapshot.Node]job{}, servers: map[place]*coverage{}, decided: map[[2]snapshot.Node]bool{},
-		tableStamps: make([]uint64, s.Len()),
+		tableStamps: make([]uint64, s.Len()), listedAt: make([]int64, s.Len()),
 	}
 }
 

@@ -104,7 +104,12 @@ func (v *summarizer) summarizeJob(process snapshot.Node, versions []plan.Version
 	if len(accounts) == 0 {
 		return
 	}
-	v.checkReads(&accounts[0])
+	switch best := accounts[0].authority; {
+	case best == graph.ByDefinition:
+		v.checkReads(accounts[:1])
+	case best != graph.ByState && j.recurs && s.Kind(process) != "SERVICE": // traces do not report each use
+		v.checkReads(accounts)
+	}
 	if j.output == snapshot.None || s.Kind(process) == "SERVICE" {
 		return
 	}
@@ -138,42 +143,6 @@ func (v *Survey) applyJob(process snapshot.Node, summary *Summary) {
 	}
 	if j.sources.has(graph.ByObservation) {
 		c.logged++
-	}
-}
-
-// systemColumns are those that tables have although their catalogs do not list them.
-var systemColumns = []string{"*", "ctid", "xmin", "xmax", "tableoid", "oid", "rowid", "_rowid"}
-
-// checkReads adds the tables and columns that the text of a job reads, and that the database lacks.
-func (v *summarizer) checkReads(text *account) {
-	if text.authority != graph.ByDefinition { // what has run, or exists, has found all that it needed
-		return
-	}
-	s := v.snapshot
-	var tables []snapshot.Node
-	columns := map[snapshot.Node][]string{}
-	text.eachSource(v, func(_ snapshot.Node, _ string, from snapshot.Node, in *graph.Source) {
-		name, _, _ := strings.Cut(strings.ToLower(in.Name.Column), ".")
-		switch listed := v.columns[from]; {
-		case listed == nil:
-			if v.isMissing(from) && !slices.Contains(tables, from) {
-				tables = append(tables, from)
-			}
-		case name == "" || slices.Contains(systemColumns, name) || slices.Contains(columns[from], name):
-		case !slices.Contains(listed, graph.ID{}.Column(name).ColumnHash()) && !slices.Contains(listed, graph.ID{}.Column(in.Name.Column).ColumnHash()):
-			columns[from] = append(columns[from], name)
-		}
-	})
-	if len(tables) > 0 {
-		v.note(missingTable, func(e *report.Explanation) string {
-			return fmt.Sprintf("The job reads %s, which does not exist in the database.", e.Mention(s, tables...))
-		})
-	}
-	for table, names := range columns {
-		slices.Sort(names)
-		v.note(missingColumn, func(e *report.Explanation) string {
-			return fmt.Sprintf("The job reads %s of %s, which does not exist in the database.", report.Enumerate(names), e.Mention(s, table))
-		})
 	}
 }
 

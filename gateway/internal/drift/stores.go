@@ -22,15 +22,15 @@ func schemaOf(table graph.Name) graph.Name {
 func (v *summarizer) summarizeStore(store snapshot.Node, versions []plan.Version) {
 	s := v.snapshot
 	var real []graph.Field
-	var wasListed bool
 	for i := range versions {
 		if c := versions[i].Content; versions[i].Authority() == graph.ByState {
-			if wasListed = true; c != nil && len(c.Writes) > 0 && !s.Deleted(store) {
+			v.found.listedAt = max(v.found.listedAt, versions[i].From, versions[i].Record.DeletedAt())
+			if c != nil && len(c.Writes) > 0 && !s.Deleted(store) {
 				real = c.Writes[0].Facts.Columns
 			}
 		}
 	}
-	v.found.wasListed, v.found.columns = wasListed, make([]uint64, len(real))
+	v.found.columns = make([]uint64, len(real))
 	for i := range real {
 		v.found.columns[i] = graph.ID{}.Column(real[i].Path).ColumnHash()
 	}
@@ -58,13 +58,14 @@ func (v *Survey) applyStore(store snapshot.Node, d *details) {
 	if !s.Deleted(store) && report.IsStorage(s.Kind(store)) {
 		v.coverageOf(store).tables++
 	}
+	v.listedAt[store] = d.listedAt
 	if len(d.columns) > 0 {
 		v.coverageOf(store).listed++
 		v.schemas[schemaOf(s.Name(store))] = true
 		v.columns[store] = d.columns
 	}
 	for range d.unlisted {
-		v.unlisted = append(v.unlisted, unlisted{store, d.wasListed})
+		v.unlisted = append(v.unlisted, unlisted{store, d.listedAt != 0})
 	}
 }
 

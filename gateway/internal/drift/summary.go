@@ -25,6 +25,8 @@ type Summary struct {
 	flows, confirmed int32
 	sources          sources
 	recurs           bool
+	// usesListedAt is set if the checks have compared the time of a run with that of a catalog entry.
+	usesListedAt bool
 	// details is nil for most jobs.
 	details *details
 }
@@ -36,8 +38,9 @@ type details struct {
 	// columns has the hashes of a table's columns in the database catalog.
 	columns []uint64
 	// unlisted counts the contracts of a table that no catalog has now.
-	unlisted  int32
-	wasListed bool
+	unlisted int32
+	// listedAt is when a catalog last changed or removed its entry for a table, or 0 if none has listed the table.
+	listedAt int64
 }
 
 type finding struct {
@@ -52,6 +55,9 @@ type summarizer struct {
 	found   details
 	// resolved caches the results of find.
 	resolved map[graph.Name]snapshot.Node
+	// awaitsRun is set if a further run event would end a finding. Such an event invalidates no summary, so this one
+	// can't be reused.
+	awaitsRun bool
 }
 
 // find returns the node of a data store's name, or snapshot.None.
@@ -80,11 +86,11 @@ func (v *Survey) Add(n snapshot.Node, versions []plan.Version) Summary {
 		m.resolved = map[graph.Name]snapshot.Node{}
 		m.summarizeJob(n, versions)
 		m.noteOthers(n)
-		isReusable = !v.noteDecisions(n, versions) // few jobs have any
+		isReusable = !v.noteDecisions(n, versions) && !m.awaitsRun // few jobs have either
 	} else {
 		m.summarizeStore(n, versions)
 	}
-	if d := &m.found; len(d.findings)+len(d.others)+len(d.columns) > 0 || d.unlisted > 0 {
+	if d := &m.found; len(d.findings)+len(d.others)+len(d.columns) > 0 || d.unlisted > 0 || d.listedAt != 0 {
 		m.summary.details = new(*d)
 	}
 	if isReusable {
@@ -163,7 +169,13 @@ func (v *Survey) stampOf(n snapshot.Node, summary *Summary) uint64 {
 	if !v.snapshot.IsProcess(n) {
 		return hash(hash(h, v.snapshot.Platform(n)), v.isWrittenByDBT(n))
 	}
-	v.eachTable(n, summary, func(table snapshot.Node, role uint64) { h += hash(role, v.tableStamp(table)) })
+	v.eachTable(n, summary, func(table snapshot.Node, role uint64) {
+		stamp := v.tableStamp(table)
+		if summary.usesListedAt {
+			stamp = hash(stamp, v.listedAt[table])
+		}
+		h += hash(role, stamp)
+	})
 	return h
 }
 
@@ -181,6 +193,7 @@ func (v *Survey) nodeStamp(n snapshot.Node) uint64 {
 func (v *Survey) tableStamp(table snapshot.Node) uint64 {
 	if v.tableStamps[table] == 0 {
 		h := hash(hash(v.nodeStamp(table), v.snapshot.ID(table)), v.isMissing(table))
+		h = hash(h, v.listedAt[table] != 0)
 		for _, column := range v.columns[table] {
 			h = hash(h, column)
 		}

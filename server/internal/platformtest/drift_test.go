@@ -1,0 +1,59 @@
+package platformtest
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+)
+
+func TestDriftOfJobsWithoutADefinition(t *testing.T) {
+	t.Parallel()
+	s, p := newSite(t), newPlatform("db")
+	runs := 0
+	ran := func(job, state, query string) object {
+		runs++
+		sql := object{"query": "create table ferry.mart." + job + " as " + query}
+		return object{
+			"eventType": state, "eventTime": time.Now(),
+			"run":     object{"runId": fmt.Sprintf("00000000-0000-4000-8000-%012d", runs)},
+			"job":     object{"namespace": "etl", "name": job, "facets": object{"sql": sql}},
+			"outputs": p.tables("mart." + job),
+		}
+	}
+	listed := func(name string, columns ...string) object {
+		return p.described(name, "catalog", "text", "ann", columns)
+	}
+	check := func(want string, messages ...any) {
+		t.Helper()
+		s.send(batch(messages...))
+		s.settle()
+		var got []string
+		for _, row := range findings(t, s.url, "drift") {
+			if strings.HasPrefix(row, "missing-") {
+				words := strings.Fields(row)
+				got = append(got, words[0]+" "+strings.TrimSuffix(words[1], ":"))
+			}
+		}
+		if strings.Join(got, ", ") != want {
+			t.Errorf("got %q, want %s", got, want)
+		}
+	}
+
+	const mails, logged = "select mail from ferry.app.a", "insert into mart.twice (mail) select mail from app.a"
+	check("", listed("app.a", "id", "mail"), listed("app.b", "id"))
+	check("",
+		ran("mails", "COMPLETE", mails),
+		ran("ids", "COMPLETE", "select id from ferry.app.b"),
+		ran("star", "COMPLETE", "select * from ferry.app.a"),
+		ran("unlisted", "COMPLETE", "select id from ferry.app.c"),
+		p.query(time.Now().Add(-time.Hour), "ann", logged), p.query(time.Now(), "ann", logged),
+		p.query(time.Now(), "ann", "insert into mart.once (mail) select mail from app.a"))
+	check("missing-column INSERT, missing-column mails", listed("app.a", "id"))
+	check("missing-column INSERT, missing-column mails", ran("mails", "FAIL", mails))
+	check("missing-column INSERT", ran("mails", "COMPLETE", mails))
+
+	dropped := p.table("app.b")
+	dropped["reporter"], dropped["deleted"] = "catalog", true
+	check("missing-column INSERT, missing-table ids", object{"dataStore": dropped})
+}
