@@ -134,9 +134,12 @@ var causeRules = []causeRule{
 	},
 }
 
+// formerNoDefinition is what earlier releases stored for wording.NoDefinition.
+const formerNoDefinition = "no file has the columns of"
+
 // formerSigns recognize the reasons that earlier releases stored, which remain until their source is scanned again.
 var formerSigns = map[CauseKind][]string{
-	"MISSING_COLUMNS":  {"no file has the columns of", "create_external_models"},
+	"MISSING_COLUMNS":  {formerNoDefinition, "create_external_models"},
 	"COLUMN_MISMATCH":  {"has other columns in"},
 	"UNSUPPORTED_FILE": {"files of this kind are not read"},
 	"UNKNOWN_TARGET":   {"where the rows of the query go"},

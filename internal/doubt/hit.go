@@ -1,10 +1,11 @@
 package doubt
 
 import (
+	"regexp"
 	"slices"
-	"strings"
 
 	"headwater/graph"
+	"headwater/ingest"
 	"headwater/internal/mention"
 	"headwater/internal/wording"
 )
@@ -55,7 +56,7 @@ func (f *finder) hit(l *Lead, node graph.ID, name string, use mention.Use, line 
 		f.hits[key], f.order = h, append(f.order, h)
 	}
 	h.isReported = h.isReported || l.File.Source == "" && !l.OfDefinition
-	if !l.ColumnsOnly || !strings.HasPrefix(l.Reason, wording.NoDefinition) {
+	if !f.isAboutColumns(l) || !l.lacksOnlyDefinitions() {
 		h.needsMoreThanColumnLists = true
 	}
 	isNearer := !node.IsZero() && node == f.Root.Base() && !slices.Contains(h.nodes, node)
@@ -70,6 +71,15 @@ func (f *finder) hit(l *Lead, node graph.ID, name string, use mention.Use, line 
 		h.line = line
 	}
 	return h
+}
+
+// noDefinition matches the reason for an unknown column list. A job's own lead begins it with a line number.
+var noDefinition = regexp.MustCompile(`^(line \d+: )?(` + wording.NoDefinition + `|` + formerNoDefinition + `)`)
+
+// lacksOnlyDefinitions reports whether all reasons of a lead are unknown column lists.
+func (l *Lead) lacksOnlyDefinitions() bool {
+	isOther := func(c ingest.Cause) bool { return !noDefinition.MatchString(c.Reason) }
+	return noDefinition.MatchString(l.Reason) && !slices.ContainsFunc(l.Causes, isOther)
 }
 
 // isAboutColumns reports whether all tables of a lead, or of its job, are known.
