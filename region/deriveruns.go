@@ -8,6 +8,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
+	"headwater/internal/doubt"
 )
 
 // deriveRuns returns what is derived at a moment from the SQL of all runs that add up to a period of d's subject.
@@ -51,13 +52,17 @@ func (n *Node) deriveRuns(
 	if reported.To == plan.Forever {
 		n.waiting.set(reportKey{d.Subject, d.Origin}, unresolved)
 	}
-	switch len(all) {
-	case 0:
+	if len(all) == 0 {
 		return nil, nil
-	case 1:
-		return all[0], nil
 	}
-	return graph.Sum(all...), nil
+	sum := all[0]
+	if len(all) > 1 {
+		sum = graph.Sum(all...)
+	}
+	if graph.System(d.Origin) != "task" { // a scan follows the stars in its files itself
+		doubt.TagStars(sum)
+	}
+	return sum, nil
 }
 
 // asKept changes what is derived from an earlier run, so that it keeps its lineage but does nothing to any table.

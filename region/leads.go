@@ -127,7 +127,8 @@ func addsDoubt(e plan.FactsEdit) bool { return e.Facts != nil && isDoubtful(e.Fa
 // isDoubtful reports whether the facts of a process show that some of it was not understood.
 func isDoubtful(f *graph.Facts) bool {
 	isNarrow := func(t graph.Tag) bool {
-		return doubt.IsFieldTag(t) || t.Name == mention.UnclearTag || t.Name == mention.UnknownTablesTag
+		return doubt.IsFieldTag(t) || t.Name == mention.UnclearTag || t.Name == mention.UnknownTablesTag ||
+			t.Name == mention.StarTag
 	}
 	return reasonToDoubt(f) != "" || unresolvedColumnsOf(f) != "" || slices.ContainsFunc(f.Tags, isNarrow)
 }

@@ -13,11 +13,12 @@ import (
 )
 
 // narrowLeads returns the leads that concern a part of a process: unresolved columns, nested fields that its flows may
-// follow wrongly, and data stores whose use is unclear.
+// follow wrongly, unexpanded stars, and data stores whose use is unclear.
 func narrowLeads(ctx context.Context, v view.View, id graph.ID) (leads []doubt.Lead, _ error) {
 	contributions, err := view.StoredContributions(ctx, v, id)
 	ofColumns, unresolved := doubt.Lead{Kind: doubt.PartlyUnderstood, Job: id}, ""
 	var scripts []*graph.Content
+	var stars []doubt.Lead
 	for _, stored := range contributions {
 		current, err := stored.At(plan.Forever)
 		if err != nil {
@@ -27,6 +28,7 @@ func narrowLeads(ctx context.Context, v view.View, id graph.ID) (leads []doubt.L
 			leads = append(leads, doubt.OfFields(id, current.Content)...)
 			leads = append(leads, doubt.OfUnclearUses(stored.Record.Subject, current.Content)...)
 			leads = append(leads, doubt.OfGuessedSchemas(stored.Record.Subject, current.Content)...)
+			stars = append(stars, doubt.OfStars(id, current.Content)...)
 			unresolved = cmp.Or(unresolved, unresolvedColumnsOf(&current.Content.Facts))
 			ofColumns.Namespace = stored.Record.Subject.Namespace
 			if current.Content.SQL != "" {
@@ -34,6 +36,13 @@ func narrowLeads(ctx context.Context, v view.View, id graph.ID) (leads []doubt.L
 			}
 			addUses(&ofColumns, withoutEmptyTables(current.Content))
 		}
+	}
+	for _, star := range stars {
+		star.Namespace, star.Checksum = ofColumns.Namespace, checksumOfJob(&ofColumns, scripts)
+		if err := finishLead(ctx, v, &star); err != nil {
+			return nil, err
+		}
+		leads = append(leads, star)
 	}
 	if unresolved == "" || err != nil {
 		return leads, err

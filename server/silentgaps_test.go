@@ -115,3 +115,25 @@ func TestATruncatedScriptMayConnectLooseEnds(t *testing.T) {
 		c.wantCertain(true, "down raw.trips", "up mart.sums")
 	})
 }
+
+func TestAStarInAnEventDoubtsOnlyItsOwnColumns(t *testing.T) {
+	t.Parallel()
+	forEachDeployment(t, func(t *testing.T, c *policyCluster) {
+		send := func(job, text string) {
+			c.sendEvent("eu", fmt.Sprintf(`{"eventType": "COMPLETE", "eventTime": "2026-01-01T00:00:00Z",
+				"run": {"runId": "00000000-0000-4000-8000-00000000000%d"},
+				"job": {"namespace": "jobs", "name": %q,
+					"facets": {"sql": {"query": %q}, "jobType": {"integration": "AIRFLOW"}}},
+				"outputs": [{"namespace": "mysql://db:3306", "name": %q}]}`,
+				len(job), job, text, strings.Fields(text)[2]))
+		}
+		send("copy", "create table mart.paid as select *, net + tax as gross from raw.fares")
+		send("count", "create table mart.tips as select tip, net, gross from mart.paid")
+		behindStar := []string{"up mart.tips#tip", "up mart.tips#net", "down raw.fares#net"}
+		c.wantCertain(false, behindStar...)
+		c.wantCertain(true, "up mart.tips#gross", "up mart.tips", "down raw.fares", "down mart.paid#tip")
+		send("define", "create table raw.fares (net int, tax int, tip int)")
+		c.wantUpstream("mart.tips#tip", "raw.fares")
+		c.wantCertain(true, behindStar...)
+	})
+}

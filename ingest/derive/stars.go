@@ -15,7 +15,8 @@ func (m *contentBuilder) markStars() {
 			continue
 		}
 
-		// A table-level edge also leads to the named columns. A scan avoids that by doubting the other columns.
+		// A table-level edge also leads to the named columns. These kinds get a doubt about the other columns
+		// instead, from a scan or from doubt.OfStars.
 		if len(w.Lineage.Columns) > 0 && slices.Contains(definedKinds, m.names.kind) {
 			continue
 		}

@@ -111,7 +111,7 @@ func (f *fieldFault) isStranger(outer, path string) bool {
 	return name != "" && !f.gives(name)
 }
 
-// A fieldHit is a data store of the scope that a lead with a fieldFault uses.
+// A fieldHit is a data store of the scope that a lead with a fieldFault or a star uses.
 type fieldHit struct {
 	lead  *Lead
 	store graph.ID

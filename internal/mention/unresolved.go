@@ -19,6 +19,9 @@ const (
 	PositionalTag = "fields-by-position"
 )
 
+// StarTag marks a process whose SELECT * copies unknown columns for which it has no edge. It has no value.
+const StarTag = "star-unexpanded"
+
 // UnknownTablesTag marks a process whose SQL has tables that only a default names, and that a scanned catalog lacks.
 // For a service, it also lists those that the catalog has in several schemas.
 const UnknownTablesTag = "tables-unknown"
