@@ -63,6 +63,7 @@ func (in *Input) surveyReport(ctx context.Context, cache *summaryCache, of func(
 	if err := in.survey(ctx, s, survey, nodes, cache.refresh(ctx, s)); err != nil {
 		return nil, err
 	}
+	survey.HasGaps = len(in.gaps) > 0
 	return of(survey), nil
 }
 

@@ -54,6 +54,9 @@ var (
 
 // A Survey collects what the sources say about one snapshot. It is not safe for concurrent use.
 type Survey struct {
+	// HasGaps is set if a region did not respond. What seems not to be connected may then be in that region.
+	HasGaps bool
+
 	// unruled is the argument of AddBorders.
 	unruled map[string][]string
 
@@ -128,10 +131,13 @@ func (v *Survey) Drift() *report.Report {
 	v.findUnmatched()
 	unchecked := v.findUnlisted()
 	r := v.report(driftKinds)
-	if unchecked > 0 {
+	if unchecked > 0 && !v.HasGaps {
 		r.Notes = append(r.Notes, fmt.Sprintf("No catalog covers %s with a contract.", report.Plural(unchecked, "table")))
 	}
 	r.Summary = []report.Figure{report.Count("Jobs compared", len(v.jobs)), report.Count("Tables in catalogs", len(v.columns)), v.Confirmed()}
+	if v.HasGaps {
+		return r
+	}
 	var all coverage
 	for _, c := range v.servers {
 		all.defined, all.run = all.defined+c.defined, all.run+c.run+c.logged
@@ -162,5 +168,9 @@ func (v *Survey) report(kinds []report.Kind) *report.Report {
 			cmp.Compare(a.Reason, b.Reason), a.Node.Compare(b.Node),
 			slices.CompareFunc(a.Mentions, b.Mentions, graph.ID.Compare))
 	})
-	return &report.Report{Columns: []report.Column{{Key: "fix", Title: "Fix", Type: report.Text}}, Kinds: kinds, Rows: report.List(rows)}
+	r := &report.Report{Columns: []report.Column{{Key: "fix", Title: "Fix", Type: report.Text}}, Kinds: kinds, Rows: report.List(rows)}
+	if v.HasGaps {
+		r.Notes = []string{"A region did not respond, so its catalogs, job definitions and runs were not checked."}
+	}
+	return r
 }

@@ -212,7 +212,7 @@ func (v *Survey) Connections() *report.Report {
 		add(at, server, where+fmt.Sprintf("%s (%d found in the database catalog) and %s (%d with a known "+
 			"definition, %d with recorded runs, %d seen in the query log).",
 			report.Plural(c.tables, "table"), c.listed, report.Plural(c.jobs, "job"), c.defined, c.run, c.logged), "")
-		if split[at] { // its sources may be those of its other name
+		if split[at] || v.HasGaps { // its sources may be those of its other name, or in the missing region
 			continue
 		}
 		if scheme, address, _ := strings.Cut(at.namespace, "://"); c.listed == 0 && slices.Contains(scannable, platform.Scheme) {
