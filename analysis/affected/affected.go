@@ -96,7 +96,7 @@ type Result struct {
 	// gone has the columns that are dropped or renamed, by data store. One without a name is the data store itself.
 	// altered is the same, but also has those that are retyped.
 	gone, altered map[graph.ID][]alteration
-	// unchecked has the uses of retyped columns by tasks whose SQL is unavailable.
+	// unchecked has the uses of what is altered by tasks whose SQL is unavailable.
 	unchecked []link
 }
 

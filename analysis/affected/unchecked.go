@@ -20,7 +20,7 @@ func (s *search) noteUnchecked(root *view.Node, inputs []reader, stored []link) 
 	}
 }
 
-// Unchecked returns the tasks that a new type may break, or whose readers it may break, although the result does not
+// Unchecked returns the tasks that the change may break, or whose readers it may break, although the result does not
 // say so. Their SQL is unknown, incomplete or withheld.
 func (r *Result) Unchecked() (tasks []graph.ID) {
 	if len(r.unchecked) == 0 {

@@ -29,3 +29,16 @@ func TestRetypeThroughWithheldSQL(t *testing.T) {
 		}
 	}
 }
+
+func TestWriterWithWithheldSQL(t *testing.T) {
+	m := newModel(t, tables, "INSERT INTO t (c) SELECT 1 FROM o")
+	job := graph.Name{Kind: graph.ProcessKind, Namespace: "jobs", Name: "1"}
+	m.versions[job.ID()][0].Content.SQL = graph.Withheld
+	for change, want := range map[Change]int{Drop: 1, Rename: 1, Data: 0} {
+		for _, root := range []string{"t", "t#c"} {
+			if got := m.analyze(t.Context(), t, root, Options{Change: change}).Unchecked(); len(got) != want {
+				t.Errorf("%v of %s: %d jobs are unchecked, want %d", change, root, len(got), want)
+			}
+		}
+	}
+}

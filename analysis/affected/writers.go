@@ -65,6 +65,11 @@ func (s *search) writers(ctx context.Context, stores []graph.ID, keywords ...str
 		if code != nil {
 			list = append(list, writer{task: l.to, store: l.from, code: code})
 		}
+
+		// Its lineage comes from SQL, so a missing text has been withheld. A new type only matters to what it reads.
+		if text == "" && s.SQL != nil && s.Change != Retype {
+			s.result.unchecked = append(s.result.unchecked, link{from: l.from, to: l.to, task: l.to})
+		}
 	}
 	return slices.Compact(list), nil
 }

@@ -118,11 +118,11 @@ func New(kind Kind, nodes []graph.ID, format string, args ...any) Doubt {
 func (d *Doubt) setMessage(p phrase.Phrase) { d.Message, d.MessagePhrase = p.String(), p }
 func (d *Doubt) setRemedy(p phrase.Phrase)  { d.Remedy, d.RemedyPhrase = p.String(), p }
 
-// OfUncheckedType returns the doubt for jobs that use a retyped column, and whose SQL is unknown or withheld.
-func OfUncheckedType(jobs []graph.ID) Doubt {
-	d := Of(PartlyUnderstood, jobs, phrase.New("TYPE_UNCHECKED",
-		"the new type may break more than is shown, because the SQL of a job that may use the column is unavailable"))
-	d.setRemedy(phrase.New("CHECK_TYPE",
+// OfUnchecked returns the doubt for jobs that a change may break, and whose SQL is unknown or withheld.
+func OfUnchecked(jobs []graph.ID) Doubt {
+	d := Of(PartlyUnderstood, jobs, phrase.New("JOB_UNCHECKED",
+		"the change may break more than is shown, because the SQL of a job that it reaches is unavailable"))
+	d.setRemedy(phrase.New("CHECK_CODE",
 		"Check the job's code. If an access policy withholds its SQL, ask someone who can see all nodes."))
 	return d
 }

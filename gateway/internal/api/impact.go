@@ -111,7 +111,7 @@ func (q *query) Impact(ctx context.Context, of NodeRef, change affected.Change, 
 			b.own = s.doubtOfAbsence(ctx, v, root)
 		}
 		if jobs := result.Unchecked(); len(jobs) > 0 {
-			b.own = append(b.own, doubt.OfUncheckedType(jobs))
+			b.own = append(b.own, doubt.OfUnchecked(jobs))
 		}
 		m.Doubts, m.Certain, err = s.doubts(ctx, v, b)
 	}
