@@ -207,8 +207,8 @@ func isOnlyNamed(lead *doubt.Lead) bool {
 // failedDatabases returns those of PostgreSQL that a partial scan has not read, or nil if it may lack more. On other
 // platforms, what a database has may use the tables of all others.
 func (s *state) failedDatabases() (names []string) {
-	if !strings.HasPrefix(s.Status.Error, readInPart) || !slices.Equal(s.Platforms, []string{"postgres"}) ||
-		s.Status.ProblemCount > len(s.Status.Problems) {
+	isPartial := strings.HasPrefix(s.Status.Error, readInPart) || strings.HasPrefix(s.Status.Error, formerReadInPart)
+	if !isPartial || !slices.Equal(s.Platforms, []string{"postgres"}) || s.Status.ProblemCount > len(s.Status.Problems) {
 		return nil
 	}
 	for _, p := range s.Status.Problems {

@@ -105,8 +105,8 @@ func (u *pendingUpdate) body(i int) []byte {
 	return u.Items[i].Body
 }
 
-// readInPart begins the error of a source whose listing is partial.
-const readInPart = "the source could only be partly read"
+// readInPart begins the error of a source whose listing is partial. Earlier releases stored formerReadInPart.
+const readInPart, formerReadInPart = "the source could only be partly read", "the source could be read only in part"
 
 // Limits of what is kept for sources.
 const (
