@@ -257,11 +257,11 @@ func (s *Store) Contributions(ctx context.Context, after graph.Key) iter.Seq2[pl
 		return s.remoteContributions(ctx, after)
 	}
 	return func(yield func(plan.Record, error) bool) {
-		start := inSpace(spaceRecord).contribution(after)
-		err := scan(s.db, inSpace(spaceRecord), func(rest, v []byte) (bool, error) {
-			if string(rest) <= string(start[1:]) && after != (graph.Key{}) {
-				return true, ctx.Err()
-			}
+		var from key
+		if after != (graph.Key{}) {
+			from = from.contribution(after).byte(0) // the least key that is greater
+		}
+		err := scanFrom(s.db, inSpace(spaceRecord), from, func(_, v []byte) (bool, error) {
 			r, err := plan.DecodeRecord(v)
 			if err != nil {
 				return false, err

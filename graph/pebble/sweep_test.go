@@ -67,3 +67,28 @@ func columnEnds(t *testing.T, s *Snapshot) map[graph.ID][2]bool {
 	}
 	return ends
 }
+
+func TestContributionsResumeAfterAKey(t *testing.T) {
+	s, r := openWith(t, 8<<20), graphtest.NewRandom(1)
+	for range 80 {
+		graphtest.Feed(t, s, r.Delta())
+	}
+	after := func(k graph.Key) (keys []graph.Key) {
+		for record, err := range s.Contributions(t.Context(), k) {
+			if err != nil {
+				t.Fatal(err)
+			}
+			keys = append(keys, record.Key())
+		}
+		return keys
+	}
+	all := after(graph.Key{})
+	if len(all) < 2 {
+		t.Fatalf("only %d contributions", len(all))
+	}
+	for i, k := range all {
+		if got := after(k); !slices.Equal(got, all[i+1:]) {
+			t.Errorf("after %v: got %v, want %v", k, got, all[i+1:])
+		}
+	}
+}
