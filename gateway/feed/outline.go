@@ -3,10 +3,8 @@ package feed
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"math"
-	"runtime"
 	"slices"
 
 	"golang.org/x/sync/errgroup"
@@ -18,7 +16,6 @@ import (
 	"headwater/graph/snapshot"
 	"headwater/graph/view"
 	"headwater/internal/memory"
-	"headwater/internal/parallel"
 	"headwater/region/cdc"
 )
 
@@ -43,6 +40,10 @@ type outline struct {
 
 	// sent has the nodes that regions have sent, and read the others.
 	sent, read snapshot.Builder
+	// references has the names that each region uses for another region's data stores. Most turn up in aliases, which
+	// has those of the nodes in read, and need no lookup of their own.
+	references map[string][]graph.ID
+	aliases    nameTable
 	// stores are the data stores in read. Their other names are in scan.targets.
 	stores []graph.ID
 	ledger *ledger
@@ -52,7 +53,7 @@ type outline struct {
 }
 
 func (f *Feed) newOutline(g *Graph, scope Scope) *outline {
-	o := &outline{scope: scope, ledger: newLedger(), maxScanned: math.MaxInt64}
+	o := &outline{scope: scope, ledger: newLedger(), references: map[string][]graph.ID{}, maxScanned: math.MaxInt64}
 	if scope == TableLineage {
 		o.maxScanned = maxTableLineage()
 	}
@@ -82,7 +83,7 @@ func (o *outline) names(ctx context.Context, _ *scan, region string, names []gra
 		o.ledger.names.number(keyOf(names[i]))
 	}
 	if o.changes == nil {
-		return o.readNames(ctx, region, names)
+		return o.readNames(ctx, region, o.deferReferences(region, names))
 	}
 	for _, name := range names {
 		if o.changes.nodes.Find(name) == snapshot.None {
@@ -92,30 +93,62 @@ func (o *outline) names(ctx context.Context, _ *scan, region string, names []gra
 	return nil
 }
 
+// deferReferences moves the names that the catalog maps to others into o.references, and returns the rest.
+func (o *outline) deferReferences(region string, names []graph.ID) (rest []graph.ID) {
+	if o.scan.index == nil {
+		return names
+	}
+	for _, name := range names {
+		if o.scan.index.Node(name) == name {
+			rest = append(rest, name)
+		} else {
+			o.references[region] = append(o.references[region], name)
+		}
+	}
+	return rest
+}
+
+// readReferences reads the deferred names that no node has listed. Call it after the scan.
+func (o *outline) readReferences(ctx context.Context) error {
+	isKnown := func(name graph.ID) bool {
+		return o.aliases.has(keyOf(name)) && o.scan.table(o.scan.index.Node(name)) == nil
+	}
+	for region, names := range o.references {
+		o.references[region] = slices.DeleteFunc(names, isKnown)
+	}
+	return o.readByRegion(ctx, o.references, func(region string) bool { return o.scan.gaps[region] })
+}
+
 // readChanged reads the pending names of the changes. Their nodes may have absorbed others, which are then read too.
 func (o *outline) readChanged(ctx context.Context) error {
 	for len(o.changes.pending) > 0 && len(o.gaps) == 0 {
 		pending := o.changes.pending
 		o.changes.pending = map[string][]graph.ID{}
-		var reading errgroup.Group
-		for region, names := range pending {
-			reading.Go(func() (err error) {
-				defer recoverInto(&err)
-				o.scan.mu.Lock()
-				defer o.scan.mu.Unlock()
-				for chunk := range slices.Chunk(graph.SortedSet(names), lookupChunk) {
-					if err := o.readNames(ctx, region, chunk); err != nil || len(o.gaps) > 0 {
-						return err
-					}
-				}
-				return nil
-			})
-		}
-		if err := reading.Wait(); err != nil {
+		if err := o.readByRegion(ctx, pending, func(string) bool { return len(o.gaps) > 0 }); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// readByRegion reads names of several regions concurrently. It skips the rest of a region once giveUp returns true.
+func (o *outline) readByRegion(ctx context.Context, all map[string][]graph.ID, giveUp func(region string) bool) error {
+	var reading errgroup.Group
+	for region, names := range all {
+		reading.Go(func() (err error) {
+			defer recoverInto(&err)
+			o.scan.mu.Lock()
+			defer o.scan.mu.Unlock()
+			for chunk := range slices.Chunk(graph.SortedSet(names), lookupChunk) {
+				if err != nil || giveUp(region) {
+					break
+				}
+				err = o.readNames(ctx, region, chunk)
+			}
+			return err
+		})
+	}
+	return reading.Wait()
 }
 
 // readNames adds the nodes that some names of a region resolve to. The region is "" if it is not known.
@@ -127,88 +160,6 @@ func (o *outline) readNames(ctx context.Context, region string, names []graph.ID
 		return o.readOwn(ctx, names)
 	}
 	return o.scan.addNodes(ctx, region, o.request(ctx, region, names))
-}
-
-// readOwn reads nodes from a region on its own.
-func (o *outline) readOwn(ctx context.Context, names []graph.ID) (err error) {
-	if len(o.scan.what.Layers) == 0 {
-		return o.readOwnNames(ctx, names)
-	}
-	v, err := o.scan.graph.Reader.View(ctx, view.At{})
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, v.Close()) }()
-
-	// A data store without a schema has the columns that its lineage names, which take longer to read.
-	for ids, want := names, view.WantUncached; len(ids) > 0; want |= view.WantColumns {
-		var again []graph.ID
-		needsSchema := o.scope == WholeGraph && want&view.WantColumns == 0
-		gaps, err := v.Nodes(ctx, ids, want, func(n view.Node) error {
-			if needsSchema && n.ID.Kind() == graph.DataStoreKind && len(n.Facts.Columns) == 0 {
-				again = append(again, n.ID)
-			} else {
-				o.add(&n)
-			}
-			return nil
-		})
-		if err = errors.Join(err, o.addGaps(gaps)); err != nil {
-			return err
-		}
-		ids = again
-	}
-	for _, name := range names {
-		node, err := v.Resolve(ctx, name)
-		if err != nil {
-			return err
-		}
-		if node != name {
-			o.scan.targets[name] = node
-		}
-	}
-	return o.read.Err()
-}
-
-// readOwnNames is readOwn for the scopes without flows. It uses several cores, since a user is waiting for the names.
-func (o *outline) readOwnNames(ctx context.Context, names []graph.ID) error {
-	const minPart = 125 // shorter parts would spend their time on seeks
-	type result struct {
-		nodes []view.Node
-		gaps  []view.Gap
-		err   error
-	}
-	parts := slices.Collect(slices.Chunk(names, max(minPart, len(names)/runtime.GOMAXPROCS(0)+1)))
-	results := make([]result, len(parts))
-	parallel.For(len(parts), func(i int) {
-		r := &results[i]
-		v, err := o.scan.graph.Reader.View(ctx, view.At{})
-		if r.err = err; err != nil {
-			return
-		}
-		defer func() { r.err = errors.Join(r.err, v.Close()) }()
-		r.nodes = make([]view.Node, 0, len(parts[i]))
-		r.gaps, r.err = v.Nodes(ctx, parts[i], view.WantUncached|view.WantBrief, func(n view.Node) error {
-			r.nodes = append(r.nodes, n)
-			return nil
-		})
-	})
-
-	for _, r := range results {
-		if err := errors.Join(r.err, o.addGaps(r.gaps)); err != nil {
-			return err
-		}
-		for i := range r.nodes {
-			o.add(&r.nodes[i])
-		}
-	}
-	return o.read.Err()
-}
-
-func (o *outline) addGaps(gaps []view.Gap) (err error) {
-	for _, gap := range gaps {
-		err = errors.Join(err, o.scan.addGap(gap.Region, gap.Reason))
-	}
-	return err
 }
 
 func (o *outline) nodes(nodes []*view.Node) error {
@@ -228,6 +179,7 @@ func (o *outline) add(n *view.Node) {
 	for _, alias := range n.Aliases {
 		id := alias.ID()
 		o.supersede(id)
+		o.aliases.number(keyOf(id))
 		if hasColumns {
 			o.scan.targets[id] = n.ID
 		}

@@ -108,6 +108,9 @@ func (k *keeper) rebuild(ctx context.Context, g *Graph) (*snapshot.Snapshot, err
 	if err := o.scan.run(ctx); err != nil {
 		return nil, err
 	}
+	if err := o.readReferences(ctx); err != nil {
+		return nil, err
+	}
 	nodes, err := o.finish(ctx)
 	if err != nil {
 		return nil, err

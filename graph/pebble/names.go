@@ -47,7 +47,7 @@ func (r *rows) Names(ctx context.Context, ids []graph.ID, emit func(graph.ID, gr
 	var remote []graph.ID
 	for _, id := range ids {
 		// A look-up by name tries each kind of node in each region, so most of its IDs do not exist.
-		if r.remote == nil && !id.IsColumn() && r.store.exists.lacksName(id, r.mark) {
+		if r.remote == nil && !id.IsColumn() && r.lacksName(id) {
 			continue
 		}
 		r.store.reads.Add(1)

@@ -183,7 +183,7 @@ func (r *rows) Facts(ctx context.Context, names []graph.ID, emit func(graph.ID, 
 		return r.remote.Facts(ctx, names, emit)
 	}
 	for _, name := range names {
-		if r.store.exists.lacksName(name, r.mark) {
+		if r.lacksName(name) {
 			continue
 		}
 		prefix := inSpace(spaceFacts).id(name)

@@ -6,6 +6,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 
+	"headwater/graph"
 	"headwater/graph/view"
 )
 
@@ -82,4 +83,9 @@ func (r *rows) get(k key) (value []byte, err error) {
 		return false, err
 	})
 	return value, err
+}
+
+// lacksName reports whether a name is known not to be stored. A sweep does not check, since nearly all its names are.
+func (r *rows) lacksName(id graph.ID) bool {
+	return r.cursors == nil && r.store.exists.lacksName(id, r.mark)
 }
