@@ -58,14 +58,18 @@ func (r *Report) Select(q Query) (Page, error) {
 	var p Page
 	var selected []int32
 	keyed, _ := rows.(noderows.Rows)
+	var s Subject
+	var finding, ok bool
 	for i := range rows.Len() {
-		var s Subject
+		previous := s.Kind
 		if keyed != nil && q.Namespace == "" && q.Owner == "" {
 			_, s.Kind = keyed.Key(i)
 		} else {
 			s = rows.Subject(i)
 		}
-		finding, ok := isFinding[s.Kind]
+		if i == 0 || s.Kind != previous { // rows of one kind mostly follow each other
+			finding, ok = isFinding[s.Kind]
+		}
 		if !ok || q.Namespace != "" && s.Namespace != q.Namespace || q.Tag != "" && rows.Cell(i, tagColumn).Text != q.Tag ||
 			q.Owner != "" && !slices.ContainsFunc(s.Owners, func(o string) bool { return strings.EqualFold(o, q.Owner) }) {
 			continue
