@@ -24,7 +24,8 @@ func (r watchedRegion) Scan(from, to string, f func(string, []byte) bool) {
 
 func (r watchedRegion) sums(t *testing.T, ids []graph.ID, from, now time.Time) []runs.Spent {
 	t.Helper()
-	a, err := r.Answer(t.Context(), r, Question{Topic: Spending, IDs: ids, From: from, Through: now.Add(time.Hour)}, now)
+	q := Question{Topic: Spending, IDs: ids, From: from, Through: now.Add(time.Hour)}
+	a, err := r.Answer(t.Context(), r, q, now)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -64,7 +64,8 @@ func (o *outline) readOwnNames(ctx context.Context, names []graph.ID) error {
 	parallel.For(len(parts), func(i int) {
 		r := &results[i]
 		v, err := o.scan.graph.Reader.View(ctx, view.At{})
-		if r.err = err; err != nil {
+		if err != nil {
+			r.err = err
 			return
 		}
 		defer func() { r.err = errors.Join(r.err, v.Close()) }()

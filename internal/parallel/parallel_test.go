@@ -19,7 +19,8 @@ func TestEachIterationRunsOnce(t *testing.T) {
 
 func TestTheCallerCanRecoverAPanic(t *testing.T) {
 	defer func() {
-		if got := fmt.Sprint(recover()); !strings.Contains(got, "broken") || !strings.Contains(got, "parallel_test.go") {
+		got := fmt.Sprint(recover())
+		if !strings.Contains(got, "broken") || !strings.Contains(got, "parallel_test.go") {
 			t.Errorf("recovered %q, want the message and its stack", got)
 		}
 	}()
