@@ -33,6 +33,9 @@ const ViewSuffix = " (view)"
 // RuleOrigin is that of the aliases that naming rules give. They say nothing about whether a table exists.
 const RuleOrigin = "rule"
 
+// AliasOrigin is like RuleOrigin for the aliases that editors set on a single server.
+const AliasOrigin = "catalog"
+
 // SharedOrigin is that of the drops and writes of a data store that a region has learned from another one.
 const SharedOrigin = "region"
 

@@ -12,7 +12,7 @@ import (
 )
 
 // OriginCatalog has the aliases that editors set at a server that runs alone.
-const OriginCatalog = "catalog"
+const OriginCatalog = graph.AliasOrigin
 
 // SetAlias makes one name resolve to another, or takes that back if to is zero. It returns once that is applied.
 func (n *Node) SetAlias(ctx context.Context, from, to graph.Name) error {

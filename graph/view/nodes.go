@@ -294,11 +294,20 @@ func (v *rowView) loadFacts(ctx context.Context, engine RowReader, base graph.ID
 
 // mentioned reports whether any contribution mentions one of names, now or in its history.
 func (v *rowView) mentioned(ctx context.Context, engine RowReader, names []graph.ID) (bool, error) {
+	// A name that only a naming rule or an alias has introduced exists as long as it is linked to another name.
+	counts := func(k graph.Key) bool {
+		return len(names) > 1 || k.Origin != graph.RuleOrigin && k.Origin != graph.AliasOrigin
+	}
 	if v.at != plan.Forever {
 		lists, err := v.contributorLists(ctx, names)
-		return slices.ContainsFunc(lists, func(l []graph.Key) bool { return len(l) > 0 }), err
+		return slices.ContainsFunc(lists, func(l []graph.Key) bool { return slices.ContainsFunc(l, counts) }), err
 	}
-	err := engine.Contributors(ctx, names, func(graph.ID, graph.Key) error { return errEnough })
+	err := engine.Contributors(ctx, names, func(_ graph.ID, k graph.Key) error {
+		if counts(k) {
+			return errEnough
+		}
+		return nil
+	})
 	if errors.Is(err, errEnough) {
 		return true, nil
 	}
