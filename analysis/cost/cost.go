@@ -52,11 +52,21 @@ type Model struct {
 	total       Amount
 	// tasks counts the processes that move data or have a cost, and costed the latter.
 	tasks, costed int
+	// ended counts the deleted processes with a cost, and endedCost sums that up. They feed nothing, so nothing shares it.
+	ended     int
+	endedCost Amount
 }
 
 // NewModel returns the model of a snapshot. It takes ownership of spent, which has an element for each node.
 func NewModel(s *snapshot.Snapshot, spent []Amount) *Model {
 	m := &Model{graph: s, spent: spent}
+	for n := range snapshot.Node(len(spent)) {
+		if spent[n] != (Amount{}) && s.Deleted(n) {
+			m.ended++
+			m.endedCost.add(spent[n])
+			spent[n] = Amount{}
+		}
+	}
 	for n := range s.Processes() {
 		// Such a process is mostly the parent of others, such as a DAG, and takes its time by waiting for them.
 		isolated := len(s.Reads(n))+len(s.Writes(n))+len(s.Before(n))+len(s.After(n)) == 0

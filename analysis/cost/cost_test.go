@@ -275,3 +275,17 @@ func TestALogOfCallsDoesNotNeedWhatTheCallsRead(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+func TestEndedJobsAreShownApart(t *testing.T) {
+	var g snapshottest.Graph
+	g.Task("new", "raw", "a")
+	g.Process("old").Deleted = 1
+	r, err := newModel(&g, map[string]Amount{"old": {50, 0}, "new": {40, 0}}).Report(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	total, ended := r.Summary[0].Value.Number, r.Summary[len(r.Summary)-1].Value.Number
+	if total != 40 || ended != 50 || !strings.Contains(fmt.Sprint(r.Notes), "leave out 1 job") {
+		t.Errorf("summary %v, notes %q", r.Summary, r.Notes)
+	}
+}

@@ -68,6 +68,11 @@ func (m *Model) report(ctx context.Context, budget int) (*report.Report, error) 
 		r.Doubts = []doubt.Doubt{doubt.Of(doubt.NoRuns, nil, phrase.New("NO_COSTS",
 			"{0} of {1} tasks have not reported a cost or a run duration", m.tasks-m.costed, m.tasks))}
 	}
+	if m.ended > 0 {
+		r.Summary = append(r.Summary, m.figures("Ended jobs'", m.endedCost)...)
+		r.Notes = append(r.Notes, fmt.Sprintf("The rows and the total leave out %s that ran in this period before "+
+			"being renamed, replaced or deleted.", report.Plural(m.ended, "job")))
+	}
 	if estimated {
 		r.Notes = append(r.Notes, "Chain costs are exact for the rows with the largest shares. The others are estimates with a standard error of 13%.")
 	}

@@ -30,7 +30,11 @@ var costReport = Definition{
 		if err != nil {
 			return nil, err
 		}
-		return m.Report(ctx)
+		r, err := m.Report(ctx)
+		if err == nil && len(in.gaps) > 0 { // the runs that seem to be missing may be in that region
+			r.Doubts = slices.DeleteFunc(r.Doubts, func(d doubt.Doubt) bool { return d.Kind == doubt.NoRuns })
+		}
+		return r, err
 	},
 }
 
@@ -129,7 +133,13 @@ func (in *Input) costs(ctx context.Context) (*cost.Model, error) {
 		return last.model, nil
 	}
 	spent := make([]cost.Amount, s.Len())
-	err = in.spending(ctx, s, slices.Collect(s.Processes()), func(n snapshot.Node, sum runs.Spent) {
+	var jobs []snapshot.Node // with those that have ended
+	for n := range snapshot.Node(s.Len()) {
+		if s.IsProcess(n) {
+			jobs = append(jobs, n)
+		}
+	}
+	err = in.spending(ctx, s, jobs, func(n snapshot.Node, sum runs.Spent) {
 		// The names of a job report the same runs, so their times do not add up. Each statement has a cost of its own.
 		spent[n] = cost.Amount{cost.Reported: spent[n][cost.Reported] + sum.Cost, cost.RunTime: max(spent[n][cost.RunTime], sum.Seconds)}
 	})
