@@ -72,7 +72,8 @@ func (m *qualityMeasurement) understood(ctx context.Context) []report.Figure {
 			fills := func(job snapshot.Node) bool {
 				return s.Kind(job) != "SERVICE" && (len(s.Writes(job)) == 1 || s.Kind(n) == "FILE")
 			}
-			if (sourced || slices.ContainsFunc(s.Writers(n), fills)) && !yield(doubt.Written{ID: s.ID(n), Name: s.Name(n).Name, Sourced: sourced}) {
+			if (sourced || slices.ContainsFunc(s.Writers(n), fills)) &&
+				!yield(doubt.Written{ID: s.ID(n), Name: s.Name(n).Name, Aliases: s.Aliases(n), Sourced: sourced}) {
 				return
 			}
 		}

@@ -13,6 +13,8 @@ import (
 type Written struct {
 	ID   graph.ID
 	Name string
+	// Aliases are its other names, by which the leads of other regions refer to it.
+	Aliases []graph.Name
 	// Sourced is set if it has a source.
 	Sourced bool
 }
@@ -47,7 +49,7 @@ func (k *Knowledge) Tally(tables iter.Seq[Written]) (t Tally) {
 		if namesakes, isMentioned := known[table.Name]; isMentioned {
 			known[table.Name] = append(namesakes, table)
 		}
-		doubted, split := f.judge(w.ID, table)
+		doubted, split := f.judge(&w, table)
 		if t.Written++; split {
 			t.Split++
 		} else if w.Sourced && !doubted && !strings.ContainsAny(w.Name, "{}") {
@@ -86,14 +88,21 @@ func (k *Knowledge) Tally(tables iter.Seq[Written]) (t Tally) {
 }
 
 // judge reports whether something that was not understood may write a table, and whether that has a twin.
-func (f *finder) judge(id graph.ID, table mention.Table) (doubted, split bool) {
+func (f *finder) judge(w *Written, table mention.Table) (doubted, split bool) {
 	counts := func(l *Lead) bool {
 		return l.Kind != GuessedName && l.Qualifier == nil && !f.isAboutColumns(l) && !f.isReplaced(l)
 	}
+	ids := []graph.ID{w.ID}
+	for _, alias := range w.Aliases {
+		ids = append(ids, alias.ID())
+	}
 	for _, p := range f.parts {
-		for _, l := range p.byNode[id] {
-			split = split || l.Kind == Twin
-			doubted = doubted || slices.Contains(l.Writes, id) && counts(l)
+		for _, id := range ids {
+			for _, l := range p.byNode[id] {
+				isMerged := slices.Contains(ids, l.Twins[0]) && slices.Contains(ids, l.Twins[1])
+				split = split || l.Kind == Twin && !isMerged
+				doubted = doubted || slices.Contains(l.Writes, id) && counts(l)
+			}
 		}
 		for _, m := range p.byName[table.Name] {
 			doubted = doubted || m.Sure && m.Use&mention.Writes != 0 && m.Matches(table) && counts(m.lead)
