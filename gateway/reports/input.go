@@ -123,6 +123,14 @@ func (in *Input) Snapshot(ctx context.Context) (*snapshot.Snapshot, error) {
 	}
 	in.scanned = last
 	in.AddGaps(last.Gaps)
+
+	// The mark of a region that has fallen silent stays the same, whatever has changed there.
+	for region := range marks {
+		silent := []view.Gap{{Region: region, Reason: "does not respond, so its last known lineage is used"}}
+		if !last.Time.Equal(began) && in.AnyBack != nil && !in.AnyBack(silent) {
+			in.AddGaps(silent)
+		}
+	}
 	return last.Snapshot, nil
 }
 

@@ -24,3 +24,24 @@ func TestARegionThatIsDownIsNoMissingConnection(t *testing.T) {
 		})
 	}
 }
+
+func TestAnUnchangedSnapshotShowsThatARegionIsDown(t *testing.T) {
+	t.Parallel()
+	g, p := newGateway(t), newPlatform("db")
+	eu := g.addRegion("eu")
+	eu.send(batch(p.sqlTask("copy", "insert into app.b (id) select id from app.a")))
+	g.settle()
+	expect := func(want string) {
+		t.Helper()
+		until(t, func() string {
+			got := fmt.Sprint(ask[any](t, g.url, `{ report(name: "layers") { gaps { region } } }`))
+			if !strings.Contains(got, want) {
+				return got
+			}
+			return ""
+		})
+	}
+	expect("gaps:[]")
+	eu.stop()
+	expect("region:eu")
+}
