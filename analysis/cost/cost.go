@@ -43,6 +43,9 @@ func (a Amount) partOf(total Amount) (part float64) {
 
 // A Model is a snapshot with the costs of its tasks.
 type Model struct {
+	// HasGaps is set if a region did not respond. The runs that seem to be missing may then be in that region.
+	HasGaps bool
+
 	graph *snapshot.Snapshot
 	dag   *dag.DAG
 	// spent has the cost of each process, by node.

@@ -289,3 +289,19 @@ func TestEndedJobsAreShownApart(t *testing.T) {
 		t.Errorf("summary %v, notes %q", r.Summary, r.Notes)
 	}
 }
+
+func TestEndedCostWhileARegionIsDown(t *testing.T) {
+	var g snapshottest.Graph
+	g.Task("new", "raw", "a")
+	g.Process("old").Deleted = 1
+	m := newModel(&g, map[string]Amount{"old": {50, 0}})
+	m.HasGaps = true
+	r, err := m.Report(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	ended := r.Summary[len(r.Summary)-1].Value
+	if !ended.Known || ended.Number != 50 || r.Doubts != nil || strings.Contains(fmt.Sprint(r.Notes), "reported") {
+		t.Errorf("summary %v, notes %q, doubts %v", r.Summary, r.Notes, r.Doubts)
+	}
+}

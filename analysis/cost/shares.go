@@ -64,12 +64,15 @@ func (m *Model) report(ctx context.Context, budget int) (*report.Report, error) 
 		Summary: append(m.figures("Total", m.total), report.Count("Tasks with a cost", m.costed)),
 		Notes:   m.notes(),
 	}
-	if m.costed < m.tasks {
+	if m.costed < m.tasks && !m.HasGaps {
 		r.Doubts = []doubt.Doubt{doubt.Of(doubt.NoRuns, nil, phrase.New("NO_COSTS",
 			"{0} of {1} tasks have not reported a cost or a run duration", m.tasks-m.costed, m.tasks))}
 	}
 	if m.ended > 0 {
 		r.Summary = append(r.Summary, m.figures("Ended jobs'", m.endedCost)...)
+		if m.endedCost[RunTime] > 0 && m.ended > 1 { // ended jobs have no lineage that could tell parents apart
+			r.Summary[len(r.Summary)-1].Value.Estimated = true
+		}
 		r.Notes = append(r.Notes, fmt.Sprintf("The rows and the total leave out %s that ran in this period before "+
 			"being renamed, replaced or deleted.", report.Plural(m.ended, "job")))
 	}
@@ -95,10 +98,11 @@ func (m *Model) cell(a Amount, measure int) report.Cell {
 
 func round(x float64) float64 { return math.Round(x*1e6) / 1e6 }
 
-// figures returns a figure for each measure that some task has.
+// figures returns a figure for each measure that the amount or some task has.
 func (m *Model) figures(label string, a Amount) (figures []report.Figure) {
 	for measure, c := range columnsOf("", label) {
-		if cell := m.cell(a, measure); cell.Known {
+		if cell := m.cell(a, measure); cell.Known || cell.Number > 0 {
+			cell.Known = true
 			figures = append(figures, report.Figure{Label: c.Title, Type: c.Type, Value: cell})
 		}
 	}
@@ -107,7 +111,9 @@ func (m *Model) figures(label string, a Amount) (figures []report.Figure) {
 
 func (m *Model) notes() (notes []string) {
 	switch {
-	case m.costed == 0:
+	case m.HasGaps:
+		notes = append(notes, "A region did not respond, so the cost of its runs is missing.")
+	case m.costed == 0 && m.ended == 0:
 		notes = append(notes, "Costs are unknown: no run in this period reported a cost or a duration.")
 	case m.costed < m.tasks:
 		notes = append(notes, fmt.Sprintf("No cost is known for %d of %d tasks because they reported no cost or run duration in this period.",

@@ -30,11 +30,7 @@ var costReport = Definition{
 		if err != nil {
 			return nil, err
 		}
-		r, err := m.Report(ctx)
-		if err == nil && len(in.gaps) > 0 { // the runs that seem to be missing may be in that region
-			r.Doubts = slices.DeleteFunc(r.Doubts, func(d doubt.Doubt) bool { return d.Kind == doubt.NoRuns })
-		}
-		return r, err
+		return m.Report(ctx)
 	},
 }
 
@@ -147,7 +143,7 @@ func (in *Input) costs(ctx context.Context) (*cost.Model, error) {
 		return nil, err
 	}
 	m := cost.NewModel(s, spent)
-	if len(in.gaps) == 0 {
+	if m.HasGaps = len(in.gaps) > 0; !m.HasGaps {
 		*last = summedCosts{m, from, began, timingSince(began)}
 	}
 	return m, nil
