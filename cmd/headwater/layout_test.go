@@ -135,7 +135,7 @@ var layout = map[string][]string{
 	"analysis/cost":          {"internal/keysort", "internal/phrase", "analysis/dag", "analysis/report", "graph/snapshot", "internal/doubt"},
 	"analysis/layers":        {"internal/keysort", "analysis/dag", "analysis/report", "graph", "graph/snapshot", "ingest/sql", "internal/wildcard"},
 	"gateway/reports":        {"internal/keysort", "internal/noderows", "internal/touched", "gateway/border", "gateway/internal/derived", "internal/phrase", "internal/jobstate", "gateway/feed", "internal/cachefile", "gateway/internal/drift", "gateway/core", "analysis/quality", "graph/plan", "ingest/runs", "ingest/task", "region", "region/cdc", "analysis/tags", "gateway/tagging", "analysis/cost", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/script", "gateway/catalog", "graph", "graph/snapshot", "graph/view", "ingest/application", "ingest/derive", "ingest/usage", "internal/doubt"},
-	"gateway/internal/drift": {"analysis/report", "graph", "graph/plan", "graph/snapshot", "ingest/naming", "internal/columntype", "internal/sqlshape"},
+	"gateway/internal/drift": {"analysis/script", "ingest/sql", "analysis/report", "graph", "graph/plan", "graph/snapshot", "ingest/naming", "internal/columntype", "internal/sqlshape"},
 	// The budget for caches, which any package may import.
 	"internal/memory": {},
 	// Patterns with *.

@@ -36,7 +36,7 @@ var (
 	driftKinds = []report.Kind{
 		{Name: brokenContract, Finding: true, Description: "The table does not match its data contract."},
 		{Name: missingColumn, Finding: true, Description: "The job reads a column that does not exist in the database."},
-		{Name: missingTable, Finding: true, Description: "The job reads a table that does not exist in the database."},
+		{Name: missingTable, Finding: true, Description: "The job reads or writes a table that does not exist in the database."},
 		{Name: notDeployed, Finding: true, Description: "The job's definition differs from what has run, or from the view in the database."},
 		{Name: otherSchema, Finding: true, Description: "The table's columns differ from its definition."},
 		{Name: otherLineage, Finding: true, Description: "The lineage that the engine reported differs from the lineage parsed from the SQL."},
@@ -88,7 +88,7 @@ type place struct{ region, namespace string }
 func placeOf(n graph.Name) place { return place{n.Region, n.Namespace} }
 
 // A coverage counts what is known of one server.
-type coverage struct{ tables, listed, jobs, defined, run, logged int }
+type coverage struct{ tables, listed, jobs, defined, inRepository, run, logged int }
 
 // A sources is a set of authorities.
 type sources uint8
@@ -140,14 +140,14 @@ func (v *Survey) Drift() *report.Report {
 	}
 	var all coverage
 	for _, c := range v.servers {
-		all.defined, all.run = all.defined+c.defined, all.run+c.run+c.logged
+		all.inRepository, all.run = all.inRepository+c.inRepository, all.run+c.run+c.logged
 	}
 	for _, lack := range []struct {
 		count int
 		note  string
 	}{
 		{len(v.columns), "No database catalog is connected, so columns and contracts were not checked."},
-		{all.defined, "No job definitions are connected, so the check for undefined jobs was skipped."},
+		{all.inRepository, "No repository or scheduler defines any jobs, so the check for undefined jobs was skipped."},
 		{all.run, "No run events or query logs are connected, so Headwater cannot tell which jobs have run."},
 	} {
 		if lack.count == 0 {

@@ -49,6 +49,11 @@ func accountsOf(versions []plan.Version) (accounts []account) {
 	return accounts
 }
 
+// isRoutine reports whether an account is a procedure, trigger or the like from the catalog of its own database.
+func (a *account) isRoutine() bool {
+	return a.authority == graph.ByDefinition && a.Content.Database.Namespace == a.Record.Subject.Namespace
+}
+
 // eachSource calls f for each source of each output. column is empty for a source of the whole output.
 func (a *account) eachSource(v *summarizer, f func(to snapshot.Node, column string, from snapshot.Node, in *graph.Source)) {
 	for _, c := range a.contents {
@@ -82,6 +87,7 @@ func (v *summarizer) summarizeJob(process snapshot.Node, versions []plan.Version
 	for i := range accounts {
 		a := &accounts[i]
 		j.sources |= only(a.authority)
+		v.summary.inRepository = v.summary.inRepository || a.authority == graph.ByDefinition && !a.isRoutine()
 		j.recurs = j.recurs || a.authority != graph.ByObservation || len(a.Record.Runs) > 1 || len(accounts) > 1
 		if a.authority == graph.ByDefinition && a.Record.LastRun() != nil { // dbt's results
 			j.sources |= only(graph.ByRun)
@@ -107,6 +113,7 @@ func (v *summarizer) summarizeJob(process snapshot.Node, versions []plan.Version
 	switch best := accounts[0].authority; {
 	case best == graph.ByDefinition:
 		v.checkReads(accounts[:1])
+		v.checkWrites(&accounts[0])
 	case best != graph.ByState && j.recurs && s.Kind(process) != "SERVICE": // traces do not report each use
 		v.checkReads(accounts)
 	}
@@ -137,6 +144,9 @@ func (v *Survey) applyJob(process snapshot.Node, summary *Summary) {
 	c.jobs++
 	if j.sources.has(graph.ByDefinition) {
 		c.defined++
+	}
+	if summary.inRepository {
+		c.inRepository++
 	}
 	if j.sources.has(graph.ByRun) {
 		c.run++
@@ -269,7 +279,7 @@ func (v *Survey) findUnmatched() {
 			v.add(process, neverRun, "", func(e *report.Explanation) string {
 				return fmt.Sprintf("The job is defined to write %s, but no run or query log confirms this.", writes(e))
 			})
-		case j.sources.has(graph.ByDefinition) || c.defined == 0:
+		case j.sources.has(graph.ByDefinition) || c.inRepository == 0:
 		case s.Kind(process) == "DBT" && models[tableName(s, j.output)]: // a developer's build
 		default:
 			v.add(process, undefined, "", func(e *report.Explanation) string {

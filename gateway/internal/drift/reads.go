@@ -2,9 +2,10 @@ package drift
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"headwater/analysis/report"
 	"headwater/graph"
@@ -58,8 +59,15 @@ func (v *Survey) lists(table snapshot.Node, path string) bool {
 
 // mayName reports whether a run may have read a column by name, rather than with SELECT *.
 func (a *account) mayName(column string) bool {
-	text := a.Content.SQL
-	return text == "" || regexp.MustCompile(`(?i)(^|\W)`+regexp.QuoteMeta(column)+`(\W|$)`).MatchString(text)
+	isPartOfName := func(r rune) bool { return r == '_' || unicode.IsLetter(r) || unicode.IsDigit(r) }
+	parts := strings.Split(strings.ToLower(a.Content.SQL), column)
+	for i := 1; i < len(parts); i++ {
+		before, _ := utf8.DecodeLastRuneInString(parts[i-1])
+		if after, _ := utf8.DecodeRuneInString(parts[i]); !isPartOfName(before) && !isPartOfName(after) {
+			return true
+		}
+	}
+	return a.Content.SQL == ""
 }
 
 // changedSinceRun reports whether an edge is active, and the database catalog's entry for its input has changed since

@@ -25,6 +25,8 @@ type Summary struct {
 	flows, confirmed int32
 	sources          sources
 	recurs           bool
+	// inRepository is set if a repository or scheduler defines the job, rather than only its database.
+	inRepository bool
 	// usesListedAt is set if the checks have compared the time of a run with that of a catalog entry.
 	usesListedAt bool
 	// details is nil for most jobs.
@@ -193,7 +195,7 @@ func (v *Survey) nodeStamp(n snapshot.Node) uint64 {
 func (v *Survey) tableStamp(table snapshot.Node) uint64 {
 	if v.tableStamps[table] == 0 {
 		h := hash(hash(v.nodeStamp(table), v.snapshot.ID(table)), v.isMissing(table))
-		h = hash(h, v.listedAt[table] != 0)
+		h = hash(hash(h, v.listedAt[table] != 0), v.lacksTarget(table))
 		for _, column := range v.columns[table] {
 			h = hash(h, column)
 		}

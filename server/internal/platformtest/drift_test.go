@@ -57,3 +57,37 @@ func TestDriftOfJobsWithoutADefinition(t *testing.T) {
 	dropped["reporter"], dropped["deleted"] = "catalog", true
 	check("missing-column INSERT, missing-table ids", object{"dataStore": dropped})
 }
+
+func TestDriftOfADatabaseAlone(t *testing.T) {
+	t.Parallel()
+	s, p := newSite(t), newPlatform("db")
+	stored := func(id, kind, sql string) object {
+		message := p.sqlTask(id, sql)
+		message["task"].(object)["namespace"], message["task"].(object)["type"] = p.namespace, kind
+		return message
+	}
+	check := func(want string, messages ...any) {
+		t.Helper()
+		s.send(batch(messages...))
+		s.settle()
+		var got []string
+		for _, row := range findings(t, s.url, "drift") {
+			got = append(got, strings.Split(row, ":")[0])
+		}
+		if strings.Join(got, ", ") != want {
+			t.Errorf("got %q, want %s", got, want)
+		}
+	}
+	listed := func(name string) object { return p.described(name, "catalog", "text", "ann", []string{"id"}) }
+	check("missing-table lost", listed("app.a"), listed("app.b"), listed("app.v"),
+		stored("v (view)", "view", "create view app.v as select id from app.a"),
+		stored("copy", "procedure", "insert into app.b (id) select id from app.a"),
+		stored("lost", "procedure", "insert into app.c (id) select id from app.a"),
+		stored("build", "procedure", "create table app.d (id int); insert into app.d select id from app.a"),
+		stored("far", "procedure", "insert into other.e (id) select id from app.a"))
+
+	dropped := p.table("app.b")
+	dropped["reporter"], dropped["deleted"] = "catalog", true
+	check("missing-table copy", listed("app.c"), object{"dataStore": dropped})
+	check("missing-table copy, undefined v (view)", p.sqlTask("new", "insert into app.f (id) select id from app.a"))
+}

@@ -1,0 +1,60 @@
+package drift
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"headwater/analysis/report"
+	"headwater/analysis/script"
+	"headwater/graph/snapshot"
+	"headwater/ingest/sql"
+)
+
+// checkWrites adds the tables that the SQL of a definition fills without creating them, and that the database lacks.
+func (v *summarizer) checkWrites(a *account) {
+	var tables []snapshot.Node
+	for _, c := range a.contents[1:] { // those derived from SQL
+		for i := range c.Writes {
+			to := v.find(c.Writes[i].Name)
+			// A table that is new in a repository may come with a migration that has not been deployed yet.
+			if to != snapshot.None && c.Writes[i].Lifecycle == "" && v.lacksTarget(to) &&
+				(a.isRoutine() || v.listedAt[to] != 0) && a.onlyFills(tableName(v.snapshot, to)[1:]) {
+				tables = append(tables, to)
+			}
+		}
+	}
+	if len(tables) > 0 {
+		v.note(missingTable, func(e *report.Explanation) string {
+			return fmt.Sprintf("The job writes %s, which does not exist in the database.",
+				e.Mention(v.snapshot, tables...))
+		})
+	}
+}
+
+// lacksTarget reports whether a database catalog has removed a table, or covers its schema without listing it while no
+// second job could create it.
+func (v *Survey) lacksTarget(table snapshot.Node) bool {
+	s := v.snapshot
+	if v.listedAt[table] != 0 {
+		return v.columns[table] == nil
+	}
+	return len(s.Writers(table)) == 1 && v.schemas[schemaOf(s.Name(table))]
+}
+
+// onlyFills reports whether an account's SQL writes a table with this last part of a name, and never creates it.
+func (a *account) onlyFills(table string) (fills bool) {
+	if a.Content.Facts.Kind == "DBT" {
+		return false
+	}
+	found := sql.Analyze(a.Content.SQL, sql.Options{Dialect: a.Content.Dialect})
+	is := func(t *sql.Table) bool { return t != nil && strings.EqualFold(t.Name, table) }
+	for _, t := range found.Targets {
+		if is(t.Table) && script.Creates(t) {
+			return false
+		}
+		fills = fills || is(t.Table)
+	}
+	creates := func(c sql.Change) bool { return c.Verb == "CREATE" && is(c.Table) }
+	return fills && !slices.ContainsFunc(found.Changes, creates)
+}
