@@ -80,3 +80,18 @@ func TestUncertainNamesInTheSQLOfEvents(t *testing.T) {
 	s.wantLineage(pg+"o.four#id", "d.o.four#id", "d.b.dues#id")
 	s.wantDoubt(pg+"o.four", "UPSTREAM", "")
 }
+
+func TestAMissingTableGoesWithTheRoutineThatNamedIt(t *testing.T) {
+	t.Parallel()
+	s := serveNames(t, regionConfigForTest(t))
+	const pg = "postgres://pg:5432"
+	routine := fmt.Appendf(nil, `{"task": {"namespace": %q, "id": "d.a.fill()", "type": "procedure",
+		"sql": "insert into a.sums select 1 from a.loans, a.typo, unscanned.fees",
+		"database": {"namespace": %[1]q, "schema": "d.a"}}}`, pg)
+	s.sendCatalog(pg, ingest.Listing{Items: []ingest.Item{{Where: "fill", Body: routine}}}, "d.a.loans", "d.a.sums")
+	s.wantLineage(pg+" d.a.typo", "d.a.sums", "d.a.typo")
+	s.sendCatalog(pg, ingest.Listing{}, "d.a.loans", "d.a.sums")
+	if got := fmt.Sprint(s.names("DATASTORE")); got != "[d.a.loans d.a.sums d.unscanned.fees]" {
+		t.Errorf("the tables are %s", got)
+	}
+}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"headwater/graph"
@@ -32,16 +33,26 @@ func (t *Tracker) read(ctx context.Context, f func(view.View) error) error {
 	return errors.Join(f(v), v.Close())
 }
 
+// jobsOf returns the sorted processes that some events are about.
+func jobsOf(events [][]graph.Delta) (jobs []graph.ID) {
+	for _, deltas := range events {
+		for i := range deltas {
+			if subject := deltas[i].Subject; subject.Kind == graph.ProcessKind {
+				jobs = append(jobs, subject.ID())
+			}
+		}
+	}
+	return graph.SortedSet(jobs)
+}
+
 // madeBy returns the data stores that may lose their last report through some events: those that their jobs write now, and those
 // whose description they take back.
 func (t *Tracker) madeBy(ctx context.Context, events [][]graph.Delta) (written, described map[graph.ID]bool, err error) {
 	written, described = map[graph.ID]bool{}, map[graph.ID]bool{}
-	var jobs []graph.ID
+	jobs := jobsOf(events)
 	for _, deltas := range events {
 		for i := range deltas {
-			if d := &deltas[i]; d.Subject.Kind == graph.ProcessKind {
-				jobs = append(jobs, d.Subject.ID())
-			} else if d.State == graph.Deleting {
+			if d := &deltas[i]; d.Subject.Kind != graph.ProcessKind && d.State == graph.Deleting {
 				described[d.Subject.ID()] = true
 			}
 		}
@@ -53,6 +64,38 @@ func (t *Tracker) madeBy(ctx context.Context, events [][]graph.Delta) (written, 
 		_, err := v.Flows(ctx, jobs, view.FlowQuery{Layer: graph.UseLayer, Dir: graph.Downstream}, func(flows []view.Flow) error {
 			for _, f := range flows {
 				written[f.To] = true
+			}
+			return nil
+		})
+		return err
+	})
+}
+
+// addUnlistedInputs adds the tables that the jobs of some events read now, and that a catalog would list if they
+// existed. They are only in the graph because a routine names them.
+func (t *Tracker) addUnlistedInputs(ctx context.Context, to map[graph.ID]bool, events [][]graph.Delta, s *state) error {
+	jobs := jobsOf(events)
+	if t.options.Reader == nil || len(jobs) == 0 {
+		return nil
+	}
+	schemaOf := func(n graph.Name) [2]string {
+		return [2]string{n.Namespace, strings.ToLower(n.Name[:strings.LastIndexByte(n.Name, '.')+1])}
+	}
+	isCovered := map[[2]string]bool{}
+	for k := range s.Reports {
+		if k.Subject.Kind == graph.DataStoreKind {
+			isCovered[schemaOf(k.Subject)] = true
+		}
+	}
+	return t.read(ctx, func(v view.View) error {
+		inputs, _, err := view.Uses(ctx, v, jobs, graph.Upstream)
+		if err != nil {
+			return err
+		}
+		ids := graph.SortedSet(slices.Concat(slices.Collect(maps.Values(inputs))...))
+		_, err = v.Nodes(ctx, ids, view.WantBrief, func(n view.Node) error {
+			if isCovered[schemaOf(n.Name)] {
+				to[n.ID] = true // findOrphans keeps it if the catalog or anything else describes it
 			}
 			return nil
 		})
@@ -102,15 +145,18 @@ func (t *Tracker) findOrphans(ctx context.Context, candidates, gone map[graph.ID
 }
 
 // commit appends events, and then marks the data stores as deleted that have vanished with them. The catalog of a database
-// has the last word on its tables: they are deleted even if jobs still name them. r may be nil.
-func (t *Tracker) commit(ctx context.Context, l *eventList, kind string, at time.Time, r *renaming) (ingest.Receipt, error) {
+// has the last word on its tables: they are deleted even if jobs still name them. catalog is the state of such a
+// source, or nil. r may be nil.
+func (t *Tracker) commit(ctx context.Context, l *eventList, catalog *state, at time.Time, r *renaming) (ingest.Receipt, error) {
 	candidates, gone, err := t.madeBy(ctx, l.events)
 	if err != nil {
 		return ingest.Receipt{}, err
 	}
-	if kind != Database {
+	if catalog == nil {
 		maps.Copy(candidates, gone)
 		clear(gone)
+	} else if err := t.addUnlistedInputs(ctx, candidates, l.events, catalog); err != nil {
+		return ingest.Receipt{}, err
 	}
 	if t.options.Begin != nil {
 		defer t.options.Begin(l.subjects())()

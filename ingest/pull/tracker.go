@@ -214,7 +214,11 @@ func (t *Tracker) apply(ctx context.Context, name string, u pendingUpdate) (resu
 	if err != nil {
 		return result, err
 	}
-	if result.Receipt, err = t.commit(ctx, &l.eventList, u.Kind, u.Began, renames); err != nil {
+	var catalog *state
+	if u.Kind == Database {
+		catalog = next
+	}
+	if result.Receipt, err = t.commit(ctx, &l.eventList, catalog, u.Began, renames); err != nil {
 		return result, err
 	}
 	for k, exists := range listed {
@@ -250,7 +254,7 @@ func (t *Tracker) Remove(ctx context.Context, name string) (result ingest.Applie
 	if err := t.options.Admit(ctx, events); err != nil {
 		return result, err
 	}
-	if result.Receipt, err = t.commit(ctx, &eventList{events: events}, "", now, nil); err != nil {
+	if result.Receipt, err = t.commit(ctx, &eventList{events: events}, nil, now, nil); err != nil {
 		return result, err
 	}
 	result.Deleted = len(events)
