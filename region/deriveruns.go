@@ -59,9 +59,7 @@ func (n *Node) deriveRuns(
 	if len(all) > 1 {
 		sum = graph.Sum(all...)
 	}
-	if graph.System(d.Origin) != "task" { // a scan follows the stars in its files itself
-		doubt.TagStars(sum)
-	}
+	doubt.TagStars(sum)
 	return sum, nil
 }
 

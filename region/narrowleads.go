@@ -42,7 +42,9 @@ func narrowLeads(ctx context.Context, v view.View, id graph.ID) (leads []doubt.L
 		if err := finishLead(ctx, v, &star); err != nil {
 			return nil, err
 		}
-		leads = append(leads, star)
+		if star.File.Path == "" { // a scan follows the stars in its files itself
+			leads = append(leads, star)
+		}
 	}
 	if unresolved == "" || err != nil {
 		return leads, err

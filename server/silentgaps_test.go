@@ -137,3 +137,38 @@ func TestAStarInAnEventDoubtsOnlyItsOwnColumns(t *testing.T) {
 		c.wantCertain(true, behindStar...)
 	})
 }
+
+func TestAStarInAPostedTaskHasADoubt(t *testing.T) {
+	t.Parallel()
+	forEachDeployment(t, func(t *testing.T, c *policyCluster) {
+		for id, text := range map[string]string{
+			"copy":  "create table mart.paid as select *, net + tax as gross from raw.fares",
+			"count": "create table mart.tips as select tip, gross from mart.paid",
+		} {
+			c.sendEvent("eu", fmt.Sprintf(`{"task": {"namespace": "jobs", "id": %q, "type": "airflow", "sql": %q,
+				"database": {"namespace": "mysql://db:3306"}}}`, id, text))
+		}
+		c.wantCertain(false, "up mart.tips#tip")
+		c.wantCertain(true, "up mart.tips#gross")
+	})
+}
+
+func TestAWithheldUpdateDoubtsAChangeOfData(t *testing.T) {
+	t.Parallel()
+	forEachDeployment(t, func(t *testing.T, c *policyCluster) {
+		c.sendFolder("eu", map[string]string{
+			"tables.sql": "create table app.users (age int, adult int, mail text);" +
+				"create table app.staff (age int, mail text);",
+			"mark.sql": "update app.users set adult = 1 where age > 17 and mail <> ''",
+			"hire.sql": "insert into app.staff (mail) select mail from app.users",
+		})
+		admin := c.as("admin")
+		admin.want(defineTags, "changed")
+		admin.change(`kind: TAG, of: {namespace: "mysql://db:3306", name: "app.users", column: "mail"}, value: "pii"`)
+		admin.want(`mutation { setPolicy(tag: "pii", groups: "privacy") { changed } }`, "true")
+		const query = `{ impact(of: {name: %q, column: "age"}, change: DATA) { certain doubts { message } } }`
+		c.as("reader").await(fmt.Sprintf(query, "app.users"), "is unavailable")
+		c.as("reader").await(fmt.Sprintf(query, "app.staff"), `"certain":true`)
+		admin.await(fmt.Sprintf(query, "app.users"), `"certain":true`)
+	})
+}

@@ -55,6 +55,9 @@ func (s *search) writers(ctx context.Context, stores []graph.ID, keywords ...str
 			}
 		}
 		text := strings.ToLower(s.scripts.Text(l.to))
+		if len(keywords) > 0 && s.scripts.HidesEdits(l.to) {
+			s.result.unchecked = append(s.result.unchecked, link{from: l.from, to: l.to, task: l.to})
+		}
 		if s.scripts.IsService(l.to) || len(keywords) > 0 && !slices.ContainsFunc(keywords, func(k string) bool { return strings.Contains(text, k) }) {
 			continue
 		}

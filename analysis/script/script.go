@@ -18,6 +18,7 @@ import (
 	"headwater/ingest/sql/syntax"
 	"headwater/ingest/task"
 	"headwater/internal/columntype"
+	"headwater/internal/mention"
 )
 
 // A Loader loads scripts, and analyzes each at most once. It is not safe for concurrent use.
@@ -30,6 +31,8 @@ type Loader struct {
 	// ofDashboards has the subjects that a tool for dashboards reports.
 	ofDashboards map[graph.ID]bool
 	reports      map[graph.ID]*report // nil for a subject without SQL
+	// hiddenEdits has the subjects with a mention.EditsTag.
+	hiddenEdits map[graph.ID]bool
 	// usual has the subjects that LoadUnusual has skipped.
 	usual   map[graph.ID]bool
 	schemas map[graph.ID][]string
@@ -60,7 +63,7 @@ func isAPI(v *plan.Version) bool { return strings.HasPrefix(v.Record.Origin, "ap
 func NewLoader(v view.View, deriver *derive.Deriver) *Loader {
 	return &Loader{
 		view: v, deriver: deriver, reports: map[graph.ID]*report{}, schemas: map[graph.ID][]string{}, tables: map[graph.ID]graph.ID{},
-		ofDashboards: map[graph.ID]bool{}, usual: map[graph.ID]bool{},
+		ofDashboards: map[graph.ID]bool{}, usual: map[graph.ID]bool{}, hiddenEdits: map[graph.ID]bool{},
 	}
 }
 
@@ -80,6 +83,9 @@ func (l *Loader) Load(ctx context.Context, subjects []graph.ID) error {
 	gaps, err := l.view.Contributions(ctx, missing, func(v plan.Version) error {
 		if graph.System(v.Record.Origin) == "dashboard" {
 			l.ofDashboards[v.Record.Subject.ID()] = true
+		}
+		if c := v.Content; c != nil && c.SQL == graph.Withheld && slices.Contains(c.Facts.Tags, graph.Tag{Name: mention.EditsTag}) {
+			l.hiddenEdits[v.Record.Subject.ID()] = true
 		}
 		origin, isDerived := graph.SourceOrigin(v.Record.Origin)
 		if v.Content == nil || !isDerived && (v.Content.SQL == "" || v.Content.SQL == graph.Withheld) {
@@ -116,6 +122,9 @@ func (l *Loader) Load(ctx context.Context, subjects []graph.ID) error {
 	l.Gaps = append(l.Gaps, gaps...)
 	return err
 }
+
+// HidesEdits reports whether a subject that has been loaded has withheld SQL that may update or delete rows.
+func (l *Loader) HidesEdits(subject graph.ID) bool { return l.hiddenEdits[subject] }
 
 // An API is the SQL by which a service answers one of its endpoints.
 type API struct {

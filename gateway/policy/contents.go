@@ -2,11 +2,13 @@ package policy
 
 import (
 	"context"
+	"regexp"
 	"slices"
 
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
+	"headwater/internal/mention"
 )
 
 // Contributions implements view.View.
@@ -118,6 +120,8 @@ func (f contentFilter) content(c *graph.Content) *graph.Content {
 	}
 	if shown.SQL != graph.Withheld {
 		shown.Database, shown.Writable = c.Database, c.Writable
+	} else if editsRows.MatchString(c.SQL) {
+		shown.Facts.Tags = []graph.Tag{{Name: mention.EditsTag}}
 	}
 	for _, p := range c.Processes {
 		shown.Processes = append(shown.Processes, graph.ProcessFlow{From: f.name(p.From), To: f.name(p.To), Kinds: p.Kinds})
@@ -136,6 +140,8 @@ func (f contentFilter) content(c *graph.Content) *graph.Content {
 	}
 	return shown
 }
+
+var editsRows = regexp.MustCompile(`(?i)\b(update|delete)\b`)
 
 func (f contentFilter) datasets(list []graph.Dataset) (shown []graph.Dataset) {
 	for _, d := range list {

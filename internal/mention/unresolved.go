@@ -57,3 +57,6 @@ func SplitUnresolved(value string) []string {
 	}
 	return strings.Split(value, ", ")
 }
+
+// EditsTag marks a report whose withheld SQL may update or delete rows. It has no value, and is never stored.
+const EditsTag = "sql-edits-rows"
