@@ -52,7 +52,8 @@ var missingColumns = causeRule{
 	},
 	summary: phrase.New("NO_COLUMN_LISTS", "the column lists of some tables are unknown"),
 	remedy: phrase.New("ADD_COLUMNS",
-		"Scan the database together with the repository, or add CREATE TABLE statements for these tables."),
+		"Scan the database together with the repository, or add CREATE TABLE statements for these tables. "+
+			"If you have already scanned the database, check that the tables exist."),
 }
 
 // causeRules are tried in order.
@@ -79,7 +80,8 @@ var causeRules = []causeRule{
 		},
 		summary: phrase.New("COLUMNS_DIFFER", "the SQL does not match the known columns of its tables"),
 		remedy: phrase.New("UPDATE_COLUMNS",
-			"Fix the SQL or the outdated table definition, or scan the database to get the current columns."),
+			"Fix the SQL or the outdated table definition. "+
+				"If the database has changed since you last scanned it, scan it to get the current columns."),
 	},
 	{
 		kind: "TEMPLATE", signs: []string{"the template", "the macro", "the materialization"},
