@@ -2,7 +2,6 @@ package gateway
 
 import (
 	"context"
-	"slices"
 	"sync"
 	"time"
 
@@ -70,11 +69,7 @@ func (g *Gateway) Doubts(ctx context.Context) *doubt.Knowledge {
 		}
 	}
 	k := doubt.Join(all...)
-	unruled := g.unruled()
-	k.Unshared, k.Unruled = g.unshared, unruled.regions
-	if unruled.twins != nil {
-		k.Parts = append(slices.Clip(k.Parts), unruled.twins)
-	}
+	k.Unshared, k.Unruled, k.Alike = g.unshared, g.unruled().regions, g.alike.of(k, g.BorderIndex())
 	g.accepted.AddTo(k, state)
 	return k
 }

@@ -57,8 +57,6 @@ type follower struct {
 	complete bool
 	// namespaces has those of names.
 	namespaces map[string]bool
-	// withOtherScheme has its names for which hasOtherScheme holds.
-	withOtherScheme []graph.Name
 	// snapshots counts how often one has replaced names.
 	snapshots int
 	// unchecked are the names of new aliases in the filter. The indexes have them as the catalog spells them, but not yet as the region

@@ -112,6 +112,7 @@ type Gateway struct {
 	// namespaceChanges counts those of all followers, so that lastUnruled can be reused.
 	namespaceChanges atomic.Uint64
 	lastUnruled      atomic.Pointer[unruledNamespaces]
+	alike            alikeSchemas
 	accepted         doubt.AcceptedByEditors
 
 	// applying is held while a version of the catalog is applied.

@@ -1,62 +1,41 @@
 package gateway
 
 import (
-	"maps"
 	"slices"
-	"strings"
+	"sync"
 
+	"headwater/gateway/border"
+	"headwater/gateway/catalog"
 	"headwater/graph"
 	"headwater/ingest/naming"
 	"headwater/internal/doubt"
 )
 
-// hasOtherScheme reports whether only events use a namespace, while the catalog of its server has another. A region
-// joins the two if it has both.
-func hasOtherScheme(namespace string) bool {
-	return namespace == naming.AnyWorkspace || strings.HasPrefix(namespace, "fabric-warehouse://")
+// alikeSchemas caches the result of doubt.CompareSchemas. The zero value is ready for use.
+type alikeSchemas struct {
+	mu    sync.Mutex // guards the fields below
+	state *catalog.State
+	parts []*doubt.Part
+	found *doubt.Alike
 }
 
-// twinsAcrossRegions returns a lead for each name that the tables of such namespaces would have in other regions.
-// namespaces are those of each region.
-func (g *Gateway) twinsAcrossRegions(namespaces map[string][]string) (leads []doubt.Lead) {
-	var names []graph.Name
-	g.mu.Lock()
-	for _, f := range g.followers {
-		f.mu.Lock()
-		names = append(names, f.withOtherScheme...)
-		f.mu.Unlock()
+// of returns the schemas of different regions that are probably one, given what all regions know.
+func (a *alikeSchemas) of(k *doubt.Knowledge, index *border.Index) *doubt.Alike {
+	parts := slices.DeleteFunc(slices.Clone(k.Parts), func(p *doubt.Part) bool { return p.Schemas == nil })
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if a.state == index.Catalog() && slices.Equal(a.parts, parts) {
+		return a.found
 	}
-	g.mu.Unlock()
-	slices.SortFunc(names, graph.Name.Compare)
-	names = slices.Compact(names)
-
-	for _, region := range slices.Sorted(maps.Keys(namespaces)) {
-		alike := map[string][]naming.Duplicate{}
-		for _, n := range names {
-			if n.Region == region {
-				continue
-			}
-			if _, known := alike[n.Namespace]; !known {
-				alike[n.Namespace] = serversLike(n.Namespace, namespaces[region])
-			}
-			for _, d := range alike[n.Namespace] {
-				twin := n
-				twin.Region, twin.Namespace = region, d.To.Namespace
-				pair := [2]graph.ID{n.ID(), naming.Respell(twin).ID()}
-				leads = append(leads, doubt.Lead{Kind: doubt.Twin, Reason: d.Reason + ", in two regions", Twins: pair})
-			}
-		}
+	a.state, a.parts = index.Catalog(), parts
+	isApart := map[string]bool{}
+	for r := range a.state.NamespaceRules() {
+		namespace, _ := naming.Prefix(r.Namespace, "")
+		isApart[namespace] = r.Apart
 	}
-	return leads
-}
-
-// serversLike returns the duplicates that any table of a namespace would have in some others.
-func serversLike(namespace string, others []string) (found []naming.Duplicate) {
-	table := func(namespace string) graph.Name {
-		return graph.Name{Kind: graph.DataStoreKind, Namespace: namespace, Name: "any"}
-	}
-	for _, other := range others {
-		found = slices.AppendSeq(found, naming.Duplicates([]graph.Name{table(namespace), table(other)}))
-	}
-	return found
+	a.found = doubt.CompareSchemas(parts, func(n graph.Name) (graph.Name, bool) {
+		n = index.Resolve(n)
+		return n, !isApart[n.Namespace]
+	})
+	return a.found
 }

@@ -21,10 +21,6 @@ func (f *follower) isOwn(n graph.Name) bool {
 // noteNamespaces adds those of some names to the region's. f.mu is held.
 func (f *follower) noteNamespaces(names iter.Seq[graph.Name]) {
 	for n := range names {
-		if hasOtherScheme(n.Namespace) && f.isOwn(n) {
-			f.withOtherScheme = append(f.withOtherScheme, n)
-			f.g.namespaceChanges.Add(1)
-		}
 		if !f.namespaces[n.Namespace] && f.isOwn(n) {
 			f.namespaces[n.Namespace] = true
 			f.g.namespaceChanges.Add(1)
@@ -35,7 +31,6 @@ func (f *follower) noteNamespaces(names iter.Seq[graph.Name]) {
 // recountNamespaces follows the removal of names. f.mu is held.
 func (f *follower) recountNamespaces() {
 	clear(f.namespaces)
-	f.withOtherScheme = nil
 	f.noteNamespaces(f.names.all())
 	f.g.namespaceChanges.Add(1)
 }
@@ -62,8 +57,6 @@ type unruledNamespaces struct {
 	state   *catalog.State
 	changes uint64
 	regions doubt.Unruled
-	// twins has the result of twinsAcrossRegions, or is nil.
-	twins *doubt.Part
 }
 
 // unruled returns the namespaces that need a rule.
@@ -72,12 +65,8 @@ func (g *Gateway) unruled() *unruledNamespaces {
 	if last := g.lastUnruled.Load(); last != nil && last.state == index.Catalog() && last.changes == changes {
 		return last
 	}
-	next := &unruledNamespaces{index.Catalog(), changes, doubt.Unruled{}, nil}
-	namespaces := g.Namespaces()
-	if leads := g.twinsAcrossRegions(namespaces); leads != nil {
-		next.twins = next.twins.Replace(leads)
-	}
-	for _, s := range next.state.Suspects(namespaces) {
+	next := &unruledNamespaces{index.Catalog(), changes, doubt.Unruled{}}
+	for _, s := range next.state.Suspects(g.Namespaces()) {
 		// A naming rule may lead all of its names into one region.
 		owners := map[string]bool{}
 		for _, region := range s.Regions {

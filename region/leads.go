@@ -9,6 +9,7 @@ import (
 	"maps"
 	"slices"
 	"sync"
+	"sync/atomic"
 
 	"headwater/graph"
 	"headwater/graph/plan"
@@ -31,15 +32,16 @@ var doubtReasons = map[string]string{
 // is done when somebody asks.
 type leads struct {
 	jobs, twins *lazyPart
+	// schemas is computed along with twins.
+	schemas atomic.Pointer[doubt.Part]
 
 	mu sync.Mutex // guards the fields below
 	// tagged has the processes that may have one of the tags, name an unknown table or have only failed, each with whether it has changed
 	// since it was examined. It lacks those from before the start unless complete is set.
 	tagged   map[graph.ID]bool
 	complete bool
-	// unique has the data stores whose names were like no other when twins were last found, sorted, by ID.Prefix. It is
-	// empty while they are being found.
-	unique []uint64
+	// compared is nil while twins are being found.
+	compared *comparedNames
 
 	// examined belongs to the computation of jobs.
 	examined map[graph.ID][]doubt.Lead
@@ -91,7 +93,7 @@ func (n *Node) noteLeads(b *plan.Batch) {
 
 		// Twins depend on which data stores there are, and on the namespaces of jobs.
 		for i, name := range c.Names {
-			if isDataStore(name) && !l.isUnique(c.NameIDs[i]) {
+			if isDataStore(name) && !l.compared.admit(name, c.NameIDs[i]) {
 				added = append(added, name)
 			}
 		}
@@ -102,7 +104,7 @@ func (n *Node) noteLeads(b *plan.Batch) {
 			ofTwins = append(ofTwins, e.Node)
 		}
 		for _, e := range c.Facts {
-			if (e.Facts == nil) != (e.OldFacts == nil) && !l.isUnique(e.Node) {
+			if (e.Facts == nil) != (e.OldFacts == nil) && !l.compared.isUnique(e.Node) {
 				ofTwins = append(ofTwins, e.Node)
 			}
 		}
@@ -162,6 +164,9 @@ func (n *Node) Doubts(ctx context.Context) *doubt.Knowledge {
 	}
 	n.leads.jobs.addTo(ctx, k, n.options.Region)
 	n.leads.twins.addTo(ctx, k, n.options.Region)
+	if schemas := n.leads.schemas.Load(); schemas != nil {
+		k.Parts = append(k.Parts, schemas)
+	}
 	k.Backlogs = []doubt.Backlog{n.reconciler.Backlog(n.options.Region)}
 	return k
 }

@@ -14,9 +14,9 @@ import (
 
 // findTwins returns the leads for the data stores that are probably there twice, and how many it has compared.
 func (n *Node) findTwins(ctx context.Context) (twins []doubt.Lead, work int, err error) {
-	n.leads.setUnique(nil)
+	n.leads.setCompared(nil)
 	var names []graph.Name
-	var unique []uint64
+	compared := newComparedNames()
 	jobSpaces := map[string]bool{} // a scan names its tasks, and the servers that it does not know, after its source
 	err = n.inBackgroundView(ctx, func(v view.View) error {
 		pace := n.newPacer(scanRest)
@@ -31,15 +31,18 @@ func (n *Node) findTwins(ctx context.Context) (twins []doubt.Lead, work int, err
 				continue
 			}
 			id := name.ID()
+			compared.words = append(compared.words, doubt.LastWord(name))
 			if node, err := v.Resolve(ctx, id); err != nil {
 				return err
 			} else if node == id {
-				names, unique = append(names, name), append(unique, id.Prefix())
+				names, compared.unique = append(names, name), append(compared.unique, id.Prefix())
+				compared.schemas.Add(name)
 			}
 		}
 		pairs := doubt.ServerPairs(names)
+		compared.notePairs(pairs, names)
 		work, twins = len(names), doubt.OfTwins(names, standInsOf(jobSpaces))
-		unique = withoutCandidates(unique, twins, pairs)
+		compared.finish(twins, pairs)
 		listed := map[[2]graph.ID]bool{}
 		for _, t := range twins {
 			listed[t.Twins], listed[[2]graph.ID{t.Twins[1], t.Twins[0]}] = true, true
@@ -56,7 +59,8 @@ func (n *Node) findTwins(ctx context.Context) (twins []doubt.Lead, work int, err
 	if err != nil {
 		return nil, 0, err
 	}
-	n.leads.setUnique(unique)
+	n.leads.schemas.Store(compared.schemas.Part(n.leads.schemas.Load(), standInsOf(jobSpaces)))
+	n.leads.setCompared(compared)
 
 	// A name stays stored when nothing reports it any more. And what two catalogs of one platform list is there twice.
 	exists, listedBy := map[graph.ID]bool{}, map[graph.ID]string{}
@@ -85,30 +89,10 @@ func (n *Node) findTwins(ctx context.Context) (twins []doubt.Lead, work int, err
 	}), work, err
 }
 
-// withoutCandidates sorts the prefixes of some data stores, and removes those that may be twins by their names.
-func withoutCandidates(stores []uint64, twins []doubt.Lead, servers []doubt.ServerPair) []uint64 {
-	pairs := slices.Concat(servers...)
-	for _, t := range twins {
-		pairs = append(pairs, t.Twins)
-	}
-	isCandidate := map[uint64]bool{}
-	for _, p := range pairs {
-		isCandidate[p[0].Prefix()], isCandidate[p[1].Prefix()] = true, true
-	}
-	slices.Sort(stores)
-	return slices.DeleteFunc(stores, func(prefix uint64) bool { return isCandidate[prefix] })
-}
-
-func (l *leads) setUnique(stores []uint64) {
+func (l *leads) setCompared(c *comparedNames) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.unique = stores
-}
-
-// isUnique reports whether a data store can have no twin, whatever further jobs report about it. l.mu is held.
-func (l *leads) isUnique(id graph.ID) bool {
-	_, found := slices.BinarySearch(l.unique, id.Prefix())
-	return found
+	l.compared = c
 }
 
 // isInCatalog reports whether the catalog of a database lists a data store.

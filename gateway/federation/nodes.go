@@ -234,6 +234,9 @@ func (v *federatedView) mergeNodes(id graph.ID, found []*view.Node) *view.Node {
 		n.ID = id
 		column := n.Name.Column
 		if name, ok := v.nameOf(id.Base()); ok {
+			if n.Facts.Platform == view.DefaultPlatform(n.Name.Namespace) && name.Region != "" {
+				n.Facts.Platform = view.DefaultPlatform(name.Namespace)
+			}
 			n.Name = name.Of(column)
 		}
 		n.Deleted = 0 // the region whose name the node has learns what the others see

@@ -45,10 +45,14 @@ var qualityReport = Definition{
 		if err != nil {
 			return nil, err
 		}
+		known, err := m.knownDoubts(ctx)
+		if err != nil {
+			return nil, err
+		}
 		r := m.result.Report()
 		confirmed := m.agreement.Confirmed()
 		confirmed.Value.Estimated = m.sampled
-		r.Summary = append(append(r.Summary, confirmed), m.understood(ctx)...)
+		r.Summary = append(append(r.Summary, confirmed), m.understood(known)...)
 		r.Headline = understoodLabel
 		r.Notes, r.Partial = append(r.Notes, m.notes...), m.partial
 		return r, nil
@@ -57,12 +61,21 @@ var qualityReport = Definition{
 
 const understoodLabel = "Written tables with sources and no doubt"
 
-// understood returns the share of written tables that the summary of a scan has too, and what it counts.
-func (m *qualityMeasurement) understood(ctx context.Context) []report.Figure {
-	var known *doubt.Knowledge
-	if m.Doubts != nil {
-		known = m.Doubts(ctx)
+// knownDoubts returns what the regions know to lack, with the duplicates across regions.
+func (m *qualityMeasurement) knownDoubts(ctx context.Context) (known *doubt.Knowledge, err error) {
+	if m.Doubts == nil {
+		return nil, nil
 	}
+	known = m.Doubts(ctx)
+	err = m.Read(ctx, func(v view.View) (gaps []view.Gap, err error) {
+		known, gaps, err = known.WithTwinsOf(ctx, v, m.snapshot)
+		return gaps, err
+	})
+	return known, err
+}
+
+// understood returns the share of written tables that the summary of a scan has too, and what it counts.
+func (m *qualityMeasurement) understood(known *doubt.Knowledge) []report.Figure {
 	s := m.snapshot
 	t := known.Tally(func(yield func(doubt.Written) bool) {
 		for n := range s.DataStores() {

@@ -51,13 +51,18 @@ func (k *Knowledge) Find(ctx context.Context, v view.View, s Scope, withheld boo
 		}
 	}
 	f.busy, f.stale = k.busyBacklogs(v), map[string][]graph.ID{}
-	if len(s.Readers)+len(s.Writers) > 0 && len(f.parts)+len(k.Sources)+len(k.Stale)+len(f.busy)+len(k.Unruled) > 0 {
+	hasAny := len(f.parts)+len(k.Sources)+len(k.Stale)+len(f.busy)+len(k.Unruled) > 0 || k.Alike != nil
+	if len(s.Readers)+len(s.Writers) > 0 && hasAny {
 		if err := f.examine(ctx); err != nil {
 			return nil, err
 		}
 	}
 	if f.Everything {
 		f.hitEverything()
+		f.guessEverything()
+	}
+	if err := f.confirmTwins(ctx); err != nil {
+		return nil, err
 	}
 	if err := f.dropConfirmed(ctx); err != nil {
 		return nil, err
@@ -95,6 +100,8 @@ type finder struct {
 	// order has the hits as they were found, and twins the pairs that may count.
 	order []*hit
 	twins []twinHit
+	// guessedTwins wait for confirmTwins.
+	guessedTwins []twinHit
 	// fieldHits wait for confirmFields, and guessHits for confirmGuesses.
 	fieldHits []fieldHit
 	guessHits []guessHit
@@ -167,6 +174,9 @@ func (f *finder) lookUp(n *view.Node) {
 	f.lookUpName(n, n.ID, n.Name.Name, use)
 	f.notePending(n.ID, n.ID, n.Name, use)
 	f.lookUpBorder(n, use)
+	for _, d := range f.Alike.Guesses(n.Name) {
+		f.guessTwin(d, n.ID, use)
+	}
 	names := n.Aliases
 	if n.Global != nil {
 		names = slices.Concat(names, n.Global.ReadAs, n.Global.WrittenAs)

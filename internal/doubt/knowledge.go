@@ -16,8 +16,9 @@ type Knowledge struct {
 	Sources []Source
 	// Always are the doubts that every answer about the graph has: leads that are missing themselves.
 	Always []Doubt
-	// Unruled is set at gateways, and is neither joined nor encoded.
+	// Unruled and Alike are set at gateways, and are neither joined nor encoded.
 	Unruled Unruled
+	Alike   *Alike
 	// Stale has what the parts do not cover yet.
 	Stale []Stale
 	// Backlogs has one for each region that reports it. Unshared is set at gateways, and is neither joined nor encoded.
@@ -45,8 +46,13 @@ func (k *Knowledge) Stamp() string {
 		return ""
 	}
 	var stamp uint64
-	for _, version := range k.Versions() {
-		stamp ^= version
+	for _, p := range k.Parts {
+		if p.Schemas == nil {
+			stamp ^= p.Version
+		}
+	}
+	if k.Alike != nil {
+		stamp ^= k.Alike.stamp
 	}
 	for _, s := range k.Stale {
 		stamp ^= s.Version
@@ -67,9 +73,18 @@ func (k *Knowledge) Versions() (versions []uint64) {
 	return versions
 }
 
+// sentKnowledge has the fields of Knowledge that a region sends.
+type sentKnowledge struct {
+	Parts    []*Part
+	Sources  []Source
+	Always   []Doubt
+	Stale    []Stale
+	Backlogs []Backlog
+}
+
 // Encode returns the knowledge for a gateway, without the leads of the parts that it has already.
 func (k *Knowledge) Encode(known []uint64) ([]byte, error) {
-	sent := Knowledge{Sources: k.Sources, Always: k.Always, Stale: k.Stale, Backlogs: k.Backlogs}
+	sent := sentKnowledge{Sources: k.Sources, Always: k.Always, Stale: k.Stale, Backlogs: k.Backlogs}
 	for _, p := range k.Parts {
 		if slices.Contains(known, p.Version) {
 			p = &Part{Version: p.Version}

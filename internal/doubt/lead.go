@@ -59,7 +59,7 @@ type Lead struct {
 	// set for the leads of files that cover all that these problems can change, and so replace that lead.
 	// Partial is set for those that are known not to.
 	OfDefinition, Precise, Partial bool `json:",omitempty"`
-	// Twins are two data stores that are probably one.
+	// Twins are two data stores that are probably one. If one has the better name, it is the second.
 	Twins [2]graph.ID
 }
 
@@ -142,6 +142,8 @@ type Part struct {
 	Leads, Lapses []Lead
 	// Accepted is sorted by ID. A part has either these or leads.
 	Accepted []accept.Entry
+	// Schemas are those of one region. A part with these has nothing else, and concerns answers only through Alike.
+	Schemas []Schema
 
 	once sync.Once
 	// byName has the mentions, and byNode the leads with a node among their IDs. byColumn has the leads that use tables whose

@@ -53,6 +53,13 @@ func (k *Knowledge) Survey(ctx context.Context, v view.View, g *snapshot.Snapsho
 	if k == nil {
 		return s, nil
 	}
+	k, gaps, err := k.WithTwinsOf(ctx, v, g)
+	if err != nil {
+		return nil, err
+	}
+	for _, gap := range gaps {
+		s.Incomplete = append(s.Incomplete, OfGap(gap))
+	}
 	for _, source := range k.Sources {
 		s.addSource(source)
 	}

@@ -20,28 +20,41 @@ const maxNamesakes = 4
 // OfTwins returns the leads for the probable duplicates among the names of different data stores, which it sorts. isStandIn reports
 // whether a scan has made up a namespace; it may be nil.
 func OfTwins(names []graph.Name, isStandIn func(namespace string) bool) (leads []Lead) {
+	for _, d := range duplicatesAmong(names, isStandIn) {
+		leads = append(leads, ofDuplicate(d))
+	}
+	return leads
+}
+
+func ofDuplicate(d naming.Duplicate) Lead {
+	return Lead{Kind: Twin, Reason: d.Reason, Twins: [2]graph.ID{d.From.ID(), d.To.ID()}}
+}
+
+// duplicatesAmong is OfTwins with names in place of leads.
+func duplicatesAmong(names []graph.Name, isStandIn func(namespace string) bool) (found []naming.Duplicate) {
 	// Twins end in the same word. Most names are alone in that, and need no closer look.
 	counts := make(map[mention.Word]uint8, len(names))
 	for _, n := range names {
-		word := lastWord(n)
+		word := LastWord(n)
 		counts[word] = min(counts[word]+1, 2)
 	}
-	names = slices.DeleteFunc(names, func(n graph.Name) bool { return counts[lastWord(n)] < 2 })
+	names = slices.DeleteFunc(names, func(n graph.Name) bool { return counts[LastWord(n)] < 2 })
 	slices.SortFunc(names, graph.Name.Compare)
 
 	listed := map[[2]graph.ID]bool{}
 	add := func(a, b graph.Name, reason string) {
-		if pair := [2]graph.ID{a.ID(), b.ID()}; !listed[pair] && !listed[[2]graph.ID{pair[1], pair[0]}] && len(leads) < maxTwins {
-			listed[pair], leads = true, append(leads, Lead{Kind: Twin, Reason: reason, Twins: pair})
+		if pair := [2]graph.ID{a.ID(), b.ID()}; !listed[pair] && !listed[[2]graph.ID{pair[1], pair[0]}] && len(found) < maxTwins {
+			listed[pair], found = true, append(found, naming.Duplicate{From: a, To: b, Reason: reason})
 		}
 	}
 	for d := range naming.Duplicates(names) {
-		if add(d.From, d.To, d.Reason); len(leads) == maxTwins {
-			return leads
+		if add(d.From, d.To, d.Reason); len(found) == maxTwins {
+			return found
 		}
 	}
 
 	// The same table may also be on two servers whose names have nothing in common.
+	isMadeUp := func(n graph.Name) bool { return isStandIn != nil && isStandIn(n.Namespace) }
 	earlier := map[mention.Table][]graph.Name{}
 	for _, n := range names {
 		table := mention.Named(n.Name, 0)
@@ -49,13 +62,17 @@ func OfTwins(names []graph.Name, isStandIn func(namespace string) bool) (leads [
 			continue
 		}
 		for _, other := range earlier[table] {
-			if reason := serverLikeness(other, n, isStandIn); reason != "" {
+			switch reason := serverLikeness(other, n, isStandIn); {
+			case reason == "":
+			case !isMadeUp(other) && (isMadeUp(n) || isAddress(n.Namespace)): // the better name comes last
+				add(n, other, reason)
+			default:
 				add(other, n, reason)
 			}
 		}
 		earlier[table] = append(earlier[table], n)
 	}
-	return leads
+	return found
 }
 
 // anyDatabase is the scheme of a server of which a scan knows nothing.
@@ -88,7 +105,8 @@ func isAddress(namespace string) bool {
 	return err == nil || strings.HasPrefix(server, "localhost:")
 }
 
-func lastWord(n graph.Name) mention.Word {
+// LastWord returns the word that a name has in common with all its twins.
+func LastWord(n graph.Name) mention.Word {
 	return mention.Named(n.Name[strings.LastIndexByte(n.Name, ':')+1:], 0).Name
 }
 
@@ -96,10 +114,10 @@ func lastWord(n graph.Name) mention.Word {
 func PossibleTwins(some, all iter.Seq[graph.Name]) (names []graph.Name) {
 	words := map[mention.Word]bool{}
 	for n := range some {
-		words[lastWord(n)] = true
+		words[LastWord(n)] = true
 	}
 	for n := range all {
-		if words[lastWord(n)] {
+		if words[LastWord(n)] {
 			names = append(names, n)
 		}
 	}

@@ -3,11 +3,13 @@ package api
 import (
 	"context"
 	"fmt"
+	"iter"
 	"slices"
 
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/ingest/naming"
+	"headwater/internal/doubt"
 )
 
 // One search for duplicates compares at most maxCompared data stores, which it reads comparedPage at a time.
@@ -30,7 +32,7 @@ func (*catalogState) ProbableDuplicates(ctx context.Context, query string, first
 		return nil, fmt.Errorf("look for duplicates: %w", err)
 	}
 	answer := &ProbableDuplicates{Pairs: []*ProbableDuplicate{}, Complete: all && len(v.gaps) == 0}
-	for d := range naming.Duplicates(names) {
+	for d := range duplicatesAmong(names, s.knowledge(ctx)) {
 		if len(answer.Pairs) == first {
 			answer.Complete = false
 			break
@@ -40,6 +42,31 @@ func (*catalogState) ProbableDuplicates(ctx context.Context, query string, first
 	}
 	answer.Doubts, answer.Certain, err = s.doubts(ctx, v, basis{complete: answer.Complete, gaps: v.gaps, cut: "not all data stores were compared, or not all pairs are listed"})
 	return answer, err
+}
+
+// duplicatesAmong yields the duplicates within each region, and then those across regions. known may be nil.
+func duplicatesAmong(names []graph.Name, known *doubt.Knowledge) iter.Seq[naming.Duplicate] {
+	return func(yield func(naming.Duplicate) bool) {
+		for d := range naming.Duplicates(names) {
+			if !yield(d) {
+				return
+			}
+		}
+		if known == nil || known.Alike == nil {
+			return
+		}
+		exists := make(map[graph.ID]bool, len(names))
+		for _, n := range names {
+			exists[n.ID()] = true
+		}
+		for _, n := range names {
+			for _, d := range known.Alike.Guesses(n) {
+				if d.From == n && d.To.Region != n.Region && exists[d.To.ID()] && !yield(d) {
+					return
+				}
+			}
+		}
+	}
 }
 
 // dataStoreNames returns the sorted names of the data stores that a search finds, and whether these are all.

@@ -1,0 +1,86 @@
+package region
+
+import (
+	"slices"
+
+	"headwater/graph"
+	"headwater/internal/doubt"
+	"headwater/internal/mention"
+)
+
+// comparedNames is what findTwins has learned about all names. It tells which changes can't give another result, so
+// that most new tables need no search. A nil comparedNames knows nothing.
+type comparedNames struct {
+	// unique has the ID.Prefix of the data stores whose names were like no other, and words the last words of all
+	// names. Both are sorted.
+	unique []uint64
+	words  []mention.Word
+	// later has the unique data stores that have been added since, and laterWords their words.
+	later      map[uint64]bool
+	laterWords map[mention.Word]bool
+	// paired has the namespaces of server pairs, which depend on the number of tables.
+	paired  map[string]bool
+	schemas doubt.Schemas
+}
+
+// maxLaterNames limits the memory of comparedNames.later.
+const maxLaterNames = 100_000
+
+func newComparedNames() *comparedNames {
+	return &comparedNames{later: map[uint64]bool{}, laterWords: map[mention.Word]bool{}, paired: map[string]bool{}}
+}
+
+// notePairs records the namespaces of some pairs among the names.
+func (c *comparedNames) notePairs(pairs []doubt.ServerPair, names []graph.Name) {
+	first := map[graph.ID]bool{}
+	for _, p := range pairs {
+		first[p[0][0]], first[p[0][1]] = true, true
+	}
+	for i := 0; i < len(names) && len(pairs) > 0; i++ {
+		if first[names[i].ID()] {
+			c.paired[names[i].Namespace] = true
+		}
+	}
+}
+
+// finish sorts the lists, and removes the data stores from unique that may be twins by their names.
+func (c *comparedNames) finish(twins []doubt.Lead, servers []doubt.ServerPair) {
+	pairs := slices.Concat(servers...)
+	for _, t := range twins {
+		pairs = append(pairs, t.Twins)
+	}
+	isCandidate := map[uint64]bool{}
+	for _, p := range pairs {
+		isCandidate[p[0].Prefix()], isCandidate[p[1].Prefix()] = true, true
+	}
+	slices.Sort(c.words)
+	slices.Sort(c.unique)
+	c.unique = slices.DeleteFunc(c.unique, func(prefix uint64) bool { return isCandidate[prefix] })
+}
+
+// isUnique reports whether a data store can have no twin, whatever further jobs report about it.
+func (c *comparedNames) isUnique(id graph.ID) bool {
+	if c == nil {
+		return false
+	}
+	_, found := slices.BinarySearch(c.unique, id.Prefix())
+	return found || c.later[id.Prefix()]
+}
+
+// admit takes the name of a data store that has been reported. It returns false if findTwins must run again.
+func (c *comparedNames) admit(name graph.Name, id graph.ID) bool {
+	if c == nil || c.isUnique(id) {
+		return c != nil
+	}
+	word := doubt.LastWord(name)
+	_, isTaken := slices.BinarySearch(c.words, word)
+	if isTaken || c.laterWords[word] || len(c.laterWords) == maxLaterNames {
+		return false
+	}
+	c.laterWords[word] = true
+	if c.paired[name.Namespace] || c.schemas.Add(name) {
+		return false
+	}
+	c.later[id.Prefix()] = true
+	return true
+}
