@@ -239,12 +239,17 @@ func (s *search) inspect(ctx context.Context, root *view.Node, inputs []reader, 
 		}
 		return f, nil
 	case s.Change == Retype:
+		s.noteUnchecked(root, nil, ofOtherVersions(code, own, stored))
 		return inspectTypes(ctx, code, own, root.Column, s.To), nil
 	}
 	f := s.inspectNames(ctx, code, own)
 	named, err := s.findSelection(ctx, code, own, stored)
 	if !f.fails && named.fails {
 		f = named
+	}
+	if others := ofOtherVersions(code, own, stored); !f.fails && others != nil {
+		f = s.inspectFlows(inputs, own, others, true)
+		f.step.doubt = otherVersion
 	}
 	return f, cmp.Or(err, ctx.Err())
 }
