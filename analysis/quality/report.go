@@ -227,7 +227,12 @@ func (t *rows) Explain(i int) (e report.Explanation) {
 	case noSource:
 		e.Reason = "This asset has no upstream lineage, and no known task writes to it."
 		if writers := s.Writers(o.node); len(writers) > 0 {
-			e.Reason = fmt.Sprintf("Written by %s, but the inputs are unknown.", e.Mention(s, writers...))
+			inputs, lack := s.Reads(writers[0]), "the inputs are unknown"
+			exists := func(n snapshot.Node) bool { return !s.Deleted(n) }
+			if len(writers) == 1 && len(inputs) > 0 && !slices.ContainsFunc(inputs, exists) {
+				lack = "all its known inputs have been dropped"
+			}
+			e.Reason = fmt.Sprintf("Written by %s, but %s.", e.Mention(s, writers...), lack)
 		}
 	case noColumns:
 		e.Reason = fmt.Sprintf("Built from %s, but has no column-level lineage.", e.Mention(s, s.Inputs(nil, o.node)...))

@@ -66,8 +66,9 @@ type Survey struct {
 	columns  map[snapshot.Node][]uint64
 	schemas  map[graph.Name]bool
 	unlisted []unlisted
-	// listedAt has details.listedAt, by node.
-	listedAt []int64
+	// listedAt and isDropped have those fields of details, by node.
+	listedAt  []int64
+	isDropped []bool
 	// decided has the pairs of processes that editors keep apart. The second is snapshot.None for one that stays apart from all.
 	decided map[[2]snapshot.Node]bool
 	// jobs has the kinds of sources of each job that fills a table from others.
@@ -101,7 +102,7 @@ func NewSurvey(s *snapshot.Snapshot) *Survey {
 	return &Survey{
 		snapshot: s, columns: map[snapshot.Node][]uint64{}, schemas: map[graph.Name]bool{},
 		jobs: map[snapshot.Node]job{}, servers: map[place]*coverage{}, decided: map[[2]snapshot.Node]bool{},
-		tableStamps: make([]uint64, s.Len()), listedAt: make([]int64, s.Len()),
+		tableStamps: make([]uint64, s.Len()), listedAt: make([]int64, s.Len()), isDropped: make([]bool, s.Len()),
 	}
 }
 
@@ -122,7 +123,7 @@ func (v *Survey) add(n snapshot.Node, kind, fix string, explain func(e *report.E
 
 // Confirmed returns the share of the flows between tables that two kinds of sources report.
 func (v *Survey) Confirmed() report.Figure {
-	share := report.Cell{Number: float64(v.confirmed) / float64(max(v.flows, 1)), Known: v.flows > 0}
+	share := report.Cell{Number: float64(v.confirmed) / float64(max(v.flows, 1)), Known: v.flows > 0 && !v.HasGaps}
 	return report.Figure{Label: "Flows confirmed by two sources", Type: report.Percent, Value: share}
 }
 

@@ -114,7 +114,9 @@ func (v *summarizer) summarizeJob(process snapshot.Node, versions []plan.Version
 	case best == graph.ByDefinition:
 		v.checkReads(accounts[:1])
 		v.checkWrites(&accounts[0])
-	case best != graph.ByState && j.recurs && s.Kind(process) != "SERVICE": // traces do not report each use
+	case best == graph.ByState:
+		v.checkView(process)
+	case j.recurs && s.Kind(process) != "SERVICE": // traces do not report each use
 		v.checkReads(accounts)
 	}
 	if j.output == snapshot.None || s.Kind(process) == "SERVICE" {

@@ -38,11 +38,7 @@ func (v *summarizer) checkReads(accounts []account) {
 			}
 		})
 	}
-	if len(tables) > 0 {
-		v.note(missingTable, func(e *report.Explanation) string {
-			return fmt.Sprintf("The job reads %s, which does not exist in the database.", e.Mention(s, tables...))
-		})
-	}
+	v.noteMissing("reads", tables)
 	for table, names := range columns {
 		slices.Sort(names)
 		v.note(missingColumn, func(e *report.Explanation) string {
@@ -50,6 +46,29 @@ func (v *summarizer) checkReads(accounts []account) {
 				report.Enumerate(names), e.Mention(s, table))
 		})
 	}
+}
+
+// checkView adds the tables that a view in the database still reads after they have been dropped. Other tables that
+// the catalog lacks may just be hidden from its user.
+func (v *summarizer) checkView(process snapshot.Node) {
+	v.noteMissing("reads", slices.DeleteFunc(slices.Clone(v.snapshot.Reads(process)), func(n snapshot.Node) bool {
+		return !v.isDropped[n]
+	}))
+}
+
+// noteMissing adds a finding unless tables is empty.
+func (v *summarizer) noteMissing(verb string, tables []snapshot.Node) {
+	if len(tables) == 0 {
+		return
+	}
+	does := "does"
+	if len(tables) > 1 {
+		does = "do"
+	}
+	v.note(missingTable, func(e *report.Explanation) string {
+		names := e.Mention(v.snapshot, tables...)
+		return fmt.Sprintf("The job %s %s, which %s not exist in the database.", verb, names, does)
+	})
 }
 
 // lists reports whether the database catalog has a column of a table.

@@ -22,14 +22,16 @@ func schemaOf(table graph.Name) graph.Name {
 func (v *summarizer) summarizeStore(store snapshot.Node, versions []plan.Version) {
 	s := v.snapshot
 	var real []graph.Field
+	isListed := false
 	for i := range versions {
 		if c := versions[i].Content; versions[i].Authority() == graph.ByState {
 			v.found.listedAt = max(v.found.listedAt, versions[i].From, versions[i].Record.DeletedAt())
 			if c != nil && len(c.Writes) > 0 && !s.Deleted(store) {
-				real = c.Writes[0].Facts.Columns
+				real, isListed = c.Writes[0].Facts.Columns, true
 			}
 		}
 	}
+	v.found.isDropped = v.found.listedAt != 0 && !isListed
 	v.found.columns = make([]uint64, len(real))
 	for i := range real {
 		v.found.columns[i] = graph.ID{}.Column(real[i].Path).ColumnHash()
@@ -58,7 +60,7 @@ func (v *Survey) applyStore(store snapshot.Node, d *details) {
 	if !s.Deleted(store) && report.IsStorage(s.Kind(store)) {
 		v.coverageOf(store).tables++
 	}
-	v.listedAt[store] = d.listedAt
+	v.listedAt[store], v.isDropped[store] = d.listedAt, d.isDropped
 	if len(d.columns) > 0 {
 		v.coverageOf(store).listed++
 		v.schemas[schemaOf(s.Name(store))] = true

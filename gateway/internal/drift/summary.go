@@ -43,6 +43,8 @@ type details struct {
 	unlisted int32
 	// listedAt is when a catalog last changed or removed its entry for a table, or 0 if none has listed the table.
 	listedAt int64
+	// isDropped is set if a catalog has listed a table, and none does now.
+	isDropped bool
 }
 
 type finding struct {

@@ -1,11 +1,9 @@
 package drift
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
-	"headwater/analysis/report"
 	"headwater/analysis/script"
 	"headwater/graph/snapshot"
 	"headwater/ingest/sql"
@@ -24,12 +22,7 @@ func (v *summarizer) checkWrites(a *account) {
 			}
 		}
 	}
-	if len(tables) > 0 {
-		v.note(missingTable, func(e *report.Explanation) string {
-			return fmt.Sprintf("The job writes %s, which does not exist in the database.",
-				e.Mention(v.snapshot, tables...))
-		})
-	}
+	v.noteMissing("writes", tables)
 }
 
 // lacksTarget reports whether a database catalog has removed a table, or covers its schema without listing it while no
@@ -37,7 +30,7 @@ func (v *summarizer) checkWrites(a *account) {
 func (v *Survey) lacksTarget(table snapshot.Node) bool {
 	s := v.snapshot
 	if v.listedAt[table] != 0 {
-		return v.columns[table] == nil
+		return v.isDropped[table]
 	}
 	return len(s.Writers(table)) == 1 && v.schemas[schemaOf(s.Name(table))]
 }

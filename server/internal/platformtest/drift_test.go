@@ -89,5 +89,8 @@ func TestDriftOfADatabaseAlone(t *testing.T) {
 	dropped := p.table("app.b")
 	dropped["reporter"], dropped["deleted"] = "catalog", true
 	check("missing-table copy", listed("app.c"), object{"dataStore": dropped})
-	check("missing-table copy, undefined v (view)", p.sqlTask("new", "insert into app.f (id) select id from app.a"))
+	check("missing-table copy, missing-table w (view)",
+		stored("w (view)", "view", "create view app.w as select id from app.b"))
+	check("undefined v (view), undefined w (view)",
+		listed("app.b"), p.sqlTask("new", "insert into app.f (id) select id from app.a"))
 }
