@@ -30,7 +30,8 @@
 //
 // Each gateway keeps a copy of the regions' leads for doubts, and fetches only the lists that have changed (doubts.go).
 // The leads come from unread files (ingest/pull/leads.go), partly analyzed jobs (region/leads.go) and probable
-// duplicates (region/twins.go). A region computes the last two lists on demand.
+// duplicates (region/twins.go). A region computes the last two lists on demand. It also sends the names of its schemas,
+// from which the gateway finds duplicates across regions (twins.go).
 package gateway
 
 import (

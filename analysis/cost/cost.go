@@ -62,7 +62,16 @@ type Model struct {
 
 // NewModel returns the model of a snapshot. It takes ownership of spent, which has an element for each node.
 func NewModel(s *snapshot.Snapshot, spent []Amount) *Model {
-	m := &Model{graph: s, spent: spent}
+	return (&Model{graph: s}).without(nil).WithCosts(spent)
+}
+
+// WithCosts is like NewModel for the same snapshot, but much faster. A model whose costs are nil serves only for this.
+func (m *Model) WithCosts(spent []Amount) *Model {
+	s := m.graph
+	m = &Model{graph: s, dag: m.dag, spent: spent}
+	if spent == nil {
+		return m
+	}
 	for n := range snapshot.Node(len(spent)) {
 		if spent[n] != (Amount{}) && s.Deleted(n) {
 			m.ended++
@@ -83,7 +92,8 @@ func NewModel(s *snapshot.Snapshot, spent []Amount) *Model {
 		}
 		m.tasks++
 	}
-	return m.without(nil)
+	m.sumComponents()
+	return m
 }
 
 // without returns the model in which some tasks need no data from some of their inputs. inactive may be nil.
@@ -101,13 +111,19 @@ func (m *Model) without(inactive func(store, task snapshot.Node) bool) *Model {
 		}
 		return list
 	})
-	next.byComponent = make([]Amount, next.dag.Len())
-	for n, spent := range m.spent {
-		if spent != (Amount{}) && s.IsProcess(snapshot.Node(n)) {
-			next.byComponent[next.dag.Component[n]].add(spent)
-		}
+	if m.spent != nil {
+		next.sumComponents()
 	}
 	return &next
+}
+
+func (m *Model) sumComponents() {
+	m.byComponent = make([]Amount, m.dag.Len())
+	for n, spent := range m.spent {
+		if spent != (Amount{}) && m.graph.IsProcess(snapshot.Node(n)) {
+			m.byComponent[m.dag.Component[n]].add(spent)
+		}
+	}
 }
 
 // fed appends the nodes that get data from one.

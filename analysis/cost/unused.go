@@ -1,14 +1,16 @@
 package cost
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
+	"math"
 	"slices"
 	"strings"
 
 	"headwater/analysis/report"
 	"headwater/graph/snapshot"
+	"headwater/internal/keysort"
+	"headwater/internal/parallel"
 )
 
 // An unusedKind is an index of unusedKinds.
@@ -80,6 +82,7 @@ type unused struct {
 	UnusedQuery
 	rows    []unusedRow
 	columns map[snapshot.Node][]string
+	storage []bool // by node
 	// shown has, by the last part of their names, the data stores that nothing writes and that charts or pages read.
 	shown map[string]snapshot.Node
 }
@@ -101,14 +104,19 @@ func (m *Model) Unused(q UnusedQuery) (*report.Report, error) {
 		u.Model = m.without(q.Inactive)
 	}
 	brief := u.dropBriefLogs()
+	u.findStorage()
 	u.findShown()
 	u.spareMembers()
-	all := u.findEnds()
-	unexamined, err := u.findColumns()
+	var all saving
+	var ofColumns []unusedRow
+	var unexamined int
+	var err error
+	parallel.Do(func() { all = u.findEnds() }, func() { ofColumns, unexamined, err = u.findColumns() })
 	if err != nil {
 		return nil, err
 	}
-	slices.SortFunc(u.rows, u.compare)
+	u.rows = append(u.rows, ofColumns...)
+	u.sortRows()
 	r.Rows, r.Notes = u, append(u.coverageNotes(), m.notes()...)
 	if brief > 0 {
 		r.Kinds[unusedTable].Partial = true
@@ -179,8 +187,17 @@ func (u *unused) coverageNotes() []string {
 
 // isStorage reports whether a data store is there to be read by others. A global table is not: its members have its flows.
 func (u *unused) isStorage(n snapshot.Node) bool {
-	_, hasRegion := u.graph.Marks[u.graph.Name(n).Region]
-	return report.IsStorage(u.graph.Kind(n)) && (hasRegion || len(u.graph.Marks) == 0)
+	return u.storage[n]
+}
+
+// findStorage fills storage.
+func (u *unused) findStorage() {
+	s := u.graph
+	u.storage = make([]bool, s.Len())
+	for n := snapshot.Node(0); s.IsDataStore(n); n++ {
+		_, hasRegion := s.Marks[s.Name(n).Region]
+		u.storage[n] = report.IsStorage(s.Kind(n)) && (hasRegion || len(s.Marks) == 0)
+	}
 }
 
 // isWanted reports whether a node has a purpose besides what it feeds. needLog is set if a data store has one unless a log shows
@@ -234,7 +251,10 @@ func (u *unused) findEnds() saving {
 			continue
 		}
 		n := stores[0]
-		_, isShown := u.shown[u.lastPart(n)]
+		isShown := false
+		if len(u.shown) > 0 {
+			_, isShown = u.shown[u.lastPart(n)]
+		}
 		switch uses, logged := u.Demand.Uses(n), u.Demand.Logged(n) > 0; {
 		case u.isCore(n):
 		case isShown && uses == 0 && u.isMade(n) && u.graph.Kind(n) != "FILE":
@@ -333,13 +353,12 @@ func (u *unused) save(to *saving, n snapshot.Node, isEnd bool) {
 	}
 }
 
-// compare puts findings first, and among them what saves the most.
-func (u *unused) compare(a, b unusedRow) int {
-	if order := cmp.Or(
-		cmp.Compare(max(a.kind, unusedColumns), max(b.kind, unusedColumns)), cmp.Compare(float32(b.partOf(u.total)), float32(a.partOf(u.total))),
-		cmp.Compare(b.stores, a.stores),
-	); order != 0 {
-		return order
-	}
-	return cmp.Or(cmp.Compare(len(u.columns[b.node]), len(u.columns[a.node])), report.CompareNames(u.graph, a.node, b.node))
+// sortRows puts findings first, and among them what saves the most. The second sort keeps the order of the first.
+func (u *unused) sortRows() {
+	ranks := u.graph.NameRanks()
+	keysort.Sort(u.rows, func(r unusedRow) (uint64, uint32) { return ^uint64(len(u.columns[r.node])), ranks[r.node] })
+	keysort.Sort(u.rows, func(r unusedRow) (uint64, uint32) {
+		part := math.Float32bits(float32(r.partOf(u.total))) // it is not negative, so its bits have its order
+		return uint64(max(r.kind, unusedColumns))<<32 | uint64(^part), ^uint32(r.stores)
+	})
 }

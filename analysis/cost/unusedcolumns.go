@@ -8,8 +8,8 @@ import (
 	"headwater/graph/snapshot"
 )
 
-// findColumns adds the rows of columns, and returns how many data stores were not examined.
-func (u *unused) findColumns() (unexamined int, err error) {
+// findColumns returns the rows of columns, and how many data stores were not examined.
+func (u *unused) findColumns() (rows []unusedRow, unexamined int, err error) {
 	s := u.graph
 	var candidates []snapshot.Node
 	for n := range s.DataStores() {
@@ -24,19 +24,19 @@ func (u *unused) findColumns() (unexamined int, err error) {
 			report.CompareNames(s, a, b))
 	})
 	if u.columns, err = u.UnreadColumns(examined); err != nil {
-		return 0, err
+		return nil, 0, err
 	}
 	for _, n := range examined {
 		switch {
 		case len(u.columns[n]) == 0:
 			delete(u.columns, n)
 		case u.Demand.Logged(n) > 0:
-			u.rows = append(u.rows, unusedRow{node: n, kind: unusedColumns})
+			rows = append(rows, unusedRow{node: n, kind: unusedColumns})
 		default:
-			u.rows = append(u.rows, unusedRow{node: n, kind: noColumnReader})
+			rows = append(rows, unusedRow{node: n, kind: noColumnReader})
 		}
 	}
-	return len(candidates) - len(examined), nil
+	return rows, len(candidates) - len(examined), nil
 }
 
 // isAbandoned reports whether only dormant and one-off flows read a data store.

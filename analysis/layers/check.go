@@ -1,6 +1,7 @@
 package layers
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -9,6 +10,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/snapshot"
 	"headwater/internal/keysort"
+	"headwater/internal/parallel"
 )
 
 // A rule is an index of rules. The most serious come first.
@@ -85,40 +87,26 @@ type checker struct {
 //
 // A model is a data store in a layer. A source is one in no layer, without inputs.
 func Check(ctx context.Context, s *snapshot.Snapshot, o Options) (*report.Report, error) {
-	c := &checker{Options: o, graph: s, layer: o.Scheme.assign(s)}
-	c.source, c.hasOneOutput = make([]bool, s.Len()), make([]bool, s.Len())
-	for n := range s.DataStores() {
-		c.source[n], c.hasOneOutput[n] = c.countsAsSource(n), s.OutputCount(n) == 1
-	}
+	c := &checker{Options: o, graph: s}
 	r := &report.Report{
 		Columns: []report.Column{{Key: "layer", Title: "Layer", Type: report.Text}, {Key: "count", Title: "Count", Type: report.Number}},
 		Kinds:   slices.Clone(rules), Rows: c,
 	}
-	sizes, others := make([]int, len(o.Scheme)), 0
-	var inputs, outputs []snapshot.Node
-	for n := range s.DataStores() {
-		if err := ctx.Err(); err != nil {
-			return nil, err
-		}
-		if c.isModel(n) {
-			sizes[c.layer[n]]++
-		} else if others++; len(o.Scheme) == 0 || !c.isSource(n) {
-			continue
-		}
-		inputs, outputs = s.Inputs(inputs, n), s.Outputs(outputs, n)
-		for rule := range rule(len(rules)) {
-			if involved, broken := c.apply(rule, n, inputs, outputs); broken {
-				c.findings = append(c.findings, finding{n, rule, int32(len(involved))})
-			}
-		}
-	}
-	c.findUnusedSources()
-	c.chains = c.findChains(longChain, o.MaxChain, func(snapshot.Node) bool { return true })
-	c.views = c.findChains(chainedViews, o.MaxViews, func(n snapshot.Node) bool { return s.Kind(n) == "VIEW" })
-	uncompared, err := c.findRedundant()
-	if err != nil {
+
+	// Chains and redundancy need no layers, so a second checker looks for them meanwhile.
+	var sizes []int
+	var others, uncompared int
+	var err error
+	second := &checker{Options: o, graph: s}
+	parallel.Do(func() { sizes, others = c.applyRules(ctx) }, func() {
+		c.chains = second.findChains(longChain, o.MaxChain, func(snapshot.Node) bool { return true })
+		c.views = second.findChains(chainedViews, o.MaxViews, func(n snapshot.Node) bool { return s.Kind(n) == "VIEW" })
+		uncompared, err = second.findRedundant()
+	})
+	if err := cmp.Or(err, ctx.Err()); err != nil {
 		return nil, err
 	}
+	c.findings, c.twins = append(c.findings, second.findings...), second.twins
 
 	if len(s.Gaps) > 0 {
 		c.findings = slices.DeleteFunc(c.findings, func(f finding) bool { return f.rule.needsAllFlows() })
@@ -144,6 +132,37 @@ func Check(ctx context.Context, s *snapshot.Snapshot, o Options) (*report.Report
 		r.Notes = append(r.Notes, fmt.Sprintf("The SQL of %d more data stores that share their inputs with others was not compared.", uncompared))
 	}
 	return r, nil
+}
+
+// applyRules assigns the layers, and adds the findings that depend on them. It counts the data stores in each layer and
+// in none. It returns early if ctx ends.
+func (c *checker) applyRules(ctx context.Context) (sizes []int, others int) {
+	s := c.graph
+	c.layer = c.Scheme.assign(s)
+	c.source, c.hasOneOutput = make([]bool, s.Len()), make([]bool, s.Len())
+	for n := range s.DataStores() {
+		c.source[n], c.hasOneOutput[n] = c.countsAsSource(n), s.OutputCount(n) == 1
+	}
+	sizes = make([]int, len(c.Scheme))
+	var inputs, outputs []snapshot.Node
+	for n := range s.DataStores() {
+		if ctx.Err() != nil {
+			return nil, 0
+		}
+		if c.isModel(n) {
+			sizes[c.layer[n]]++
+		} else if others++; len(c.Scheme) == 0 || !c.isSource(n) {
+			continue
+		}
+		inputs, outputs = s.Inputs(inputs, n), s.Outputs(outputs, n)
+		for rule := range rule(len(rules)) {
+			if involved, broken := c.apply(rule, n, inputs, outputs); broken {
+				c.findings = append(c.findings, finding{n, rule, int32(len(involved))})
+			}
+		}
+	}
+	c.findUnusedSources()
+	return sizes, others
 }
 
 // needsAllFlows reports whether a missing flow can make a data store seem to break the rule.

@@ -7,6 +7,7 @@ import (
 
 	"headwater/analysis/report"
 	"headwater/graph/snapshot"
+	"headwater/internal/parallel"
 	"headwater/internal/wildcard"
 )
 
@@ -57,9 +58,12 @@ func Preset(name string) (Scheme, bool) {
 // Detect returns the preset that the most data stores fit, or nil if none has data stores in two layers.
 func Detect(s *snapshot.Snapshot) (best Scheme) {
 	most := 0
-	for _, name := range PresetNames() {
+	names := PresetNames()
+	assigned := make([][]int8, len(names))
+	parallel.For(len(names), func(i int) { assigned[i] = presets[names[i]].assign(s) })
+	for i, name := range names {
 		counts := make([]int, len(presets[name]))
-		for _, layer := range presets[name].assign(s) {
+		for _, layer := range assigned[i] {
 			if layer != noLayer {
 				counts[layer]++
 			}

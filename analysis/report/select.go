@@ -58,9 +58,15 @@ func (r *Report) Select(q Query) (Page, error) {
 	var p Page
 	var selected []int32
 	keyed, _ := rows.(noderows.Rows)
+	counted, isCounted := rows.(noderows.Counted)
+	endsWithPage := isCounted && compare == nil && q.Namespace+q.Owner+q.Tag == ""
 	var s Subject
 	var finding, ok bool
 	for i := range rows.Len() {
+		if endsWithPage && len(selected) == q.Offset+q.Limit {
+			p.Listed, p.Findings = totalsOf(counted, isFinding)
+			break
+		}
 		previous := s.Kind
 		if keyed != nil && q.Namespace == "" && q.Owner == "" {
 			_, s.Kind = keyed.Key(i)
@@ -101,6 +107,17 @@ func (r *Report) Select(q Query) (Page, error) {
 		p.Rows = append(p.Rows, row)
 	}
 	return p, nil
+}
+
+// totalsOf counts the rows of the selected kinds, and the findings among them.
+func totalsOf(rows noderows.Counted, isFinding map[string]bool) (listed, findings int) {
+	for kind, finding := range isFinding {
+		listed += rows.Count(kind)
+		if finding {
+			findings += rows.Count(kind)
+		}
+	}
+	return listed, findings
 }
 
 // selectKinds returns whether each of the selected kinds is a finding.

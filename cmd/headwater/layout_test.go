@@ -124,7 +124,7 @@ var layout = map[string][]string{
 
 	// Reports on the whole graph.
 	"analysis/quality":       {"internal/keysort", "analysis/report", "graph/snapshot"},
-	"graph/snapshot":         {"internal/keysort", "internal/cachefile", "graph", "graph/view"},
+	"graph/snapshot":         {"internal/parallel", "internal/keysort", "internal/cachefile", "graph", "graph/view"},
 	"analysis/report":        {"internal/noderows", "graph", "graph/snapshot", "graph/view", "internal/doubt"},
 	"internal/keysort":       {},
 	"internal/noderows":      {"graph/snapshot"},
@@ -132,9 +132,9 @@ var layout = map[string][]string{
 	"internal/inventory":     {"gateway/border", "gateway/federation", "gateway/feed", "graph", "graph/codec", "graph/plan", "graph/snapshot", "graph/view", "internal/call", "internal/idlist", "internal/keysort"},
 	"analysis/dag":           {"graph/snapshot"},
 	"analysis/heat":          {"internal/keysort", "analysis/report", "graph", "graph/snapshot", "graph/view"},
-	"analysis/cost":          {"internal/keysort", "internal/phrase", "analysis/dag", "analysis/report", "graph/snapshot", "internal/doubt"},
-	"analysis/layers":        {"internal/keysort", "analysis/dag", "analysis/report", "graph", "graph/snapshot", "ingest/sql", "internal/wildcard"},
-	"gateway/reports":        {"internal/keysort", "internal/noderows", "internal/touched", "gateway/border", "gateway/internal/derived", "internal/phrase", "internal/jobstate", "gateway/feed", "internal/cachefile", "gateway/internal/drift", "gateway/core", "analysis/quality", "graph/plan", "ingest/runs", "ingest/task", "region", "region/cdc", "analysis/tags", "gateway/tagging", "analysis/cost", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/script", "gateway/catalog", "graph", "graph/snapshot", "graph/view", "ingest/application", "ingest/derive", "ingest/usage", "internal/doubt"},
+	"analysis/cost":          {"internal/parallel", "internal/keysort", "internal/phrase", "analysis/dag", "analysis/report", "graph/snapshot", "internal/doubt"},
+	"analysis/layers":        {"internal/parallel", "internal/keysort", "analysis/dag", "analysis/report", "graph", "graph/snapshot", "ingest/sql", "internal/wildcard"},
+	"gateway/reports":        {"internal/parallel", "internal/keysort", "internal/noderows", "internal/touched", "gateway/border", "gateway/internal/derived", "internal/phrase", "internal/jobstate", "gateway/feed", "internal/cachefile", "gateway/internal/drift", "gateway/core", "analysis/quality", "graph/plan", "ingest/runs", "ingest/task", "region", "region/cdc", "analysis/tags", "gateway/tagging", "analysis/cost", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/script", "gateway/catalog", "graph", "graph/snapshot", "graph/view", "ingest/application", "ingest/derive", "ingest/usage", "internal/doubt"},
 	"gateway/internal/drift": {"analysis/script", "ingest/sql", "analysis/report", "graph", "graph/plan", "graph/snapshot", "ingest/naming", "internal/columntype", "internal/sqlshape"},
 	// The budget for caches, which any package may import.
 	"internal/memory": {},
@@ -255,7 +255,7 @@ var layout = map[string][]string{
 	// Why an answer may be short or wrong.
 	"internal/mention": {},
 	"internal/accept":  {"internal/budget", "internal/usertext"},
-	"internal/doubt":   {"internal/wording", "internal/accept", "graph/snapshot", "internal/phrase", "internal/fieldpath", "internal/remote", "graph", "graph/plan", "graph/view", "ingest", "ingest/naming", "internal/mention"},
+	"internal/doubt":   {"internal/keysort", "internal/wording", "internal/accept", "graph/snapshot", "internal/phrase", "internal/fieldpath", "internal/remote", "graph", "graph/plan", "graph/view", "ingest", "ingest/naming", "internal/mention"},
 
 	// Files as users save them.
 	"internal/usertext": {},

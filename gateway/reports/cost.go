@@ -19,6 +19,7 @@ import (
 	"headwater/ingest/runs"
 	"headwater/ingest/usage"
 	"headwater/internal/doubt"
+	"headwater/internal/parallel"
 	"headwater/internal/phrase"
 )
 
@@ -128,6 +129,25 @@ func (in *Input) costs(ctx context.Context) (*cost.Model, error) {
 		}
 		return last.model, nil
 	}
+	var spent []cost.Amount
+	m := last.model
+	parallel.Do(func() { spent, err = in.spentByJobs(ctx, s) }, func() {
+		if m == nil {
+			m = cost.NewModel(s, nil)
+		}
+	})
+	if err != nil {
+		return nil, err
+	}
+	m = m.WithCosts(spent)
+	if m.HasGaps = len(in.gaps) > 0; !m.HasGaps {
+		*last = summedCosts{m, from, began, timingSince(began)}
+	}
+	return m, nil
+}
+
+// spentByJobs returns the costs of the period, by node.
+func (in *Input) spentByJobs(ctx context.Context, s *snapshot.Snapshot) ([]cost.Amount, error) {
 	spent := make([]cost.Amount, s.Len())
 	var jobs []snapshot.Node // with those that have ended
 	for n := range snapshot.Node(s.Len()) {
@@ -135,18 +155,10 @@ func (in *Input) costs(ctx context.Context) (*cost.Model, error) {
 			jobs = append(jobs, n)
 		}
 	}
-	err = in.spending(ctx, s, jobs, func(n snapshot.Node, sum runs.Spent) {
+	return spent, in.spending(ctx, s, jobs, func(n snapshot.Node, sum runs.Spent) {
 		// The names of a job report the same runs, so their times do not add up. Each statement has a cost of its own.
 		spent[n] = cost.Amount{cost.Reported: spent[n][cost.Reported] + sum.Cost, cost.RunTime: max(spent[n][cost.RunTime], sum.Seconds)}
 	})
-	if err != nil {
-		return nil, err
-	}
-	m := cost.NewModel(s, spent)
-	if m.HasGaps = len(in.gaps) > 0; !m.HasGaps {
-		*last = summedCosts{m, from, began, timingSince(began)}
-	}
-	return m, nil
 }
 
 // spending calls each with the sums of the period for those nodes that have any, and for each further name of a job. The nodes are sorted.

@@ -78,7 +78,7 @@ func (in *Input) Read(ctx context.Context, read func(view.View) ([]view.Gap, err
 }
 
 // Snapshot returns the shared snapshot. It scans the graph first if that has changed, unless the last scan was slow and is
-// recent. Reports that use the snapshot are computed one at a time, so that together they take one core.
+// recent. Reports that use the snapshot are computed one at a time, so that their memory does not add up.
 func (in *Input) Snapshot(ctx context.Context) (*snapshot.Snapshot, error) {
 	if in.scanned != nil {
 		return in.scanned.Snapshot, nil

@@ -1,6 +1,7 @@
 package reports
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"path"
@@ -19,6 +20,7 @@ import (
 	"headwater/ingest/task"
 	"headwater/ingest/usage"
 	"headwater/internal/doubt"
+	"headwater/internal/parallel"
 	"headwater/region"
 )
 
@@ -41,18 +43,26 @@ var qualityReport = Definition{
 	Name: "quality", Title: "Quality", Description: "How reliable the lineage is, by system, job type and owner, with the worst offenders.",
 	Options: []Option{recentDays, assets, coverageWeight, accuracyWeight, completenessWeight},
 	Compute: func(ctx context.Context, in *Input) (*report.Report, error) {
-		m, err := in.measureQuality(ctx)
+		s, err := in.Snapshot(ctx)
 		if err != nil {
 			return nil, err
 		}
-		known, err := m.knownDoubts(ctx)
-		if err != nil {
+
+		// The tally has an input of its own, since an input is for one goroutine.
+		tally := &Input{Sources: in.Sources}
+		var m *qualityMeasurement
+		var understood []report.Figure
+		var failed error
+		parallel.Do(func() { m, err = in.measureQuality(ctx) }, func() { understood, failed = tally.understood(ctx, s) })
+		if err := cmp.Or(err, failed); err != nil {
 			return nil, err
 		}
+		in.AddGaps(tally.gaps)
 		r := m.result.Report()
+		m.agreement.HasGaps = len(in.gaps) > 0
 		confirmed := m.agreement.Confirmed()
 		confirmed.Value.Estimated = m.sampled
-		r.Summary = append(append(r.Summary, confirmed), m.understood(known)...)
+		r.Summary = append(append(r.Summary, confirmed), understood...)
 		r.Headline = understoodLabel
 		r.Notes, r.Partial = append(r.Notes, m.notes...), m.partial
 		return r, nil
@@ -61,32 +71,32 @@ var qualityReport = Definition{
 
 const understoodLabel = "Written tables with sources and no doubt"
 
-// knownDoubts returns what the regions know to lack, with the duplicates across regions.
-func (m *qualityMeasurement) knownDoubts(ctx context.Context) (known *doubt.Knowledge, err error) {
-	if m.Doubts == nil {
-		return nil, nil
-	}
-	known = m.Doubts(ctx)
-	err = m.Read(ctx, func(v view.View) (gaps []view.Gap, err error) {
-		known, gaps, err = known.WithTwinsOf(ctx, v, m.snapshot)
-		return gaps, err
+// isFilled reports whether some job fills a table. One that only creates it or edits its rows does not, unless that is
+// all that is known of the job. Whatever writes a file fills it.
+func isFilled(s *snapshot.Snapshot, n snapshot.Node) bool {
+	return len(s.Sources(n)) > 0 || slices.ContainsFunc(s.Writers(n), func(job snapshot.Node) bool {
+		return s.Kind(job) != "SERVICE" && (len(s.Writes(job)) == 1 || s.Kind(n) == "FILE")
 	})
-	return known, err
 }
 
 // understood returns the share of written tables that the summary of a scan has too, and what it counts.
-func (m *qualityMeasurement) understood(known *doubt.Knowledge) []report.Figure {
-	s := m.snapshot
+func (in *Input) understood(ctx context.Context, s *snapshot.Snapshot) ([]report.Figure, error) {
+	var known *doubt.Knowledge
+	if in.Doubts != nil {
+		known = in.Doubts(ctx)
+	}
+	if err := in.Read(ctx, func(v view.View) (gaps []view.Gap, err error) {
+		known, gaps, err = known.WithTwinsOf(ctx, v, s, func(n snapshot.Node) bool { return isFilled(s, n) })
+		return gaps, err
+	}); err != nil {
+		return nil, err
+	}
 	t := known.Tally(func(yield func(doubt.Written) bool) {
 		for n := range s.DataStores() {
-			// A job that only creates a table or edits its rows does not fill it, unless that is all that is known of the job.
-			// Whatever writes a file fills it.
-			sourced := len(s.Sources(n)) > 0
-			fills := func(job snapshot.Node) bool {
-				return s.Kind(job) != "SERVICE" && (len(s.Writes(job)) == 1 || s.Kind(n) == "FILE")
+			if !isFilled(s, n) {
+				continue
 			}
-			if (sourced || slices.ContainsFunc(s.Writers(n), fills)) &&
-				!yield(doubt.Written{ID: s.ID(n), Name: s.Name(n).Name, Aliases: s.Aliases(n), Sourced: sourced}) {
+			if !yield(doubt.Written{ID: s.ID(n), Name: s.Name(n).Name, Aliases: s.Aliases(n), Sourced: len(s.Sources(n)) > 0}) {
 				return
 			}
 		}
@@ -96,7 +106,7 @@ func (m *qualityMeasurement) understood(known *doubt.Knowledge) []report.Figure 
 	return []report.Figure{
 		{Label: understoodLabel, Type: report.Percent, Value: share},
 		report.Count("Written by what was not read", t.Missed), report.Count("Probably under two names", t.Split),
-	}
+	}, nil
 }
 
 // A qualityMeasurement collects the query for package quality, and what could not be known.

@@ -17,6 +17,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/snapshot"
 	"headwater/graph/view"
+	"headwater/internal/parallel"
 )
 
 const (
@@ -268,6 +269,9 @@ func (s *Service) compute(e *entry) (result *Result, err error) {
 	slices.SortFunc(in.gaps, func(a, b view.Gap) int { return cmp.Compare(a.Region, b.Region) })
 	r.Time, r.Gaps = in.time, in.gaps
 	s.Stats.Reports.Add(1)
-	version := versionOf(r)
+	var version string
+	var counted report.Rows
+	parallel.Do(func() { version = versionOf(r) }, func() { counted = withCounts(r.Rows) })
+	r.Rows = counted
 	return &Result{r, version, e.key, began, timingSince(began.Add(in.waited)), in.scanned}, nil
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"headwater/graph"
+	"headwater/internal/parallel"
 )
 
 // Replace returns the nodes without those that are stale, and with some fresh ones, which replace any with the same ID.
@@ -105,8 +106,9 @@ func (n *Nodes) Connect(
 
 func (n *Nodes) connect(hubs int, flows, uses, controls []edge) *Snapshot {
 	s := new(n.s)
-	s.outOf, s.into = nodeLists(s.Len(), uses)
-	s.next, s.before = nodeLists(s.Len(), controls)
-	s.setFlows(flows, hubs)
+	parallel.Do(func() { s.setFlows(flows, hubs) }, func() {
+		s.outOf, s.into = nodeLists(s.Len(), uses)
+		s.next, s.before = nodeLists(s.Len(), controls)
+	})
 	return s
 }

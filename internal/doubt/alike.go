@@ -12,6 +12,7 @@ import (
 	"headwater/graph/snapshot"
 	"headwater/graph/view"
 	"headwater/ingest/naming"
+	"headwater/internal/keysort"
 	"headwater/internal/mention"
 )
 
@@ -211,16 +212,22 @@ func (f *finder) confirmTwins(ctx context.Context) error {
 	return err
 }
 
-// WithTwinsOf returns the knowledge in which leads for the data stores of a snapshot replace Alike.
-func (k *Knowledge) WithTwinsOf(ctx context.Context, v view.View, g *snapshot.Snapshot) (
-	*Knowledge, []view.Gap, error) {
+// WithTwinsOf returns the knowledge in which leads for the data stores of a snapshot replace Alike. It leaves out
+// the pairs of which neither matters.
+func (k *Knowledge) WithTwinsOf(
+	ctx context.Context, v view.View, g *snapshot.Snapshot, matters func(snapshot.Node) bool,
+) (*Knowledge, []view.Gap, error) {
 	if k == nil || k.Alike == nil {
 		return k, nil, nil
 	}
 	f := &finder{view: v}
-	for n := range g.DataStores() {
+	for _, n := range withNamesakes(g) {
+		if !matters(n) || len(f.guessedTwins) >= maxTwins {
+			continue
+		}
 		for _, d := range k.Alike.Guesses(g.Name(n)) {
-			if d.From == g.Name(n) && g.Find(d.To.ID()) != snapshot.None && len(f.guessedTwins) < maxTwins {
+			from, to := g.Find(d.From.ID()), g.Find(d.To.ID())
+			if from != snapshot.None && to != snapshot.None && (from == n || !matters(from)) {
 				f.guessTwin(d, g.ID(n), 0)
 			}
 		}
@@ -237,4 +244,23 @@ func (k *Knowledge) WithTwinsOf(ctx context.Context, v view.View, g *snapshot.Sn
 	}
 	next.Alike, next.Parts = nil, append(slices.Clip(k.Parts), found)
 	return &next, f.gaps, nil
+}
+
+// withNamesakes returns the data stores that share their last word with another.
+func withNamesakes(g *snapshot.Snapshot) (found []snapshot.Node) {
+	type worded struct {
+		word mention.Word
+		node snapshot.Node
+	}
+	var all []worded
+	for n := range g.DataStores() {
+		all = append(all, worded{LastWord(g.Name(n)), n})
+	}
+	keysort.Sort(all, func(w worded) (uint64, uint32) { return 0, uint32(w.word) })
+	for i, w := range all {
+		if i > 0 && all[i-1].word == w.word || i+1 < len(all) && all[i+1].word == w.word {
+			found = append(found, w.node)
+		}
+	}
+	return found
 }

@@ -53,7 +53,7 @@ func (k *Knowledge) Survey(ctx context.Context, v view.View, g *snapshot.Snapsho
 	if k == nil {
 		return s, nil
 	}
-	k, gaps, err := k.WithTwinsOf(ctx, v, g)
+	k, gaps, err := k.WithTwinsOf(ctx, v, g, g.IsDataStore)
 	if err != nil {
 		return nil, err
 	}

@@ -8,3 +8,8 @@ type Rows interface {
 	// Key returns the node of a row, which may be snapshot.None, and its kind.
 	Key(row int) (snapshot.Node, string)
 }
+
+// Counted rows know how many of them have each kind, so that a page needs no pass over all.
+type Counted interface {
+	Count(kind string) int
+}

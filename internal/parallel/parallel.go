@@ -32,3 +32,6 @@ func For(n int, f func(i int)) {
 		panic(*p)
 	}
 }
+
+// Do is For with a function of its own for each call.
+func Do(calls ...func()) { For(len(calls), func(i int) { calls[i]() }) }
