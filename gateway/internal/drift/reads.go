@@ -52,7 +52,7 @@ func (v *summarizer) checkReads(accounts []account) {
 // the catalog lacks may just be hidden from its user.
 func (v *summarizer) checkView(process snapshot.Node) {
 	v.noteMissing("reads", slices.DeleteFunc(slices.Clone(v.snapshot.Reads(process)), func(n snapshot.Node) bool {
-		return !v.isDropped[n]
+		return v.listedAt[n] == 0 || !v.lacksTarget(n)
 	}))
 }
 

@@ -25,14 +25,12 @@ func (v *summarizer) checkWrites(a *account) {
 	v.noteMissing("writes", tables)
 }
 
-// lacksTarget reports whether a database catalog has removed a table, or covers its schema without listing it while no
-// second job could create it.
+// lacksTarget reports whether a database catalog covers the schema of a table, and has either removed the table or
+// never listed it while no second job could create it. A catalog that has been disconnected covers nothing.
 func (v *Survey) lacksTarget(table snapshot.Node) bool {
 	s := v.snapshot
-	if v.listedAt[table] != 0 {
-		return v.isDropped[table]
-	}
-	return len(s.Writers(table)) == 1 && v.schemas[schemaOf(s.Name(table))]
+	isUnlisted := v.isDropped[table] || v.listedAt[table] == 0 && len(s.Writers(table)) == 1
+	return isUnlisted && v.schemas[schemaOf(s.Name(table))]
 }
 
 // onlyFills reports whether an account's SQL writes a table with this last part of a name, and never creates it.

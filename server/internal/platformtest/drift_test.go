@@ -93,4 +93,9 @@ func TestDriftOfADatabaseAlone(t *testing.T) {
 		stored("w (view)", "view", "create view app.w as select id from app.b"))
 	check("undefined v (view), undefined w (view)",
 		listed("app.b"), p.sqlTask("new", "insert into app.f (id) select id from app.a"))
+
+	// A catalog that takes back a whole schema may just have been disconnected.
+	s.send(batch(listed("other.e")))
+	dropped["name"] = p.table("other.e")["name"]
+	check("undefined v (view), undefined w (view)", object{"dataStore": dropped})
 }
