@@ -84,7 +84,8 @@ func (l *Loader) Load(ctx context.Context, subjects []graph.ID) error {
 		if graph.System(v.Record.Origin) == "dashboard" {
 			l.ofDashboards[v.Record.Subject.ID()] = true
 		}
-		if c := v.Content; c != nil && c.SQL == graph.Withheld && slices.Contains(c.Facts.Tags, graph.Tag{Name: mention.EditsTag}) {
+		if c := v.Content; c != nil && c.SQL == graph.Withheld &&
+			slices.Contains(c.Facts.Tags, graph.Tag{Name: mention.EditsTag}) {
 			l.hiddenEdits[v.Record.Subject.ID()] = true
 		}
 		origin, isDerived := graph.SourceOrigin(v.Record.Origin)

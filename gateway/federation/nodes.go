@@ -234,7 +234,8 @@ func (v *federatedView) mergeNodes(id graph.ID, found []*view.Node) *view.Node {
 		n.ID = id
 		column := n.Name.Column
 		if name, ok := v.nameOf(id.Base()); ok {
-			if n.Facts.Platform == view.DefaultPlatform(n.Name.Namespace) && name.Region != "" {
+			isRegionalStore := name.Kind == graph.DataStoreKind && name.Region != ""
+			if isRegionalStore && n.Facts.Platform == view.DefaultPlatform(n.Name.Namespace) {
 				n.Facts.Platform = view.DefaultPlatform(name.Namespace)
 			}
 			n.Name = name.Of(column)

@@ -96,7 +96,8 @@ func (in *Input) understood(ctx context.Context, s *snapshot.Snapshot) ([]report
 			if !isFilled(s, n) {
 				continue
 			}
-			if !yield(doubt.Written{ID: s.ID(n), Name: s.Name(n).Name, Aliases: s.Aliases(n), Sourced: len(s.Sources(n)) > 0}) {
+			w := doubt.Written{ID: s.ID(n), Name: s.Name(n).Name, Aliases: s.Aliases(n), Sourced: len(s.Sources(n)) > 0}
+			if !yield(w) {
 				return
 			}
 		}
