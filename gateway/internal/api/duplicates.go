@@ -32,7 +32,11 @@ func (*catalogState) ProbableDuplicates(ctx context.Context, query string, first
 		return nil, fmt.Errorf("look for duplicates: %w", err)
 	}
 	answer := &ProbableDuplicates{Pairs: []*ProbableDuplicate{}, Complete: all && len(v.gaps) == 0}
-	for d := range duplicatesAmong(names, s.knowledge(ctx)) {
+	var known *doubt.Knowledge
+	if read := s.untracked().Doubts; read != nil {
+		known = read(readCtx)
+	}
+	for d := range duplicatesAmong(names, known) {
 		if len(answer.Pairs) == first {
 			answer.Complete = false
 			break
