@@ -11,7 +11,7 @@ import (
 	"headwater/ingest/naming"
 )
 
-// A Schema stands for the data stores of a region whose names differ only in the last part. Gateways compare schemas to
+// A Schema represents the data stores of a region whose names differ only in the last part. Gateways compare schemas to
 // find duplicates across regions, so that they need not hold all names. See [Alike].
 type Schema struct {
 	// Prefix is their name without that part. Files and folders have one schema for their whole namespace.
