@@ -17,7 +17,7 @@ func (v *summarizer) checkWrites(a *account) {
 			to := v.find(c.Writes[i].Name)
 			// A table that is new in a repository may come with a migration that has not been deployed yet.
 			if to != snapshot.None && c.Writes[i].Lifecycle == "" && v.lacksTarget(to) &&
-				(a.isRoutine() || v.listedAt[to] != 0) && a.onlyFills(tableName(v.snapshot, to)[1:]) {
+				(a.isRoutine() || v.listedAt[to] != 0) && a.onlyFills(tableName(v.snapshot, to)) {
 				tables = append(tables, to)
 			}
 		}
@@ -33,13 +33,13 @@ func (v *Survey) lacksTarget(table snapshot.Node) bool {
 	return isUnlisted && v.schemas[schemaOf(s.Name(table))]
 }
 
-// onlyFills reports whether an account's SQL writes a table with this last part of a name, and never creates it.
+// onlyFills reports whether an account's SQL writes a table with this result of tableName, and never creates it.
 func (a *account) onlyFills(table string) (fills bool) {
 	if a.Content.Facts.Kind == "DBT" {
 		return false
 	}
 	found := sql.Analyze(a.Content.SQL, sql.Options{Dialect: a.Content.Dialect})
-	is := func(t *sql.Table) bool { return t != nil && strings.EqualFold(t.Name, table) }
+	is := func(t *sql.Table) bool { return t != nil && strings.EqualFold("."+t.Name, table) }
 	for _, t := range found.Targets {
 		if is(t.Table) && script.Creates(t) {
 			return false
