@@ -71,6 +71,39 @@ func (t *Tracker) madeBy(ctx context.Context, events [][]graph.Delta) (written, 
 	})
 }
 
+// spareShared removes the candidates that another source names in its report of a job of the events. Call it before
+// they are appended. Afterwards, the flows of such a job come and go until the region has reconciled its reports.
+func (t *Tracker) spareShared(ctx context.Context, candidates map[graph.ID]bool, events [][]graph.Delta) error {
+	if t.options.Reader == nil || len(candidates) == 0 {
+		return nil
+	}
+	isOwn := map[graph.Key]bool{}
+	for _, deltas := range events {
+		for i := range deltas {
+			isOwn[deltas[i].Key()] = true
+		}
+	}
+	return t.read(ctx, func(v view.View) error {
+		var named []graph.ID
+		if _, err := v.Contributions(ctx, jobsOf(events), func(c plan.Version) error {
+			origin, _ := graph.SourceOrigin(c.Record.Origin)
+			if c.Content != nil && !isOwn[graph.Key{Subject: c.Record.Subject.ID(), Origin: origin}] {
+				for _, d := range slices.Concat(c.Content.Reads, c.Content.Writes) {
+					named = append(named, d.Name.ID())
+				}
+			}
+			return nil
+		}); err != nil {
+			return err
+		}
+		_, err := v.Nodes(ctx, graph.SortedSet(named), view.WantBrief, func(n view.Node) error {
+			delete(candidates, n.ID)
+			return nil
+		})
+		return err
+	})
+}
+
 // addUnlistedInputs adds the tables that the jobs of some events read now, and that a catalog would list if they
 // existed. They are only in the graph because a routine names them.
 func (t *Tracker) addUnlistedInputs(ctx context.Context, to map[graph.ID]bool, events [][]graph.Delta, s *state) error {
@@ -156,6 +189,9 @@ func (t *Tracker) commit(ctx context.Context, l *eventList, catalog *state, at t
 		maps.Copy(candidates, gone)
 		clear(gone)
 	} else if err := t.addUnlistedInputs(ctx, candidates, l.events, catalog); err != nil {
+		return ingest.Receipt{}, err
+	}
+	if err := t.spareShared(ctx, candidates, l.events); err != nil {
 		return ingest.Receipt{}, err
 	}
 	if t.options.Begin != nil {
