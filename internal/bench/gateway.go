@@ -168,10 +168,36 @@ func (s *site) afterChanges(ctx context.Context) error {
 // sixReports are those that have a target. The other two read all that was reported, whatever has changed.
 var sixReports = []string{"security", "quality", "heat", "cost", "unused", "layers"}
 
+// A comparedReport has the parts of a report that two revisions must agree on.
+type comparedReport struct {
+	Time                 time.Time
+	TotalCount, Complete any
+	Columns              []struct{ Key string }
+	Rows                 []struct {
+		Kind, Node any
+		Cells      []any
+	}
+}
+
+// content returns the report without the times that events took to arrive, which differ in every load.
+func (r *comparedReport) content() any {
+	var rows []any
+	for _, row := range r.Rows {
+		cells := map[string]any{}
+		for i, cell := range row.Cells {
+			if key := r.Columns[i].Key; !strings.HasPrefix(key, "delay") {
+				cells[key] = cell
+			}
+		}
+		rows = append(rows, []any{row.Kind, row.Node, cells})
+	}
+	return []any{r.TotalCount, r.Complete, rows}
+}
+
 // measureReports measures how long the six reports take to be computed, once the servers are idle.
 func (s *site) measureReports(ctx context.Context, when string) error {
 	const query = `query ($name: String!) { report(name: $name) {
-		time totalCount complete rows { kind node { id } cells { number } } } }`
+		time totalCount complete columns { key } rows { kind node { id } cells { number } } } }`
 	if err := s.awaitIdle(ctx); err != nil {
 		return err
 	}
@@ -179,12 +205,7 @@ func (s *site) measureReports(ctx context.Context, when string) error {
 		began := time.Now()
 		for _, name := range sixReports {
 			asked := time.Now()
-			var answer struct {
-				Report struct {
-					Time                       time.Time
-					TotalCount, Complete, Rows any
-				}
-			}
+			var answer struct{ Report comparedReport }
 			for ; ; time.Sleep(50 * time.Millisecond) {
 				if err := s.admin.ask(ctx, query, map[string]any{"name": name}, &answer); err != nil {
 					return fmt.Errorf("%s: %w", name, err)
@@ -197,11 +218,8 @@ func (s *site) measureReports(ctx context.Context, when string) error {
 			if due := time.Now().Add(4 * took); due.After(s.rested) {
 				s.rested = due
 			}
-			if name == "quality" { // its rows include how long events took to arrive
-				got.Rows = nil
-			}
 			s.report("%s %s: %.2f s", name, when, took.Seconds())
-			s.reportAnswers(name+" "+when, []any{got.TotalCount, got.Complete, got.Rows})
+			s.reportAnswers(name+" "+when, got.content())
 		}
 		return nil
 	})

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"headwater/graph"
 )
@@ -13,13 +14,16 @@ import (
 const earlierRuns = 4
 
 // Messages returns everything that a platform's systems send about a task. The scheduler sends an event with SQL and
-// descriptions, and earlier runs for some tasks. Half of the tasks that stay within Hive also appear in a repository
-// and a query log.
+// descriptions. For some tasks it also sends earlier runs and the start of the last one. Half of the tasks that stay
+// within Hive also appear in a repository and a query log.
 func Messages(t Task) (all [][]byte) {
 	for day := earlierRuns; day > 0 && t.Index%10 == 0; day-- {
 		earlier := t
 		earlier.Start, earlier.Run = t.Start.AddDate(0, 0, -day), fmt.Sprintf("f%x%s", day, t.Run[2:])
 		all = append(all, AppendSQLEvent(nil, earlier))
+	}
+	if t.Index%10 == 0 {
+		all = append(all, startEvent(t))
 	}
 	all = append(all, AppendSQLEvent(nil, t))
 
@@ -86,4 +90,12 @@ func (t Task) SQL() string {
 func (t Task) description() string {
 	return fmt.Sprintf("One row for each %s and %s, with its %s. Rebuilt every night.", subjects[t.Index%len(subjects)],
 		subjects[t.Index/len(subjects)%len(subjects)], measures[t.Index%len(measures)])
+}
+
+// startEvent returns the event that gives the run of a task a duration of up to half an hour.
+func startEvent(t Task) []byte {
+	const format = `{"eventType":"START","eventTime":%q,%s,"run":{"runId":%q},` +
+		`"job":{"namespace":"scheduler","name":%q}}`
+	began := t.Start.Add(-time.Duration(1+t.Index%1801) * time.Second)
+	return fmt.Appendf(nil, format, began.Format(time.RFC3339Nano), envelope, t.Run, t.Name)
 }

@@ -35,7 +35,7 @@ func TestSQLHasTheLineageOfItsTask(t *testing.T) {
 			t.Fatalf("invalid JSON in %s", messages)
 		}
 	}
-	if !counts[1] || !counts[3] || !counts[1+earlierRuns] {
+	if !counts[1] || !counts[3] || !counts[2+earlierRuns] {
 		t.Errorf("no task has three sources or earlier runs: the numbers of messages are %v", counts)
 	}
 }
