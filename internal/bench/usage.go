@@ -128,7 +128,8 @@ func processorTimeOf(all ...*process) (used time.Duration) {
 // settle waits until the processes have finished their background work, and returns when they were last busy.
 // Old releases cannot say whether they have settled, so every revision must also stay idle for a while.
 func settle(ctx context.Context, all ...*process) (busy time.Time, err error) {
-	const step, rest, patience = 200 * time.Millisecond, 2 * time.Second, 2 * time.Hour
+	const step, patience = 200 * time.Millisecond, 2 * time.Hour
+	rest := 2 * time.Second
 	ctx, cancel := context.WithTimeoutCause(ctx, patience, errors.New("the servers do not settle"))
 	defer cancel()
 	for busy = time.Now(); time.Since(busy) < rest; {
@@ -142,7 +143,11 @@ func settle(ctx context.Context, all ...*process) (busy time.Time, err error) {
 			if err != nil {
 				return busy, err
 			}
-			isBusy = metrics["unsettled_entries"] > 0
+			unsettled, canTell := metrics["unsettled_entries"]
+			if len(metrics) > 0 && !canTell { // an old release, which pauses for seconds before it joins jobs
+				rest = 12 * time.Second
+			}
+			isBusy = unsettled > 0
 		}
 		if isBusy {
 			busy = time.Now()
