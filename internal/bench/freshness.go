@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"fmt"
+	"os"
 	"strconv"
 	"sync"
 	"time"
@@ -15,6 +16,11 @@ import (
 // events a second.
 func (r *suite) freshness(ctx context.Context) error {
 	dirs := map[string]string{"r0": r.path("fresh-r0"), "r1": r.path("fresh-r1")}
+	for _, dir := range dirs { // the events of an earlier run would be visible at once
+		if err := os.RemoveAll(dir); err != nil {
+			return err
+		}
+	}
 	return r.withCluster(dirs, 0, false, func(c *cluster, near map[string]string) error {
 		home := newClient("http://" + near["r0"])
 		defer home.close()
