@@ -87,7 +87,7 @@ func (t *Tracker) spareShared(ctx context.Context, candidates map[graph.ID]bool,
 		var named []graph.ID
 		if _, err := v.Contributions(ctx, jobsOf(events), func(c plan.Version) error {
 			origin, _ := graph.SourceOrigin(c.Record.Origin)
-			if c.Content != nil && !isOwn[graph.Key{Subject: c.Record.Subject.ID(), Origin: origin}] {
+			if c.Content != nil && !isOwn[graph.Key{Subject: c.Record.Subject.ID(), Origin: origin}.AsReported()] {
 				for _, d := range slices.Concat(c.Content.Reads, c.Content.Writes) {
 					named = append(named, d.Name.ID())
 				}

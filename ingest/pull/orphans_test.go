@@ -57,7 +57,9 @@ func (jobView) Nodes(_ context.Context, ids []graph.ID, _ view.Want, f func(view
 }
 
 func TestTableOutlivesItsScriptIfAnotherSourceReportsTheJob(t *testing.T) {
-	for other, want := range map[string]bool{"task/sql": true, "openlineage": false, "querylog/sql": false} {
+	merged := graph.Key{Subject: tollsJob.ID(), Origin: "task/sql"}.AsPartOf(graph.ID{}).Origin
+	isDeleted := map[string]bool{"task/sql": true, merged: true, "openlineage": false, "querylog/sql": false}
+	for other, want := range isDeleted {
 		c := newCatalogTracker(t, false)
 		c.options.Reader = jobReader{jobView{region: c.region.fakeRegion, origins: []string{"task", other}}}
 		deletion := graph.Delta{Subject: tollsJob, Origin: "task", State: graph.Deleting}
