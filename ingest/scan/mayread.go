@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"regexp"
 	"slices"
+	"sync"
 
 	"headwater/ingest"
 	"headwater/internal/mention"
@@ -76,8 +77,8 @@ func (s *scanner) spareWrittenTables() {
 			return
 		}
 		spareSureReads(&u.Mentions)
-		onlyReads := s.onlyReads(u)
-		explains := func(j *job) bool { return j.File != u.Where && (onlyReads || j.Type == "dbt" || j.isOfTool()) }
+		onlyReads := sync.OnceValue(func() bool { return s.onlyReads(u) }) // it searches the whole file
+		explains := func(j *job) bool { return j.File != u.Where && (j.Type == "dbt" || j.isOfTool() || onlyReads()) }
 		var open []mention.Table // namesakes without such a writer
 		limitToReading(&u.Mentions, func(t mention.Table) (isSpared bool) {
 			var others []mention.Table
