@@ -76,15 +76,26 @@ type Line struct {
 	Text   string
 }
 
-// Lines returns the lines at which the task of an entry uses what is dropped, renamed or retyped. text is the SQL that
-// the caller shows for the task; if another was analyzed there are none. It is not safe for concurrent use.
-func (r *Result) Lines(ctx context.Context, e *Entry, text string) (lines []Line, err error) {
-	var altered []alteration
+// MayHaveLines reports whether Lines can return any for an entry. Most entries are only affected through others, and
+// the caller need not read their SQL.
+func (r *Result) MayHaveLines(e *Entry) bool {
+	return e.step.quote != nil || len(r.alteredInputs(e)) > 0
+}
+
+// alteredInputs returns what is dropped, renamed or retyped among the inputs of an entry's task.
+func (r *Result) alteredInputs(e *Entry) (altered []alteration) {
 	for _, f := range e.Inputs {
 		if f.Task == e.step.task {
 			altered = append(altered, r.altered[f.From]...)
 		}
 	}
+	return altered
+}
+
+// Lines returns the lines at which the task of an entry uses what is dropped, renamed or retyped. text is the SQL that
+// the caller shows for the task; if another was analyzed there are none. It is not safe for concurrent use.
+func (r *Result) Lines(ctx context.Context, e *Entry, text string) (lines []Line, err error) {
+	altered := r.alteredInputs(e)
 	var code *script.Script
 	var spans []syntax.Span
 	if q := e.step.quote; q != nil {

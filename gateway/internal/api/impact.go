@@ -231,14 +231,21 @@ func (m *impact) loadDetails(ctx context.Context, s *session, v *sharedView, roo
 
 // loadLines finds the lines of the entries, in the SQL that Process.sql gives this reader.
 func (m *impact) loadLines(ctx context.Context) (gaps []view.Gap, err error) {
-	if m.processes.processes == nil {
-		if gaps, err = m.processes.loadProcessDetails(ctx); err != nil {
+	quoted := m.processes
+	if quoted.processes == nil {
+		quoted = &nodeList{view: quoted.view}
+		for _, e := range m.result.Entries {
+			if m.result.MayHaveLines(e) {
+				quoted.ids = append(quoted.ids, e.Task())
+			}
+		}
+		if gaps, err = quoted.loadProcessDetails(ctx); err != nil {
 			return nil, err
 		}
 	}
 	m.lines = map[graph.ID][]affected.Line{}
 	for _, e := range m.result.Entries {
-		if details := m.processes.processes[e.Task()]; details != nil {
+		if details := quoted.processes[e.Task()]; details != nil {
 			if m.lines[e.ID], err = m.result.Lines(ctx, e, details.sql); err != nil {
 				return nil, err
 			}
