@@ -73,7 +73,7 @@ func (s *mysqlServer) skipList(database, what string, err error) error {
 	return nil
 }
 
-// columnList returns the columns of a materialized view as its definition lists them. Doris keeps these names apart from the query.
+// columnList returns the columns of a view as its definition lists them. Doris and MySQL 8 keep these names apart from the query.
 func columnList(view *metadata.DataStore) string {
 	var names []string
 	for _, c := range view.Columns {

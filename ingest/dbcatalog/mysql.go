@@ -219,7 +219,7 @@ func (s *mysqlServer) readViews(ctx context.Context, database string, tables mys
 				problems = []string{"the view is not valid: a table, column or function that it uses is missing, or its definer lacks a privilege"}
 			}
 			view.Owners = definer(row[2])
-			s.addView(view, createView(viewKind, backquoted(".", database, name), row[1]), s.product, database, problems...)
+			s.addView(view, createView(viewKind, backquoted(".", database, name)+columnList(view), row[1]), s.product, database, problems...)
 		}
 	}
 	return err

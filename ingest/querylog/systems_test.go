@@ -21,6 +21,7 @@ func TestRecordsOfOtherSystems(t *testing.T) {
 			"dw. select 1||"},
 		"destination_object": {"queries", `{"time": 1772357400, "query": "q", "destination_table": {"project_id": "p", "dataset_id": "d", "table_id": "t"}}`,
 			". q||p.d.t"},
+		"mysql_8_command": {"queries", `{"time": 1798860998.018550, "user": "root", "session": 21, "database": "shop", "statement": "Init DB"}`, ""},
 		"destination_columns": {"queries",
 			"time,note,query,destination_table.project_id,destination_table.dataset_id,destination_table.table_id\n2026-03-01 10:00:00+0000,x,q,p,d,t", ". q||p.d.t"},
 	} {

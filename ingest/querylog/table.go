@@ -216,10 +216,19 @@ func isTrue(value string) bool {
 	return !slices.Contains([]string{"", "0", "false", "no", "f"}, strings.ToLower(strings.TrimSpace(value)))
 }
 
+// mysqlCommands are the requests without SQL that MySQL's slow log lists among the statements.
+var mysqlCommands = []string{
+	"Init DB", "Quit", "Ping", "Field List", "Statistics", "Change user", "Set option", "Reset Connection",
+	"Prepare", "Long Data", "Fetch", "Reset stmt", "Close stmt",
+}
+
 // row emits the query of a record.
 func (r *reader) row(at line, w *row) error {
 	v := &w.values
 	if isTrue(v[internalField]) || v[kindField] == "connection" { // StarRocks also logs who connects
+		return nil
+	}
+	if slices.Contains(mysqlCommands, v[statementField]) {
 		return nil
 	}
 	q := &Query{Statement: v[statementField], Reads: list(v[readsField]), MaterializedViews: list(v[viewsField])}

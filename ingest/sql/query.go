@@ -18,12 +18,15 @@ func (r *resolver) resolveQuery(q *syntax.Query, outer *scope) *relation {
 		return r.emptyRelation(q)
 	}
 	defer r.leave(q, r.resolvedBytes)
+	capture := r.captureScope // the caller means the body, and not a common table expression
+	r.captureScope = false
 	s := r.resolveWith(q.With, outer)
+	r.captureScope = capture
 	var rel *relation
 	var named []binding // the tables that pipes can refer to
 	if sel, ok := q.Body.(*syntax.Select); ok {
-		r.captureScope = len(q.Pipes) > 0 && isFromOnly(sel)
-		captured := r.captureScope
+		captured := len(q.Pipes) > 0 && isFromOnly(sel)
+		r.captureScope = capture || captured
 		rel = r.resolveSelect(sel, q, s)
 		if captured {
 			named = r.capturedScope.tables

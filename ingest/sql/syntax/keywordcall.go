@@ -187,15 +187,31 @@ func (p *parser) trim(start int32) Expr {
 	return c
 }
 
+// startsBareMatch reports whether MATCH is followed by columns without parentheses, as in the views that MySQL stores.
+func (p *parser) startsBareMatch() bool {
+	const maxTokens = 16 * 6 // an index has up to 16 columns
+	n := 2
+	for n < maxTokens && (p.atAhead(n, '.') || p.atAhead(n, ',')) {
+		n += 2
+	}
+	return p.ahead(1).kind != tSymbol && p.isAhead(n, "AGAINST") && p.atAhead(n+1, '(')
+}
+
 // match parses MySQL's MATCH (a, b) AGAINST (x IN BOOLEAN MODE).
 func (p *parser) match(start int32) Expr {
-	m := int(p.ahead(1).closer)
-	if !p.toks[min(m+1, len(p.toks)-1)].wordIs(p.text, "AGAINST") {
+	m, bare := int(p.ahead(1).closer), !p.atAhead(1, '(')
+	if !bare && !p.toks[min(m+1, len(p.toks)-1)].wordIs(p.text, "AGAINST") {
 		return nil
 	}
 	n := p.name()
 	c := &Call{Name: n, Func: "MATCH"}
-	p.inParens(func() { p.list(func() { c.Args = append(c.Args, p.expr()) }) })
+	if bare {
+		for more := true; more; more = p.eat(',') {
+			c.Args = append(c.Args, p.expr())
+		}
+	} else {
+		p.inParens(func() { p.list(func() { c.Args = append(c.Args, p.expr()) }) })
+	}
 	p.next()
 	open := p.i
 	if p.eat('(') {

@@ -89,6 +89,10 @@ func (p *parser) keywordExpr() Expr {
 			return p.mapOrArray(start, "ARRAY")
 		}
 		return nil
+	case "MATCH":
+		if p.startsBareMatch() {
+			return p.match(start)
+		}
 	case "STRUCT":
 		if next.ch == '<' || p.op("<>") {
 			return p.typedConstructor(w)
