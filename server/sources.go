@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"math"
 	"net/http"
+	"os"
+	"path/filepath"
 	"regexp"
 	"time"
 
@@ -50,6 +52,9 @@ const (
 	pullTimeout = 30 * time.Minute
 )
 
+// checkoutsDir is the folder, within the data folder, for the files of sources that are git repositories.
+const checkoutsDir = "git.checkouts"
+
 // An openedSource is a source with its element of the configuration.
 type openedSource struct {
 	*pull.Source
@@ -68,7 +73,8 @@ func (c *RegionConfig) openSources(known parser.Catalog, accept pull.AcceptLog) 
 		}
 		config := pull.Config{
 			From: s.From, Schemas: s.Schemas, SecretFile: s.SecretFile, Patience: pullPatience, ReadFolder: c.folderReader(&s),
-			Options: scan.Options{Name: s.Name, Namespaces: s.Namespace, Dialect: s.Dialect, Variables: s.Variables, Known: known, Repeated: true},
+			Checkouts: filepath.Join(c.Data, checkoutsDir),
+			Options:   scan.Options{Name: s.Name, Namespaces: s.Namespace, Dialect: s.Dialect, Variables: s.Variables, Known: known, Repeated: true},
 		}
 		opened, err := open(config)
 		switch {
@@ -104,6 +110,9 @@ func (c *RegionConfig) folderReader(s *SourceConfig) func(context.Context, strin
 
 // trackSources opens the state of the region's sources, and prepares the pulls of those in its configuration.
 func (s *Region) trackSources(sink reportSink) (err error) {
+	if err := os.RemoveAll(filepath.Join(s.config.Data, checkoutsDir)); err != nil { // the sources may have changed
+		return err
+	}
 	s.sources, err = pull.NewTracker(pull.Options{
 		Sink: s.Node, Reader: s.Node, Store: sourceStore{s.Node}, Decode: s.intake.Decode, Admit: sink.admit, Begin: s.Node.BeginListing,
 	})

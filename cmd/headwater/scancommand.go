@@ -44,6 +44,7 @@ A SOURCE is one of the following:
                                     DataX, Sqoop, SeaTunnel, Flink CDC, Kafka Connect, Maxwell, Canal and Flume jobs;
                                     Airflow, Azkaban and DolphinScheduler workflows; tracking plans; metadata;
                                     Tableau, Power BI and Looker files; Superset, Metabase and Grafana exports
+  git+https://host/team/repository  the same files from git; also git+ssh, and with ?branch=NAME&path=DIRECTORY
   postgres://user@host/database     a database catalog; also mysql, mariadb, doris, starrocks, sqlserver, oracle, hive
   clickhouse://user@host            the database catalog and the last 7 days of queries
   snowflake://user@org-account      the database catalog, the last 7 days of queries and the warehouse's own lineage;

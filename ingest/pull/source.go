@@ -14,6 +14,7 @@ import (
 	"headwater/ingest/dashboard/tool"
 	"headwater/ingest/dbcatalog"
 	"headwater/ingest/internal/address"
+	"headwater/ingest/internal/gitsource"
 	"headwater/ingest/naming"
 	"headwater/ingest/scan"
 	"headwater/internal/usertext"
@@ -29,7 +30,7 @@ const (
 
 // A Config describes a source. Only From is required.
 type Config struct {
-	// From is a folder, the URL of a database, or an HTTP URL after tasks+, registry+, superset+, metabase+ or grafana+.
+	// From is a folder, the URL of a git repository or a database, or an HTTP URL after tasks+, registry+, superset+, metabase+ or grafana+.
 	From string
 	// Options say how a folder is read. Name and Namespaces also apply to the other kinds.
 	scan.Options
@@ -37,6 +38,8 @@ type Config struct {
 	Schemas []string
 	// SecretFile has the password of a database or of the user of a tool, or else the token for an HTTP URL. It is read for each pull.
 	SecretFile string
+	// Checkouts, unless empty, is a folder in which git repositories are kept between pulls.
+	Checkouts string
 	// Patience is how long an HTTP request is retried.
 	Patience time.Duration
 	// ReadFolder, unless nil, takes the place of scan.Folder. A server reads folders in a child process with it.
@@ -47,6 +50,9 @@ type Config struct {
 func (c Config) Applicable() Config {
 	if !dbcatalog.IsURL(c.From) {
 		c.Schemas = nil
+	}
+	if gitsource.URL(c.From) != "" {
+		return c
 	}
 	if !strings.Contains(c.From, "://") {
 		c.SecretFile = ""
@@ -92,6 +98,9 @@ func Open(c Config) (*Source, error) {
 	if strings.HasPrefix(c.From, dbtPrefix) {
 		return openDbt(c)
 	}
+	if remote := gitsource.URL(c.From); remote != "" {
+		return openGit(c, remote)
+	}
 	if !strings.Contains(c.From, "://") {
 		return openFolder(c)
 	}
@@ -114,7 +123,7 @@ func Open(c Config) (*Source, error) {
 	kind, scheme, _ := strings.Cut(u.Scheme, "+")
 	if scheme != "http" && scheme != "https" || kind != "tasks" && kind != "registry" {
 		return nil, errors.New("the URL must begin with postgres, mysql, mariadb, doris, starrocks, hive, thrift, clickhouse, trino, " +
-			"snowflake, bigquery, databricks, sqlserver or oracle, or with tasks+, registry+, superset+, metabase+ or grafana+ before http or https")
+			"snowflake, bigquery, databricks, sqlserver or oracle, or with git+, tasks+, registry+, superset+, metabase+ or grafana+ before http or https")
 	}
 	u.Scheme = scheme
 	a := &api{url: u, tokenFile: c.SecretFile, patience: c.Patience}

@@ -113,6 +113,9 @@ func Folder(ctx context.Context, name string, o Options) (ingest.Listing, error)
 	}
 	c := checkoutOf(f.root)
 	s.settings.URL = cmp.Or(s.settings.URL, c.url())
+	if o.Commit != "" && s.settings.URL != "" {
+		s.settings.URL = strings.Replace(strings.TrimSuffix(s.settings.URL, "/")+"/", "/HEAD/", "/"+o.Commit+"/", 1)
+	}
 	if s.owners == nil {
 		s.owners, s.prefix = ownersIn(&Files{Read: (&folder{root: c.root}).read}), c.prefix
 	}

@@ -32,6 +32,8 @@ type Options struct {
 	// Dialect is that of all files of SQL.
 	Dialect   string
 	Variables map[string]string
+	// Commit, unless empty, takes the place of HEAD in links to files.
+	Commit string
 	// Repeated is set if the folder is read again and again. The SQL of dbt's models is then rendered from their source wherever that is
 	// possible, since each command of dbt leaves another part of them compiled.
 	Repeated bool

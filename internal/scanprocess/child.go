@@ -47,7 +47,7 @@ func Main() {
 			p.answers <- a
 		}
 	}()
-	o := scan.Options{Name: q.Name, Dialect: q.Dialect, Namespaces: q.Namespaces, Variables: q.Variables, Repeated: q.Repeated}
+	o := scan.Options{Name: q.Name, Dialect: q.Dialect, Namespaces: q.Namespaces, Variables: q.Variables, Repeated: q.Repeated, Commit: q.Commit}
 	if q.HasCatalog {
 		o.Known = p
 	}

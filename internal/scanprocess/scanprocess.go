@@ -40,11 +40,11 @@ type Process struct {
 
 // A request has the folder, and those of scan.Options that are data.
 type request struct {
-	Folder, Name, Dialect string
-	Namespaces            []string
-	Variables             map[string]string
-	HasCatalog, Repeated  bool
-	Memory                int64
+	Folder, Name, Dialect, Commit string
+	Namespaces                    []string
+	Variables                     map[string]string
+	HasCatalog, Repeated          bool
+	Memory                        int64
 }
 
 // A message comes from the child. One of its fields is set.
@@ -92,7 +92,7 @@ func (p Process) Folder(ctx context.Context, folder string, o scan.Options) (ing
 		return ingest.Listing{}, fmt.Errorf("start the process that reads the folder: %w", err)
 	}
 
-	q := request{folder, o.Name, o.Dialect, o.Namespaces, o.Variables, o.Known != nil, o.Repeated, p.Memory}
+	q := request{folder, o.Name, o.Dialect, o.Commit, o.Namespaces, o.Variables, o.Known != nil, o.Repeated, p.Memory}
 	result, err := converse(in, out, q, o)
 	// A child that has died keeps its status. One that is still running has no more to say.
 	timedOut := limited.Err() != nil

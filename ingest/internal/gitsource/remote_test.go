@@ -1,0 +1,34 @@
+package gitsource
+
+import (
+	"net/url"
+	"strings"
+	"testing"
+)
+
+func TestURLs(t *testing.T) {
+	for from, want := range map[string]string{
+		"https://ann:pw@host/team/dw.git?branch=a+b&path=/dbt/": "https://host/team/dw.git dw/dbt a+b",
+		"git+http://host/dw":               "http://host/dw dw ",
+		"git@host:team/dw.git?branch=v1":   "ssh://host/team/dw.git dw v1",
+		"git+ssh://git@host:2222/dw":       "ssh://host:2222/dw dw ",
+		"git+file:///srv/dw":               "write a git URL",
+		"https://host/dw.git#main":         "a git URL takes only",
+		"https://host/dw.git?ref=main":     "a git URL takes only",
+		"https://host/dw.git?path=a/../..": "the option path",
+		"tasks+https://host/dw.git":        "not git",
+		"./dw.git":                         "not git",
+	} {
+		got := "not git"
+		if u, _ := url.Parse(URL(from)); u.Scheme != "" {
+			if r, err := New(*u, ""); err != nil {
+				got = err.Error()
+			} else {
+				got = r.url.String() + " " + r.Name() + " " + r.branch
+			}
+		}
+		if !strings.HasPrefix(got, want) {
+			t.Errorf("%s: %s, want %s", from, got, want)
+		}
+	}
+}
