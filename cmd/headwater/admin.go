@@ -2,7 +2,6 @@ package main
 
 import (
 	"bufio"
-	"bytes"
 	"context"
 	"errors"
 	"flag"
@@ -13,7 +12,6 @@ import (
 	"time"
 
 	"headwater/internal/apiclient"
-	"headwater/internal/usertext"
 )
 
 // An admin shows and changes the catalog.
@@ -63,6 +61,8 @@ func adminCommand(in io.Reader, out io.Writer) func(*flag.FlagSet) func(context.
 		f.String("text", "", "notice: the `text` to display")
 		f.String("owner", "", "filters and notices: `who` is responsible")
 		f.String("without", "", "gateway recover: comma-separated `gateways` that are unreachable and have lost their data")
+		f.Bool("prune", false, "diff and apply: also remove the entries that are missing from the file's sections")
+		f.Bool("check", false, "diff: exit with code 4 if applying the file would change anything")
 		until := futureTimeFlag(f, "until", "notice: expiration `time`")
 		limit := f.Int("limit", 100, "audit: maximum `number` of entries")
 		return func(ctx context.Context, args []string) error {
@@ -125,14 +125,11 @@ func (a *admin) members(args []string) ([]apiclient.RegionalName, error) {
 	if file == "" {
 		return list, nil
 	}
-	b, err := readInput(a.in, file)
-	if err == nil {
-		b, err = usertext.Decode(file, b)
-	}
+	text, err := a.readText(file)
 	if err != nil {
 		return nil, err
 	}
-	lines := bufio.NewScanner(bytes.NewReader(b))
+	lines := bufio.NewScanner(strings.NewReader(text))
 	for n := 1; lines.Scan(); n++ {
 		if strings.TrimSpace(lines.Text()) == "" {
 			continue

@@ -15,6 +15,10 @@ func adminVerbs() []adminVerb {
 	return []adminVerb{
 		{"status", "", 0, 0, func(ctx context.Context, a *admin, _ []string) error { return a.status(ctx) }},
 
+		{"export", "", 0, 0, exportCatalog},
+		{"diff FILE [--prune] [--check]", "prune check", 1, 1, diffCatalog},
+		{"apply FILE [--prune]", "prune", 1, 1, applyCatalog},
+
 		{"region list", "", 0, 0, func(ctx context.Context, a *admin, _ []string) error {
 			r, err := apiclient.Regions(ctx, a)
 			return a.list(r.Catalog.Regions, err, "REGION name, ADDRESSES addresses, NOTE note")

@@ -233,7 +233,7 @@ func (c command) run(ctx context.Context, args []string, out, log io.Writer) int
 		return wrongUsage(c.usageError(err, rest))
 	case errors.Is(err, errNotFound):
 		code = 3
-	case errors.Is(err, errChanges), errors.Is(err, errFindings):
+	case errors.Is(err, errChanges), errors.Is(err, errFindings), errors.Is(err, errDiffers):
 		code = 4
 	case errors.Is(err, errPartial), errors.Is(err, errIncomplete), errors.Is(err, errDoubts), errors.Is(err, errOpenDoubts):
 		code = 5

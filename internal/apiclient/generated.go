@@ -197,6 +197,38 @@ type AnnouncementsResponse struct {
 // GetAnswer returns AnnouncementsResponse.Answer, and is useful for accessing the field via an interface.
 func (v *AnnouncementsResponse) GetAnswer() []Announcement { return v.Answer }
 
+// ApplyCatalogFileAnswerAppliedCatalogFile includes the requested fields of the GraphQL type AppliedCatalogFile.
+// The GraphQL type's documentation follows.
+//
+// The result of `applyCatalogFile`.
+type ApplyCatalogFileAnswerAppliedCatalogFile struct {
+	// The changes that were made, followed by the entries that were kept.
+	Differences []CatalogDifference `json:"differences"`
+	// False if the request ran out of time, or another client made one of its changes. Repeat it to make the rest.
+	Finished bool `json:"finished"`
+}
+
+// GetDifferences returns ApplyCatalogFileAnswerAppliedCatalogFile.Differences, and is useful for accessing the field via an interface.
+func (v *ApplyCatalogFileAnswerAppliedCatalogFile) GetDifferences() []CatalogDifference {
+	return v.Differences
+}
+
+// GetFinished returns ApplyCatalogFileAnswerAppliedCatalogFile.Finished, and is useful for accessing the field via an interface.
+func (v *ApplyCatalogFileAnswerAppliedCatalogFile) GetFinished() bool { return v.Finished }
+
+// ApplyCatalogFileResponse is returned by ApplyCatalogFile on success.
+type ApplyCatalogFileResponse struct {
+	// Makes the Headwater catalog match a catalog file. If the file has a mistake, nothing changes. Otherwise, the changes
+	// are made one at a time, and each appears in the audit trail. The request is safe to repeat. Changing policies requires
+	// the admin role.
+	Answer ApplyCatalogFileAnswerAppliedCatalogFile `json:"answer"`
+}
+
+// GetAnswer returns ApplyCatalogFileResponse.Answer, and is useful for accessing the field via an interface.
+func (v *ApplyCatalogFileResponse) GetAnswer() ApplyCatalogFileAnswerAppliedCatalogFile {
+	return v.Answer
+}
+
 // AuditCatalog includes the requested fields of the GraphQL type Catalog.
 // The GraphQL type's documentation follows.
 //
@@ -381,6 +413,53 @@ type BackfillResponse struct {
 
 // GetAnswer returns BackfillResponse.Answer, and is useful for accessing the field via an interface.
 func (v *BackfillResponse) GetAnswer() BackfillAnswer { return v.Answer }
+
+// CatalogDifference includes the requested fields of the GraphQL type CatalogDifference.
+// The GraphQL type's documentation follows.
+//
+// An entry in which the Headwater catalog differs from a catalog file.
+type CatalogDifference struct {
+	// The section of the file, such as `regions`.
+	Section string `json:"section"`
+	// The name of the entry. Empty if the section is not a list of entries.
+	Name string `json:"name"`
+	// What applying the file does with the entry.
+	Action string `json:"action"`
+	// The entry in the Headwater catalog, in YAML. Null if the entry is new.
+	Before string `json:"before"`
+	// The entry in the file, in YAML and with its defaults. Null if the file does not have the entry.
+	After string `json:"after"`
+	// Why the entry has no effect for now, for example because its table does not exist.
+	Warning string `json:"warning"`
+}
+
+// GetSection returns CatalogDifference.Section, and is useful for accessing the field via an interface.
+func (v *CatalogDifference) GetSection() string { return v.Section }
+
+// GetName returns CatalogDifference.Name, and is useful for accessing the field via an interface.
+func (v *CatalogDifference) GetName() string { return v.Name }
+
+// GetAction returns CatalogDifference.Action, and is useful for accessing the field via an interface.
+func (v *CatalogDifference) GetAction() string { return v.Action }
+
+// GetBefore returns CatalogDifference.Before, and is useful for accessing the field via an interface.
+func (v *CatalogDifference) GetBefore() string { return v.Before }
+
+// GetAfter returns CatalogDifference.After, and is useful for accessing the field via an interface.
+func (v *CatalogDifference) GetAfter() string { return v.After }
+
+// GetWarning returns CatalogDifference.Warning, and is useful for accessing the field via an interface.
+func (v *CatalogDifference) GetWarning() string { return v.Warning }
+
+// CatalogFileResponse is returned by CatalogFile on success.
+type CatalogFileResponse struct {
+	// The settings in the Headwater catalog, as a YAML file for `applyCatalogFile`. The file is never stale, so a gateway
+	// needs a quorum to answer.
+	Answer string `json:"answer"`
+}
+
+// GetAnswer returns CatalogFileResponse.Answer, and is useful for accessing the field via an interface.
+func (v *CatalogFileResponse) GetAnswer() string { return v.Answer }
 
 // CauseList includes the requested fields of the GraphQL type DoubtCauses.
 // The GraphQL type's documentation follows.
@@ -792,6 +871,15 @@ func (v *ColumnStepsSqlChain) GetCertain() bool { return v.Certain }
 
 // GetDoubts returns ColumnStepsSqlChain.Doubts, and is useful for accessing the field via an interface.
 func (v *ColumnStepsSqlChain) GetDoubts() []Doubt { return v.Doubts }
+
+// CompareCatalogFileResponse is returned by CompareCatalogFile on success.
+type CompareCatalogFileResponse struct {
+	// Checks a catalog file and returns what `applyCatalogFile` would do, without changing anything.
+	Answer []CatalogDifference `json:"answer"`
+}
+
+// GetAnswer returns CompareCatalogFileResponse.Answer, and is useful for accessing the field via an interface.
+func (v *CompareCatalogFileResponse) GetAnswer() []CatalogDifference { return v.Answer }
 
 // CountImpactImpact includes the requested fields of the GraphQL type Impact.
 // The GraphQL type's documentation follows.
@@ -7875,6 +7963,18 @@ type __AnnouncementsInput struct {
 // GetOf returns __AnnouncementsInput.Of, and is useful for accessing the field via an interface.
 func (v *__AnnouncementsInput) GetOf() NodeRef { return v.Of }
 
+// __ApplyCatalogFileInput is used internally by genqlient
+type __ApplyCatalogFileInput struct {
+	File  string `json:"file"`
+	Prune bool   `json:"prune"`
+}
+
+// GetFile returns __ApplyCatalogFileInput.File, and is useful for accessing the field via an interface.
+func (v *__ApplyCatalogFileInput) GetFile() string { return v.File }
+
+// GetPrune returns __ApplyCatalogFileInput.Prune, and is useful for accessing the field via an interface.
+func (v *__ApplyCatalogFileInput) GetPrune() bool { return v.Prune }
+
 // __AuditInput is used internally by genqlient
 type __AuditInput struct {
 	First int    `json:"first"`
@@ -8026,6 +8126,18 @@ func (v *__ColumnStepsInput) GetDepth() int { return v.Depth }
 
 // GetLimit returns __ColumnStepsInput.Limit, and is useful for accessing the field via an interface.
 func (v *__ColumnStepsInput) GetLimit() int { return v.Limit }
+
+// __CompareCatalogFileInput is used internally by genqlient
+type __CompareCatalogFileInput struct {
+	File  string `json:"file"`
+	Prune bool   `json:"prune"`
+}
+
+// GetFile returns __CompareCatalogFileInput.File, and is useful for accessing the field via an interface.
+func (v *__CompareCatalogFileInput) GetFile() string { return v.File }
+
+// GetPrune returns __CompareCatalogFileInput.Prune, and is useful for accessing the field via an interface.
+func (v *__CompareCatalogFileInput) GetPrune() bool { return v.Prune }
 
 // __CountImpactInput is used internally by genqlient
 type __CountImpactInput struct {
@@ -9857,6 +9969,50 @@ func Announcements(
 	return data_, err_
 }
 
+// The mutation executed by ApplyCatalogFile.
+const ApplyCatalogFile_Operation = `
+mutation ApplyCatalogFile ($file: String!, $prune: Boolean!) {
+	answer: applyCatalogFile(file: $file, prune: $prune) {
+		differences {
+			section
+			name
+			action
+			before
+			after
+			warning
+		}
+		finished
+	}
+}
+`
+
+func ApplyCatalogFile(
+	ctx_ context.Context,
+	client_ graphql.Client,
+	file string,
+	prune bool,
+) (data_ *ApplyCatalogFileResponse, err_ error) {
+	req_ := &graphql.Request{
+		OpName: "ApplyCatalogFile",
+		Query:  ApplyCatalogFile_Operation,
+		Variables: &__ApplyCatalogFileInput{
+			File:  file,
+			Prune: prune,
+		},
+	}
+
+	data_ = &ApplyCatalogFileResponse{}
+	resp_ := &graphql.Response{Data: data_}
+
+	err_ = client_.MakeRequest(
+		ctx_,
+		req_,
+		resp_,
+	)
+
+	return data_, err_
+}
+
 // The query executed by Audit.
 const Audit_Operation = `
 query Audit ($first: Int!, $after: String) {
@@ -10132,6 +10288,34 @@ func BackfillOfRun(
 	return data_, err_
 }
 
+// The query executed by CatalogFile.
+const CatalogFile_Operation = `
+query CatalogFile {
+	answer: catalogFile
+}
+`
+
+func CatalogFile(
+	ctx_ context.Context,
+	client_ graphql.Client,
+) (data_ *CatalogFileResponse, err_ error) {
+	req_ := &graphql.Request{
+		OpName: "CatalogFile",
+		Query:  CatalogFile_Operation,
+	}
+
+	data_ = &CatalogFileResponse{}
+	resp_ := &graphql.Response{Data: data_}
+
+	err_ = client_.MakeRequest(
+		ctx_,
+		req_,
+		resp_,
+	)
+
+	return data_, err_
+}
+
 // The query executed by Causes.
 const Causes_Operation = `
 query Causes ($of: NodeRef!, $symptom: Symptom, $since: DateTime, $first: Int!) {
@@ -10377,6 +10561,47 @@ func ColumnSteps(
 	}
 
 	data_ = &ColumnStepsResponse{}
+	resp_ := &graphql.Response{Data: data_}
+
+	err_ = client_.MakeRequest(
+		ctx_,
+		req_,
+		resp_,
+	)
+
+	return data_, err_
+}
+
+// The query executed by CompareCatalogFile.
+const CompareCatalogFile_Operation = `
+query CompareCatalogFile ($file: String!, $prune: Boolean!) {
+	answer: compareCatalogFile(file: $file, prune: $prune) {
+		section
+		name
+		action
+		before
+		after
+		warning
+	}
+}
+`
+
+func CompareCatalogFile(
+	ctx_ context.Context,
+	client_ graphql.Client,
+	file string,
+	prune bool,
+) (data_ *CompareCatalogFileResponse, err_ error) {
+	req_ := &graphql.Request{
+		OpName: "CompareCatalogFile",
+		Query:  CompareCatalogFile_Operation,
+		Variables: &__CompareCatalogFileInput{
+			File:  file,
+			Prune: prune,
+		},
+	}
+
+	data_ = &CompareCatalogFileResponse{}
 	resp_ := &graphql.Response{Data: data_}
 
 	err_ = client_.MakeRequest(

@@ -30,6 +30,7 @@ bindings:
 
   # Enums are strings: most are only printed, and a newer server may have more values.
   Authority: {type: string}
+  CatalogAction: {type: string}
   ChainTaskState: {type: string}
   ChangeKind: {type: string}
   DeadlineState: {type: string}

@@ -47,6 +47,7 @@ type MutationResolver interface {
 	SetFilter(ctx context.Context, name string, match catalog.Pattern, reason string, owner string, clientMutationID *string) (*CatalogChange, error)
 	RemoveFilter(ctx context.Context, name string, clientMutationID *string) (*CatalogChange, error)
 	SetNotice(ctx context.Context, name string, match catalog.Pattern, text string, owner string, until *string, clientMutationID *string) (*CatalogChange, error)
+	ApplyCatalogFile(ctx context.Context, file string, prune bool) (*AppliedCatalogFile, error)
 	SetPolicy(ctx context.Context, tag string, groups []string, identities []string, why string, clientMutationID *string) (*CatalogChange, error)
 	RemovePolicy(ctx context.Context, tag string, clientMutationID *string) (*CatalogChange, error)
 	RemoveNotice(ctx context.Context, name string, clientMutationID *string) (*CatalogChange, error)
@@ -108,6 +109,8 @@ type QueryResolver interface {
 	Regions(ctx context.Context) ([]*Region, error)
 	AliasConflicts(ctx context.Context, first *int, after *string) (*connection[*AliasConflict], error)
 	Catalog(ctx context.Context) (*catalogState, error)
+	CatalogFile(ctx context.Context) (string, error)
+	CompareCatalogFile(ctx context.Context, file string, prune bool) ([]*CatalogDifference, error)
 	NotificationRules(ctx context.Context, of *NodeRef) ([]*NotificationRule, error)
 	NotificationReceivers(ctx context.Context) ([]*NotificationReceiver, error)
 	Notifications(ctx context.Context, receiver *string, first int) ([]*NotificationDelivery, error)
@@ -265,6 +268,10 @@ var objectBindings = []executor.Object{
 		{Name: "who", Go: "Who"},
 		{Name: "at", Go: "At"},
 	}},
+	{Name: "AppliedCatalogFile", Go: (*AppliedCatalogFile)(nil), Fields: []executor.Field{
+		{Name: "differences", Go: "Differences"},
+		{Name: "finished", Go: "Finished"},
+	}},
 	{Name: "AuditConnection", Go: (*connection[*auditEntry])(nil), Fields: []executor.Field{
 		{Name: "nodes", Go: "Nodes"},
 		{Name: "edges", Go: (*connection[*auditEntry]).Edges},
@@ -369,6 +376,14 @@ var objectBindings = []executor.Object{
 		{Name: "version", Go: "Version"},
 		{Name: "changed", Go: "Changed"},
 		{Name: "clientMutationId", Go: "ClientMutationID"},
+	}},
+	{Name: "CatalogDifference", Go: (*CatalogDifference)(nil), Fields: []executor.Field{
+		{Name: "section", Go: "Section"},
+		{Name: "name", Go: "Name"},
+		{Name: "action", Go: "Action"},
+		{Name: "before", Go: "Before"},
+		{Name: "after", Go: "After"},
+		{Name: "warning", Go: "Warning"},
 	}},
 	{Name: "CatalogFilter", Go: (*catalogFilter)(nil), Fields: []executor.Field{
 		{Name: "name", Go: "Name"},
@@ -868,6 +883,7 @@ var objectBindings = []executor.Object{
 		{Name: "setFilter", Go: MutationResolver.SetFilter, Args: []string{"name", "match", "reason", "owner", "clientMutationId"}},
 		{Name: "removeFilter", Go: MutationResolver.RemoveFilter, Args: []string{"name", "clientMutationId"}},
 		{Name: "setNotice", Go: MutationResolver.SetNotice, Args: []string{"name", "match", "text", "owner", "until", "clientMutationId"}},
+		{Name: "applyCatalogFile", Go: MutationResolver.ApplyCatalogFile, Args: []string{"file", "prune"}},
 		{Name: "setPolicy", Go: MutationResolver.SetPolicy, Args: []string{"tag", "groups", "identities", "why", "clientMutationId"}},
 		{Name: "removePolicy", Go: MutationResolver.RemovePolicy, Args: []string{"tag", "clientMutationId"}},
 		{Name: "removeNotice", Go: MutationResolver.RemoveNotice, Args: []string{"name", "clientMutationId"}},
@@ -1142,6 +1158,8 @@ var objectBindings = []executor.Object{
 		{Name: "regions", Go: QueryResolver.Regions},
 		{Name: "aliasConflicts", Go: QueryResolver.AliasConflicts, Args: []string{"first", "after"}},
 		{Name: "catalog", Go: QueryResolver.Catalog},
+		{Name: "catalogFile", Go: QueryResolver.CatalogFile},
+		{Name: "compareCatalogFile", Go: QueryResolver.CompareCatalogFile, Args: []string{"file", "prune"}},
 		{Name: "notificationRules", Go: QueryResolver.NotificationRules, Args: []string{"of"}},
 		{Name: "notificationReceivers", Go: QueryResolver.NotificationReceivers},
 		{Name: "notifications", Go: QueryResolver.Notifications, Args: []string{"receiver", "first"}},
@@ -5134,6 +5152,18 @@ type Query {
   UNAVAILABLE error.
   """
   catalog: Catalog! @requires(right: READ) @unfiltered
+  """
+  The settings in the Headwater catalog, as a YAML file for ` + "`" + `applyCatalogFile` + "`" + `. The file is never stale, so a gateway
+  needs a quorum to answer.
+  """
+  catalogFile: String! @requires(right: READ) @unfiltered @cost(plus: "10000")
+  "Checks a catalog file and returns what ` + "`" + `applyCatalogFile` + "`" + ` would do, without changing anything."
+  compareCatalogFile(
+    "The contents of the file, in YAML."
+    file: String!
+    "See ` + "`" + `applyCatalogFile` + "`" + `."
+    prune: Boolean! = false
+  ): [CatalogDifference!]! @requires(right: READ) @unfiltered @cost(plus: "10000")
   "Returns the notification rules, sorted by name. A region behind gateways returns an UNAVAILABLE error."
   notificationRules(
     "Only the rules that were made for exactly this node, under any of its names. Default: all rules."
@@ -5458,6 +5488,17 @@ type Mutation {
     "Makes the change safe to retry; see Mutation. Default: a new ID."
     clientMutationId: ID
   ): CatalogChange! @requires(right: EDIT) @filtered
+  """
+  Makes the Headwater catalog match a catalog file. If the file has a mistake, nothing changes. Otherwise, the changes
+  are made one at a time, and each appears in the audit trail. The request is safe to repeat. Changing policies requires
+  the admin role.
+  """
+  applyCatalogFile(
+    "The contents of the file, in YAML. See ` + "`" + `Query.catalogFile` + "`" + `."
+    file: String!
+    "Also removes the entries that are missing from the file, but only in sections that the file has."
+    prune: Boolean! = false
+  ): AppliedCatalogFile! @requires(right: EDIT) @unfiltered @cost(plus: "10000")
   "Adds or replaces a tag's policy. Requires the admin role."
   setPolicy(
     "The tag to restrict. It must be defined."
@@ -6483,6 +6524,42 @@ type CatalogChange {
   changed: Boolean! @filtered
   "The ID under which the change was made."
   clientMutationId: ID! @filtered
+}
+
+"The result of ` + "`" + `applyCatalogFile` + "`" + `."
+type AppliedCatalogFile {
+  "The changes that were made, followed by the entries that were kept."
+  differences: [CatalogDifference!]!
+  "False if the request ran out of time, or another client made one of its changes. Repeat it to make the rest."
+  finished: Boolean!
+}
+
+"An entry in which the Headwater catalog differs from a catalog file."
+type CatalogDifference {
+  "The section of the file, such as ` + "`" + `regions` + "`" + `."
+  section: String!
+  "The name of the entry. Empty if the section is not a list of entries."
+  name: String!
+  "What applying the file does with the entry."
+  action: CatalogAction!
+  "The entry in the Headwater catalog, in YAML. Null if the entry is new."
+  before: String
+  "The entry in the file, in YAML and with its defaults. Null if the file does not have the entry."
+  after: String
+  "Why the entry has no effect for now, for example because its table does not exist."
+  warning: String
+}
+
+"What applying a catalog file does with an entry."
+enum CatalogAction {
+  "Adds the entry."
+  ADD
+  "Replaces the entry."
+  UPDATE
+  "Removes the entry, because it is missing from the file and ` + "`" + `prune` + "`" + ` is set."
+  REMOVE
+  "Keeps the entry although it is missing from the file."
+  KEEP
 }
 
 "The gateway cluster, as seen by the responding gateway."

@@ -43,6 +43,14 @@ type Announcement struct {
 	At string `json:"at"`
 }
 
+// The result of `applyCatalogFile`.
+type AppliedCatalogFile struct {
+	// The changes that were made, followed by the entries that were kept.
+	Differences []*CatalogDifference `json:"differences"`
+	// False if the request ran out of time, or another client made one of its changes. Repeat it to make the rest.
+	Finished bool `json:"finished"`
+}
+
 // Selects the jobs in a backfill. A job must match every list that you set.
 type BackfillFilter struct {
 	// Include only jobs with one of these owners.
@@ -73,6 +81,22 @@ type CatalogChange struct {
 	Changed bool `json:"changed"`
 	// The ID under which the change was made.
 	ClientMutationID string `json:"clientMutationId"`
+}
+
+// An entry in which the Headwater catalog differs from a catalog file.
+type CatalogDifference struct {
+	// The section of the file, such as `regions`.
+	Section string `json:"section"`
+	// The name of the entry. Empty if the section is not a list of entries.
+	Name string `json:"name"`
+	// What applying the file does with the entry.
+	Action CatalogAction `json:"action"`
+	// The entry in the Headwater catalog, in YAML. Null if the entry is new.
+	Before *string `json:"before"`
+	// The entry in the file, in YAML and with its defaults. Null if the file does not have the entry.
+	After *string `json:"after"`
+	// Why the entry has no effect for now, for example because its table does not exist.
+	Warning *string `json:"warning"`
 }
 
 // A gateway in the Headwater catalog.
@@ -2091,6 +2115,56 @@ func (e *Authority) UnmarshalGQL(v any) error {
 }
 
 func (e Authority) MarshalGQL(w io.Writer) {
+	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
+}
+
+// What applying a catalog file does with an entry.
+type CatalogAction string
+
+const (
+	// Adds the entry.
+	CatalogActionAdd CatalogAction = "ADD"
+	// Replaces the entry.
+	CatalogActionUpdate CatalogAction = "UPDATE"
+	// Removes the entry, because it is missing from the file and `prune` is set.
+	CatalogActionRemove CatalogAction = "REMOVE"
+	// Keeps the entry although it is missing from the file.
+	CatalogActionKeep CatalogAction = "KEEP"
+)
+
+var AllCatalogAction = []CatalogAction{
+	CatalogActionAdd,
+	CatalogActionUpdate,
+	CatalogActionRemove,
+	CatalogActionKeep,
+}
+
+func (e CatalogAction) IsValid() bool {
+	switch e {
+	case CatalogActionAdd, CatalogActionUpdate, CatalogActionRemove, CatalogActionKeep:
+		return true
+	}
+	return false
+}
+
+func (e CatalogAction) String() string {
+	return string(e)
+}
+
+func (e *CatalogAction) UnmarshalGQL(v any) error {
+	str, ok := v.(string)
+	if !ok {
+		return fmt.Errorf("enums must be strings")
+	}
+
+	*e = CatalogAction(str)
+	if !e.IsValid() {
+		return fmt.Errorf("%s is not a valid CatalogAction", str)
+	}
+	return nil
+}
+
+func (e CatalogAction) MarshalGQL(w io.Writer) {
 	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
 }
 

@@ -125,6 +125,8 @@ query tags {
 }
 query policies { catalog { policies { tag groups identities why } } }
 mutation changePolicies { setPolicy(tag: "") { version } removePolicy(tag: "") { version } }
+query file { catalogFile compareCatalogFile(file: "") { section name action before after warning } }
+mutation applyFile { applyCatalogFile(file: "") { differences { name } finished } }
 query doubtCauses {
 	doubtCauses { totalCount complete certain doubts { ...doubt } gaps { region }
 		causes { cause { id } rank affectedCount openCount
