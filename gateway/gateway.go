@@ -106,6 +106,8 @@ type Gateway struct {
 	// dials is set if the regions are reached over the network. relocated has a value if one's primary has changed.
 	dials     bool
 	relocated chan struct{}
+	// handovers has a handover for each region whose primary has just resigned.
+	handovers sync.Map
 	// indexHasForgotten is set if index has names that a follower has pruned. That gives relocated a value too.
 	indexHasForgotten atomic.Bool
 	// linkRounds starts a round of linkTraces when it is read. The value is closed when that has ended.

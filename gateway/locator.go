@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 	"sync"
+	"time"
 
 	"headwater/gateway/catalog"
 	"headwater/region/term"
@@ -97,7 +98,12 @@ func (l *locator) run(ctx context.Context, region string) {
 		q := term.Request{Region: l.region.Name, Granted: grants.newest(), NoQuorum: age.Leader == ""}
 		return slices.Concat(l.region.Addresses, l.copies), q
 	}
+	resigned := map[string]bool{} // by address
 	_ = client.Watch(ctx, l.g.o.Lease/probesPerLease, next, func(a term.Answer) error {
+		if a.Resigned && !resigned[a.Address] {
+			l.g.handovers.Store(region, handover{a.Roster.Term, time.Now().Add(l.g.o.RegionTimeout)})
+		}
+		resigned[a.Address] = a.Resigned
 		grants.consider(ctx, a)
 		if l.observe(a) {
 			select {

@@ -17,6 +17,7 @@ func (r reader) View(ctx context.Context, at view.At) (view.View, error) {
 	if err := r.g.checkCatalog(); err != nil {
 		return nil, err
 	}
+	r.g.awaitHandovers(ctx)
 	return r.g.federation.View(ctx, at)
 }
 

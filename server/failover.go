@@ -14,11 +14,8 @@ import (
 	"time"
 
 	"headwater/access"
-	"headwater/graph"
 	"headwater/graph/nebula"
 	"headwater/graph/pebble"
-	"headwater/member"
-	"headwater/region/rpc"
 	"headwater/region/standby"
 	"headwater/region/term"
 )
@@ -68,14 +65,19 @@ func RunRegion(ctx context.Context, c RegionConfig, logger *slog.Logger, up func
 			return err
 		}
 	}
+	var shared *front
+	if len(c.Failover) > 0 {
+		shared = newFront()
+		defer shared.leave()
+	}
 	for ; ctx.Err() == nil; isPrimary, c.Takeover = !isPrimary, nil {
 		if !isPrimary {
-			if err := runAsStandby(ctx, &c, logger); err != nil {
+			if err := runAsStandby(ctx, &c, shared, logger); err != nil {
 				return err
 			}
 			continue
 		}
-		s, err := OpenRegion(ctx, c, logger)
+		s, err := openRegion(ctx, c, shared, logger)
 		if err == nil {
 			err = s.Run(ctx, up)
 		}
@@ -85,6 +87,8 @@ func RunRegion(ctx context.Context, c RegionConfig, logger *slog.Logger, up func
 			return nil
 		case len(c.Failover) == 0 || !errors.Is(err, standby.ErrSuperseded) && !errors.Is(err, nebula.ErrFenced):
 			return err
+		case ctx.Err() != nil:
+			return nil
 		}
 		logger.Warn("another copy has taken over, or has begun to: going on as a standby", "region", c.Region)
 	}
@@ -112,10 +116,13 @@ func wasPrimary(c *RegionConfig) (bool, error) {
 }
 
 // runAsStandby runs a copy as a standby, until ctx ends or it has become the primary.
-func runAsStandby(ctx context.Context, c *RegionConfig, logger *slog.Logger) error {
+func runAsStandby(ctx context.Context, c *RegionConfig, shared *front, logger *slog.Logger) error {
 	own := StandbyConfig{Listen: c.Listen, Data: c.Data, Region: c.Region, TLS: c.TLS, AccessConfig: c.AccessConfig, ClusterConfig: c.ClusterConfig}
-	failover := &standby.Failover{Copies: c.Failover, After: time.Duration(c.FailoverAfter)}
-	err := runStandby(ctx, own, failover, logger, func(url string) {
+	failover := &standby.Failover{
+		Copies: c.Failover, After: time.Duration(c.FailoverAfter), MinFree: int64(c.MinFree),
+		OnHandover: func() { shared.Hold(holdTime) },
+	}
+	err := runStandby(ctx, own, failover, shared, logger, func(url string) {
 		logger.Info("running as a standby", "region", c.Region, "data", c.Data, "status", url+"/readyz")
 	})
 	if err != nil || ctx.Err() != nil {
@@ -158,31 +165,19 @@ func (s *Region) checkOnlyPrimary(ctx context.Context) error {
 	return nil
 }
 
-// answerWhileOpening tells the other copies that this one is the primary, until stop is called. Opening a large graph can take
+// answerWhileOpening tells the other copies that this one is the primary, until the region runs. Opening a large graph can take
 // longer than they wait for it.
-func (s *Region) answerWhileOpening() (stop func(), err error) {
+func (s *Region) answerWhileOpening() error {
 	c := &s.config
-	listener, err := net.Listen("tcp", c.Listen)
-	if err != nil {
-		return nil, err
+	if err := s.front.listen(c.Listen, s.tls, s.members, s.logger); err != nil {
+		return err
 	}
 	r := newRouter(s.auth, s.members)
 	r.handle(term.Path, access.Members, standby.Starting(c.Region, c.Data))
 	r.handleFunc("/healthz", access.Public, s.healthz)
 	r.handleFunc("/", access.Public, func(w http.ResponseWriter, req *http.Request) {
-		refuse(w, req, fmt.Errorf("%w: the primary of region %q is starting", graph.ErrUnavailable, c.Region))
+		refuseUnavailable(w, req, fmt.Errorf("the primary of region %q is starting", c.Region))
 	})
-	server := rpc.NewServer(r, s.tls)
-	server.ErrorLog = slog.NewLogLogger(s.logger.Handler(), slog.LevelDebug)
-	newConnections(server, func() {})
-	listener = member.Listener(server, listener, s.members)
-	done := make(chan struct{})
-	go func() {
-		defer close(done)
-		_ = serveOn(server, listener) // without it the others take over, which is safe
-	}()
-	return func() {
-		_ = server.Close() // the region's own listener reports if the address stays in use
-		<-done
-	}, nil
+	s.front.serve(r)
+	return nil
 }

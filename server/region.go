@@ -9,7 +9,6 @@ import (
 	"crypto/tls"
 	"errors"
 	"log/slog"
-	"net"
 	"net/http"
 	"path/filepath"
 	"sync"
@@ -90,20 +89,27 @@ type Region struct {
 	topics []*source.Kafka
 	// streams has the change stream, and traceBrokers traces, if they have addresses.
 	streams, traceBrokers broker.Cluster
-	http                  *http.Server
 	tls                   *tls.Config // nil: without TLS
 	members               *tls.Config // for connections of gateways
 	auth                  *access.Authenticator
 	router                *router
-	listener              net.Listener
 	readiness             readiness
 	metrics               *metrics
+	// front serves handler. Unless sharesFront is set, it is closed with the region.
+	front       *front
+	handler     http.Handler
+	sharesFront bool
 }
 
 // OpenRegion opens the stores of a region and listens. ctx only limits how long that may take. The region serves once
 // Run is called, which also closes it.
 func OpenRegion(ctx context.Context, c RegionConfig, logger *slog.Logger) (opened *Region, err error) {
-	s := &Region{config: c, logger: logger}
+	return openRegion(ctx, c, nil, logger)
+}
+
+// openRegion is OpenRegion for a copy whose front outlives its roles, unless shared is nil.
+func openRegion(ctx context.Context, c RegionConfig, shared *front, logger *slog.Logger) (opened *Region, err error) {
+	s := &Region{config: c, logger: logger, front: cmp.Or(shared, newFront()), sharesFront: shared != nil}
 	s.readiness.caughtUp = make(chan struct{})
 	s.serving, s.stopServing = context.WithCancel(context.Background())
 	defer func() {
@@ -131,15 +137,13 @@ func OpenRegion(ctx context.Context, c RegionConfig, logger *slog.Logger) (opene
 	if err := s.takeOver(ctx); err != nil {
 		return nil, err
 	}
-	stopAnswering := func() {}
 	if len(c.Failover) > 0 {
 		if err := s.checkOnlyPrimary(ctx); err != nil {
 			return nil, err
 		}
-		if stopAnswering, err = s.answerWhileOpening(); err != nil {
+		if err := s.answerWhileOpening(); err != nil {
 			return nil, err
 		}
-		defer stopAnswering()
 	}
 	if err := standby.Recover(c.Data); err != nil {
 		return nil, err
@@ -213,24 +217,16 @@ func OpenRegion(ctx context.Context, c RegionConfig, logger *slog.Logger) (opene
 	if err != nil {
 		return nil, err
 	}
-	stopAnswering()
-	if s.listener, err = net.Listen("tcp", c.Listen); err != nil {
+	s.front.metrics.Store(s.metrics)
+	if err := s.front.listen(c.Listen, s.tls, s.members, logger); err != nil {
 		return nil, err
 	}
-	if handler, err = newCrossOrigin(handler, c.Listen, c.PublicURL, s.listener.Addr(), s.auth.AdmitsAnonymous(), c.AllowOrigin, s.metrics.refuse); err != nil {
+	if s.handler, err = newCrossOrigin(handler, c.Listen, c.PublicURL, s.front.listener.Addr(), s.auth.AdmitsAnonymous(), c.AllowOrigin, s.metrics.refuse); err != nil {
 		return nil, err
 	}
-	s.http = rpc.NewServer(handler, s.tls)
-	newConnections(s.http, func() { s.metrics.refuse("slow_client") })
-	if s.http.Handler, err = compress(s.http.Handler); err != nil {
-		return nil, err
-	}
-	s.http.Protocols = producerProtocols()
-	s.http.ErrorLog = slog.NewLogLogger(logger.Handler(), slog.LevelDebug)
-	if err := cmp.Or(checkMembers(s.auth, s.members), member.CheckListener(s.listener.Addr(), s.members)); err != nil && c.ServeGateways {
+	if err := cmp.Or(checkMembers(s.auth, s.members), member.CheckListener(s.front.listener.Addr(), s.members)); err != nil && c.ServeGateways {
 		logger.Warn("gateways can't query this region", "why", err)
 	}
-	s.listener = member.Listener(s.http, s.listener, s.members)
 	s.readiness.opened = time.Now()
 	return s, nil
 }
@@ -251,10 +247,8 @@ func (s *Region) deleteReported(jobs *jobname.Namer) func(context.Context, graph
 // close closes everything that has been opened.
 func (s *Region) close() error {
 	var errs []error
-	if s.listener != nil {
-		if err := s.listener.Close(); !errors.Is(err, net.ErrClosed) {
-			errs = append(errs, err)
-		}
+	if !s.sharesFront {
+		errs = append(errs, s.front.close())
 	}
 	if s.partialWalks != nil {
 		errs = append(errs, s.partialWalks.Close())
@@ -293,4 +287,4 @@ func (s *Region) regions(context.Context) []api.RegionStatus {
 }
 
 // Address returns the host and port at which the region serves.
-func (s *Region) Address() string { return s.listener.Addr().String() }
+func (s *Region) Address() string { return s.front.listener.Addr().String() }

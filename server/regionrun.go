@@ -11,12 +11,25 @@ import (
 	"headwater/internal/retry"
 	"headwater/region/bus/embedded"
 	"headwater/region/bus/kafka"
+	"headwater/server/internal/switchboard"
 )
 
 // Run serves until ctx ends, and calls up as soon as it does. It then stops accepting events, applies everything that
-// was acknowledged, and closes the region.
+// was acknowledged, and closes the region. With failover, it first hands the region over to a standby.
 func (s *Region) Run(ctx context.Context, up func(url string)) error {
-	g, gctx := errgroup.WithContext(ctx)
+	running, stopRunning := context.WithCancel(context.WithoutCancel(ctx))
+	defer stopRunning()
+	g, gctx := errgroup.WithContext(running)
+	role := s.front.serve(s.handler)
+	if len(s.config.Failover) == 0 {
+		defer context.AfterFunc(ctx, stopRunning)()
+	} else {
+		g.Go(func() error {
+			defer stopRunning()
+			s.supervise(gctx, ctx, role)
+			return nil
+		})
+	}
 	applying, stopApplying := context.WithCancel(context.WithoutCancel(ctx))
 	defer stopApplying()
 	receiving, stopTraces := context.WithCancel(context.WithoutCancel(ctx))
@@ -33,15 +46,13 @@ func (s *Region) Run(ctx context.Context, up func(url string)) error {
 		g.Go(func() error { return s.publishToKafka(gctx) })
 	}
 	g.Go(func() error { return s.router.watchProvider(gctx) })
-	g.Go(func() error { return serveOn(s.http, s.listener) })
+	g.Go(func() error { return s.front.watch(gctx) })
 	g.Go(func() error {
 		<-gctx.Done()
 		s.readiness.stopping.Store(true)
 		s.logger.Info("stopping: finishing requests, applying what was acknowledged")
-		stop, cancel := context.WithTimeout(context.WithoutCancel(ctx), 15*time.Second)
-		defer cancel()
 		s.stopServing()
-		err := s.http.Shutdown(stop)
+		err := s.finishRequests(role)
 		stopTraces()
 		<-tracesReported
 		stopApplying()
@@ -82,13 +93,24 @@ func (s *Region) Run(ctx context.Context, up func(url string)) error {
 	if len(s.traceBrokers.Addresses) > 0 {
 		g.Go(func() error { return s.Traces.Consume(gctx, s.traceBrokers, s.config.TraceTopic) })
 	}
-	up(scheme(s.tls) + s.listener.Addr().String())
+	up(scheme(s.tls) + s.Address())
 	err := g.Wait()
 	cerr := s.close()
 	if err == nil || errors.Is(err, context.Canceled) {
 		err = cerr
 	}
 	return err
+}
+
+// finishRequests stops serving the region, and waits for the requests in flight.
+func (s *Region) finishRequests(role *switchboard.Role) error {
+	if !s.sharesFront {
+		return s.front.close()
+	}
+	s.front.metrics.Store(nil) // they refer to the whole graph
+	ctx, cancel := context.WithTimeout(context.Background(), shutdownTime)
+	defer cancel()
+	return role.Retire(ctx)
 }
 
 // applyRules applies the naming rules to the names that are stored. The region is ready once readers see the result.

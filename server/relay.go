@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"crypto/x509"
@@ -12,7 +13,7 @@ import (
 	"net/http/httputil"
 	"strings"
 
-	"headwater/graph"
+	"headwater/access"
 	"headwater/member"
 	"headwater/region/standby"
 	"headwater/region/term"
@@ -30,27 +31,61 @@ type relayedClient struct {
 	Address string `json:"address"`
 	// Chains are its verified certificates, in DER.
 	Chains [][][]byte `json:"chains,omitempty"`
+	// Again is set by the second copy that relays the request.
+	Again bool `json:"again,omitempty"`
 }
 
 // relayConnections is how many idle connections a standby keeps to the primary.
 const relayConnections = 64
 
-// newRelay returns the handler with which a standby passes the requests of clients on to the primary, which authenticates them.
-func newRelay(s *standby.Standby, peers term.Client, logger *slog.Logger) http.Handler {
-	unavailable := func(w http.ResponseWriter, r *http.Request, err error) {
-		if r.URL.Path == "/readyz" { // it answers in plain text
-			http.Error(w, err.Error(), http.StatusServiceUnavailable)
-			return
-		}
-		refuse(w, r, fmt.Errorf("%w: %w", graph.ErrUnavailable, err))
-	}
+// A relay passes the requests of clients on to the primary, which authenticates them.
+type relay struct {
+	peers   term.Client
+	auth    *access.Authenticator
+	members *tls.Config
+	logger  *slog.Logger
+}
+
+var errStandby = errors.New("this is a standby; use its primary")
+
+// toPrimaryOf returns a handler that relays to whichever primary a standby follows.
+func (y relay) toPrimaryOf(s *standby.Standby) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		address, following, err := s.Primary()
-		if r.Header.Get(clientHeader) != "" || strings.HasPrefix(r.URL.Path, memberPaths) {
-			err = errors.New("this is a standby; use its primary")
+		if strings.HasPrefix(r.URL.Path, memberPaths) {
+			err = errStandby
 		}
 		if err != nil {
-			unavailable(w, r, err)
+			refuseUnavailable(w, r, err)
+			return
+		}
+		y.to(following, address).ServeHTTP(w, r)
+	})
+}
+
+// clientOf returns the value of clientHeader with which a request is relayed. One that has reached a primary during its
+// handover is relayed a second time, but none a third time, so requests can't go in circles.
+func (y relay) clientOf(r *http.Request) (string, error) {
+	header := r.Header.Get(clientHeader)
+	if header == "" {
+		return describeClient(r), nil
+	}
+	var c relayedClient
+	err := cmp.Or(checkMembers(y.auth, y.members), member.CheckRequest(r, y.members), json.Unmarshal([]byte(header), &c))
+	if err != nil || c.Again {
+		return "", errStandby
+	}
+	c.Again = true
+	b, err := json.Marshal(c)
+	return string(b), err
+}
+
+// to returns a handler that relays to an address, and cuts its requests off when following ends.
+func (y relay) to(following context.Context, address string) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		client, err := y.clientOf(r)
+		if err != nil {
+			refuseUnavailable(w, r, err)
 			return
 		}
 
@@ -59,20 +94,20 @@ func newRelay(s *standby.Standby, peers term.Client, logger *slog.Logger) http.H
 		defer cancel()
 		defer context.AfterFunc(following, cancel)()
 		proxy := httputil.ReverseProxy{
-			Transport: peers.HTTP.Transport, ErrorLog: slog.NewLogLogger(logger.Handler(), slog.LevelDebug),
+			Transport: y.peers.HTTP.Transport, ErrorLog: slog.NewLogLogger(y.logger.Handler(), slog.LevelDebug),
 			Rewrite: func(p *httputil.ProxyRequest) {
-				p.Out.URL.Scheme, p.Out.URL.Host = strings.TrimSuffix(peers.Scheme, "://"), address
-				p.Out.Header.Set(clientHeader, describeClient(p.In))
+				p.Out.URL.Scheme, p.Out.URL.Host = strings.TrimSuffix(y.peers.Scheme, "://"), address
+				p.Out.Header.Set(clientHeader, client)
 			},
 			ModifyResponse: func(response *http.Response) error {
 				response.Header.Del(roleHeader) // the standby has named its own
 				return nil
 			},
 			ErrorHandler: func(w http.ResponseWriter, r *http.Request, err error) {
-				unavailable(w, r, fmt.Errorf("the primary at %s has not answered, and may or may not have the request: %w", address, err))
+				refuseUnavailable(w, r, fmt.Errorf("the primary at %s has not answered, and may or may not have the request: %w", address, err))
 			},
 		}
-		proxy.ServeHTTP(w, r.WithContext(ctx))
+		proxy.ServeHTTP(w, declineUpgrade(r).WithContext(ctx))
 	})
 }
 

@@ -96,7 +96,7 @@ func (s *router) handle(pattern string, needs access.Right, h http.Handler) {
 				return
 			}
 			ctx := undo.WithSender(access.NewContext(r.Context(), who), undo.Sender{Client: who.Name})
-			if r.URL.Path == feed.ChangesPath || strings.Contains(strings.ToLower(r.Header.Get("Accept")), "text/event-stream") {
+			if isEndless(r) {
 				var stop context.CancelFunc
 				ctx, stop = s.whileAllowed(ctx, r.Clone(ctx), identify, pattern)
 				defer stop()

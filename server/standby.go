@@ -17,10 +17,9 @@ import (
 
 	"headwater/access"
 	"headwater/graph"
-	"headwater/member"
-	"headwater/region/rpc"
 	"headwater/region/standby"
 	"headwater/region/term"
+	"headwater/server/internal/switchboard"
 )
 
 // A StandbyConfig has the settings of a standby.
@@ -74,11 +73,15 @@ func (c *StandbyConfig) check() error {
 
 // RunStandby copies a region until ctx ends, or the standby has taken over. It calls up once it listens.
 func RunStandby(ctx context.Context, c StandbyConfig, logger *slog.Logger, up func(url string)) error {
-	return runStandby(ctx, c, nil, logger, up)
+	f := newFront()
+	defer f.leave()
+	return runStandby(ctx, c, nil, f, logger, up)
 }
 
 // runStandby is RunStandby, with failover unless that is nil.
-func runStandby(ctx context.Context, c StandbyConfig, failover *standby.Failover, logger *slog.Logger, up func(url string)) (err error) {
+func runStandby(
+	ctx context.Context, c StandbyConfig, failover *standby.Failover, f *front, logger *slog.Logger, up func(url string),
+) (err error) {
 	secure, client, err := c.TLS.Load()
 	if err != nil {
 		return err
@@ -93,46 +96,56 @@ func runStandby(ctx context.Context, c StandbyConfig, failover *standby.Failover
 	}
 	peers := peerClient(members)
 	defer peers.HTTP.CloseIdleConnections()
-	listener, err := net.Listen("tcp", c.Listen)
-	if err != nil {
+	if err := f.listen(c.Listen, secure, members, logger); err != nil {
 		return err
 	}
 	host, _, _ := net.SplitHostPort(c.Listen)
-	_, port, _ := net.SplitHostPort(listener.Addr().String())
+	_, port, _ := net.SplitHostPort(f.listener.Addr().String())
 	s, err := standby.Open(standby.Options{
 		Region: c.Region, URL: peers.Scheme + c.Of, Address: net.JoinHostPort(cmp.Or(c.Advertise, host), port),
 		Dir: c.Data, HTTP: peers.HTTP, KeepTrying: true, Failover: failover, Log: logger,
 	})
 	if err != nil {
-		return errors.Join(err, listener.Close())
+		return err
 	}
 	defer func() { err = errors.Join(err, s.Close()) }()
-	var relay http.Handler
-	if failover != nil {
-		relay = newRelay(s, peers, logger)
-	}
-	server := rpc.NewServer(standbyRoutes(s, c.Region, relay, auth, members), secure)
-	server.Protocols = producerProtocols()
-	server.ErrorLog = slog.NewLogLogger(logger.Handler(), slog.LevelDebug)
-	newConnections(server, func() {})
-	listener = member.Listener(server, listener, members)
-	g, ctx := errgroup.WithContext(ctx)
-	g.Go(func() error { return serveOn(server, listener) })
-	g.Go(func() error {
-		err := s.Run(ctx)
-		if err == nil && ctx.Err() == nil {
-			if failover == nil {
-				logger.Info("stopping: the standby has taken over, and leaves its folder to the region", "term", s.Status().Term)
+	var role *switchboard.Role
+	if failover == nil {
+		role = f.serve(standbyRoutes(s, c.Region, nil, auth, members))
+	} else {
+		relay := relay{peers, auth, members, logger}
+		role = f.serve(standbyRoutes(s, c.Region, relay.toPrimaryOf(s), auth, members))
+		role.Relay(func() http.Handler {
+			if address, following, err := s.Primary(); err == nil {
+				return relay.to(following, address)
 			}
-			// The command that has asked for it gets its answer. Requests that take longer are cut off.
-			stop, cancel := context.WithTimeout(ctx, time.Second)
-			defer cancel()
-			_ = server.Shutdown(stop)
-		}
-		return errors.Join(err, server.Close())
-	})
-	up(scheme(secure) + listener.Addr().String())
-	return g.Wait()
+			return nil
+		})
+	}
+
+	// The standby stops only after its clients have left, since that would cut off what it relays.
+	running, stop := context.WithCancel(context.WithoutCancel(ctx))
+	defer context.AfterFunc(ctx, func() {
+		f.leave()
+		stop()
+	})()
+	g, running := errgroup.WithContext(running)
+	g.Go(func() error { return f.watch(running) })
+	up(scheme(secure) + f.listener.Addr().String())
+	err = s.Run(running)
+	if err == nil && running.Err() == nil && failover == nil {
+		logger.Info("stopping: the standby has taken over, and leaves its folder to the region", "term", s.Status().Term)
+	}
+	stop()
+
+	// A command that has asked for the takeover gets its answer. Requests that take longer are cut off.
+	finishing, cancel := context.WithTimeout(context.WithoutCancel(ctx), time.Second)
+	defer cancel()
+	_ = role.Retire(finishing)
+	if failover == nil {
+		_ = f.close() // the region needs the port as soon as the folder is free
+	}
+	return errors.Join(err, g.Wait())
 }
 
 // maxSilence is how long ago a ready standby has heard from the region.

@@ -26,7 +26,7 @@ func elect(
 		case a.Err != nil:
 			failed[a.Address] = a.Err
 		case a.Roster.Group != roster.Group || seen[a.ID]:
-		case a.Primary() && a.ID == roster.Primary.ID:
+		case a.Primary() && a.ID == roster.Primary.ID && !a.Resigned:
 			return nil, nil, fmt.Errorf("the primary at %s is running; stop it first", a.Address)
 		case a.Standby:
 			seen[a.ID], voters = true, append(voters, a)

@@ -19,6 +19,10 @@ type Failover struct {
 	Copies []string
 	// After is how long the primary must not have answered any standby.
 	After time.Duration
+	// MinFree is the free disk space, in bytes, below which the standby lets the others take over first.
+	MinFree int64
+	// OnHandover, unless nil, is called whenever the primary says that it has resigned. It must not block.
+	OnHandover func()
 }
 
 // size returns the number of copies, or 0 if f is nil.
@@ -106,6 +110,10 @@ func (e *election) observe(a term.Answer, own term.State) {
 	if a.Err != nil || !a.Primary() || !related || a.Roster.Term < own.Newest() {
 		return
 	}
+	if a.Resigned {
+		e.noteResignation()
+		return
+	}
 	e.heard, e.wanted = time.Now(), 0
 
 	// The primary puts the standby's address into the roster, so that must be known first.
@@ -135,6 +143,7 @@ func (e *election) exchange(q term.Request, status *term.Status) {
 		e.granted, e.grantedAt = q.Granted, time.Now()
 	}
 	status.Failover, status.Following, status.Wants = true, time.Since(e.heard) < e.After, e.wanted
+	status.Handover = true
 }
 
 // address returns where the other copies reach the standby.
@@ -262,7 +271,11 @@ func (e *election) decideTakeover(own term.Status, silence time.Duration, wanted
 		case v.Following:
 			e.waiting = fmt.Errorf("it does not answer this standby, but it answers the one at %s", v.Address)
 			return d
-		case v.Failover && v.End > own.End && silence < 2*e.After:
+		case !v.Failover || v.Full && !own.Full || silence >= 2*e.After:
+		case own.Full && !v.Full:
+			e.waiting = fmt.Errorf("the standby at %s has enough free disk space, and will take over", v.Address)
+			return d
+		case v.End > own.End:
 			e.waiting = fmt.Errorf("the standby at %s is further, and will take over", v.Address)
 			return d
 		}

@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"headwater/graph"
@@ -45,6 +46,8 @@ type Source struct {
 	log    *log.Log
 	term   *term.File
 	lease  *lease
+	// resigned is set during and after a handover.
+	resigned atomic.Bool
 
 	mu       sync.Mutex // guards the fields below
 	standbys map[string]*follower
@@ -131,6 +134,9 @@ func (s *Source) Watch(ctx context.Context, c term.Client) error {
 	return c.Watch(ctx, probeInterval, next, func(a term.Answer) error {
 		roster := s.Roster() // the answer may bring that of a successor
 		err := errors.Join(s.term.Learn(a.State), s.Superseded())
+		if err != nil && a.Roster.Group == roster.Group && a.Newest() > roster.Term && !errors.Is(err, ErrSuperseded) {
+			err = fmt.Errorf("%w: %w", ErrSuperseded, err) // its disk is too full to store that
+		}
 		s.lease.observe(a, roster)
 		return err
 	})
@@ -142,8 +148,11 @@ func greeting(region string, f *term.File) ([]string, term.Request) {
 	return s.Roster.Addresses(s.ID), term.Request{Region: region, From: s}
 }
 
-// Err returns an error if no standby is connected that could take the region's place.
+// Err returns an error if no standby is connected that could take the region's place, or the region has resigned.
 func (s *Source) Err() error {
+	if s.resigned.Load() {
+		return ErrSuperseded
+	}
 	if connected, _ := s.Connected(); connected == 0 {
 		return ErrNotCopied
 	}
@@ -213,7 +222,7 @@ func (s *Source) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 			s.mu.Unlock()
 		}
 		err := s.term.Learn(q.From)
-		return term.Status{State: s.term.State(), End: s.log.End().Offset}, err
+		return term.Status{State: s.term.State(), End: s.log.End().Offset, Resigned: s.resigned.Load()}, err
 	})
 }
 

@@ -296,7 +296,7 @@ func (s *Standby) answer(q term.Request) (term.Status, error) {
 }
 
 func (s *Standby) termStatus() term.Status {
-	return term.Status{State: s.term.State(), End: s.log.Load().End().Offset}
+	return term.Status{State: s.term.State(), End: s.log.Load().End().Offset, Full: s.o.Failover.isFull(s.o.Dir)}
 }
 
 // promise makes the standby refuse entries of all terms before one, which a candidate wants to begin, with a grant or without.

@@ -44,6 +44,11 @@ type Status struct {
 	Failover  bool   `json:"failover,omitzero"`
 	Following bool   `json:"following,omitzero"`
 	Wants     uint64 `json:"wants,omitzero"`
+	// Resigned is set by a primary that asks its standbys to take over, and Handover by a standby that understands this.
+	Resigned bool `json:"resigned,omitzero"`
+	Handover bool `json:"handover,omitzero"`
+	// Full is set by a standby that has too little free disk space to accept events.
+	Full bool `json:"full,omitzero"`
 }
 
 // ErrUnreachable is wrapped by the errors of requests that got no response.

@@ -39,6 +39,7 @@ type site struct {
 	proxies  []*proxy
 	listed   []string // the addresses of the proxies
 	gateways []*member
+	after    time.Duration // the setting failover-after
 	// logs has the output of copies that have ended.
 	logs strings.Builder
 	// retried has the tables of acknowledged events that took several attempts, and offsets the table of each receipt. ledger.mu
@@ -49,10 +50,12 @@ type site struct {
 	byPython, lostByPython atomic.Int64
 }
 
-func startSite(t *testing.T) *site {
+func startSite(t *testing.T) *site { return startSiteWith(t, *failoverAfter) }
+
+func startSiteWith(t *testing.T, failoverAfter time.Duration) *site {
 	addresses := freeport.Addresses(t, 12)
 	dir := t.TempDir()
-	s := &site{listed: addresses[:3], offsets: map[string]string{}}
+	s := &site{after: failoverAfter, listed: addresses[:3], offsets: map[string]string{}}
 	var first []string
 	for i := range 3 {
 		s.proxies = append(s.proxies, startProxy(t, s.listed[i], addresses[3+i]))
@@ -79,7 +82,7 @@ func startSite(t *testing.T) *site {
 }
 
 func (s *site) start(m *machine) {
-	m.run(s.t, fmt.Sprintf("region --failover %s --failover-after %s", strings.Join(s.listed, ","), *failoverAfter))
+	m.run(s.t, fmt.Sprintf("region --failover %s --failover-after %s", strings.Join(s.listed, ","), s.after))
 }
 
 func (s *site) kill(m *machine) {
