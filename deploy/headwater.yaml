@@ -2,6 +2,6 @@
 data: /var/lib/headwater
 
 # As it is, the server is for this machine only, where everybody may do everything. To listen on another address, say who may
-# do what: see operators.md in /usr/share/doc/headwater/docs.
+# do what: see operations/access-control.md in /usr/share/doc/headwater/docs.
 listen: 127.0.0.1:8080
 # tokens: /etc/headwater/tokens.json

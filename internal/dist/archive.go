@@ -12,12 +12,14 @@ import (
 	"time"
 )
 
-// An entry is a file in an archive.
+// An entry is a file in an archive, or a folder if its name ends with a slash.
 type entry struct {
 	name string
 	mode fs.FileMode
 	time time.Time
 	data []byte
+	// owner is the number of its user and its group.
+	owner int
 }
 
 // writeArchive writes files to an archive, below one folder. Nothing in it depends on who builds it, or when.
@@ -47,16 +49,20 @@ func writeArchive(file string, write func(io.Writer, []entry) error, files fs.FS
 
 func writeTar(to io.Writer, entries []entry) error {
 	zipped := gzip.NewWriter(to)
-	w := tar.NewWriter(zipped)
+	return errors.Join(writePlainTar(zipped, entries), zipped.Close())
+}
+
+func writePlainTar(to io.Writer, entries []entry) error {
+	w := tar.NewWriter(to)
 	for _, e := range entries {
-		if err := w.WriteHeader(&tar.Header{Name: e.name, Mode: int64(e.mode), ModTime: e.time, Size: int64(len(e.data))}); err != nil {
+		if err := w.WriteHeader(&tar.Header{Name: e.name, Mode: int64(e.mode), Uid: e.owner, Gid: e.owner, ModTime: e.time, Size: int64(len(e.data))}); err != nil {
 			return err
 		}
 		if _, err := w.Write(e.data); err != nil {
 			return err
 		}
 	}
-	return errors.Join(w.Close(), zipped.Close())
+	return w.Close()
 }
 
 func writeZip(to io.Writer, entries []entry) error {

@@ -1,5 +1,5 @@
-// Command dist builds the packages of a release: an archive for each platform, a .deb for each architecture of Linux, and
-// their checksums. Run it in the root of a clone:
+// Command dist builds the packages of a release: an archive for each platform, a .deb for each architecture of Linux, one
+// container image for these architectures, and their checksums. Run it in the root of a clone:
 //
 //	go run ./internal/dist [--out FOLDER] [--version VERSION] [OS/ARCH ...]
 package main
@@ -106,26 +106,36 @@ func (r *release) build(platforms []string) error {
 	if err := os.MkdirAll(r.out, 0o755); err != nil {
 		return err
 	}
-	var sums strings.Builder
+	var files []string
+	container := &image{release: r}
 	for _, platform := range platforms {
-		files, err := r.buildPlatform(platform)
+		built, err := r.buildPlatform(platform, container)
 		if err != nil {
 			return fmt.Errorf("%s: %w", platform, err)
 		}
-		for _, file := range files {
-			b, err := os.ReadFile(file)
-			if err != nil {
-				return err
-			}
-			fmt.Fprintf(&sums, "%x  %s\n", sha256.Sum256(b), filepath.Base(file))
-			fmt.Println(file)
+		files = append(files, built...)
+	}
+	if len(container.manifests) > 0 {
+		file := filepath.Join(r.out, fmt.Sprintf("headwater_%s_image.tar", r.version[1:]))
+		if err := container.write(file); err != nil {
+			return err
 		}
+		files = append(files, file)
+	}
+	var sums strings.Builder
+	for _, file := range files {
+		b, err := os.ReadFile(file)
+		if err != nil {
+			return err
+		}
+		fmt.Fprintf(&sums, "%x  %s\n", sha256.Sum256(b), filepath.Base(file))
+		fmt.Println(file)
 	}
 	return os.WriteFile(filepath.Join(r.out, "SHA256SUMS"), []byte(sums.String()), 0o644)
 }
 
-// buildPlatform returns the packages that it has written.
-func (r *release) buildPlatform(platform string) (files []string, err error) {
+// buildPlatform returns the packages that it has written. It adds a binary for Linux to the image.
+func (r *release) buildPlatform(platform string, container *image) (files []string, err error) {
 	system, arch, ok := strings.Cut(platform, "/")
 	if !ok {
 		return nil, errors.New("this is not a platform like linux/amd64; flags come first")
@@ -152,6 +162,9 @@ func (r *release) buildPlatform(platform string) (files []string, err error) {
 	archive := filepath.Join(r.out, name+extension)
 	if err := writeArchive(archive, write, os.DirFS(stage), name, r.time); err != nil || system != "linux" {
 		return []string{archive}, err
+	}
+	if err := container.add(arch, os.DirFS(stage)); err != nil {
+		return nil, err
 	}
 	deb := filepath.Join(r.out, fmt.Sprintf("headwater_%s_%s.deb", debianVersion(r.version), arch))
 	env = []string{"CGO_ENABLED=0", "STAGE=" + stage, "ARCH=" + arch, "VERSION=" + debianVersion(r.version), fmt.Sprint("SOURCE_DATE_EPOCH=", r.time.Unix())}
