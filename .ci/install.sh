@@ -38,3 +38,11 @@ if ! command -v duckdb >/dev/null || ! python3 -c 'import chdb, jsonschema, netw
   "$work/python/bin/pip" install -q --disable-pip-version-check chdb duckdb-cli jsonschema networkx openlineage-python scipy
   PATH="$work/python/bin:$PATH"
 fi
+
+# Helm renders the chart. Debian has no package of it, and compiling it takes minutes.
+if ! command -v helm >/dev/null; then
+  echo "ci: installing Helm"
+  micromamba create -qy -p "$work/helm" -c conda-forge kubernetes-helm >/dev/null ||
+    GOBIN="$work/helm/bin" go install helm.sh/helm/v4/cmd/helm@v4.2.0
+  PATH="$PATH:$work/helm/bin"
+fi

@@ -79,7 +79,7 @@ var layout = map[string][]string{
 	"ingest/internal/jump":          {"ingest/sql/syntax"},
 	"ingest/internal/procedures":    {"ingest/internal/pgsession", "ingest/internal/jump", "ingest/naming", "ingest/sql/syntax", "ingest/task/shell", "internal/budget"},
 	"ingest/internal/scanned":       {"ingest/internal/pgsession", "ingest", "internal/mention", "graph", "ingest/naming"},
-	"ingest/pull":                   {"ingest/internal/packed", "internal/parallel", "internal/accept", "ingest/internal/scanned", "ingest/internal/address", "internal/undo", "internal/dated", "ingest/dbt", "graph", "graph/plan", "graph/view", "ingest", "ingest/dashboard", "ingest/dashboard/tool", "ingest/dbcatalog", "ingest/metadata", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/scan", "ingest/task", "internal/usertext", "internal/retry", "internal/budget", "ingest/internal/footprint", "internal/mention", "internal/doubt"},
+	"ingest/pull":                   {"ingest/internal/gitsource", "ingest/internal/packed", "internal/parallel", "internal/accept", "ingest/internal/scanned", "ingest/internal/address", "internal/undo", "internal/dated", "ingest/dbt", "graph", "graph/plan", "graph/view", "ingest", "ingest/dashboard", "ingest/dashboard/tool", "ingest/dbcatalog", "ingest/metadata", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/scan", "ingest/task", "internal/usertext", "internal/retry", "internal/budget", "ingest/internal/footprint", "internal/mention", "internal/doubt"},
 
 	// Programs in Python, Java and Scala. Only the package at the top knows data stores.
 	"ingest/internal/program":        {"internal/wording", "ingest/internal/namescope", "ingest/internal/pgsession", "ingest", "ingest/internal/address", "ingest/internal/connector", "ingest/internal/jinja", "ingest/internal/program/bundle", "ingest/internal/program/eval", "ingest/internal/program/frame", "ingest/internal/program/syntax", "ingest/naming", "ingest/task", "ingest/task/shell", "internal/budget"},
@@ -229,7 +229,7 @@ var layout = map[string][]string{
 	"gateway/policy":       {"internal/mention", "internal/fieldpath", "access", "analysis/health", "analysis/report", "analysis/tags", "gateway/border", "gateway/catalog", "graph", "graph/plan", "graph/view", "graph/walk", "ingest/runs", "ingest/usage", "internal/columntype", "ingest/metadata"},
 	"gateway/federation":   {"internal/fieldpath", "gateway/border", "graph", "graph/plan", "graph/view", "graph/walk", "internal/call"},
 	"gateway/api":          {"access", "analysis/affected", "gateway/catalog", "gateway/internal/api", "graph", "ingest/derive", "ingest/sql"},
-	"gateway/internal/api": {"internal/inventory", "internal/call", "internal/accept", "internal/phrase", "internal/fieldpath", "internal/undo", "internal/jobstate", "gateway/internal/executor", "gateway/internal/transport", "graph/snapshot", "analysis/change", "gateway/search", "gateway/policy", "analysis/tags", "gateway/tagging", "access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage", "gateway/internal/pattern", "internal/doubt", "internal/mention", "internal/dated", "gateway/internal/runlineage", "internal/runuse", "internal/columntype"},
+	"gateway/internal/api": {"internal/catalogfile", "internal/inventory", "internal/call", "internal/accept", "internal/phrase", "internal/fieldpath", "internal/undo", "internal/jobstate", "gateway/internal/executor", "gateway/internal/transport", "graph/snapshot", "analysis/change", "gateway/search", "gateway/policy", "analysis/tags", "gateway/tagging", "access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage", "gateway/internal/pattern", "internal/doubt", "internal/mention", "internal/dated", "gateway/internal/runlineage", "internal/runuse", "internal/columntype"},
 	// It writes the files of exports.
 	"gateway/internal/parquetfile": {},
 	// GraphQL without a knowledge of the schema.
@@ -279,10 +279,18 @@ var layout = map[string][]string{
 	// The deprecated headwater sql score needs it.
 	"internal/sqlscore/score": {"ingest/sql"},
 
+	"server/internal/switchboard": {"internal/retry"},
+
+	"internal/catalogfile": {"ingest/redact", "analysis/health", "analysis/layers", "gateway/catalog", "gateway/core", "graph", "ingest/naming", "internal/budget", "internal/usertext"},
+
+	"ingest/internal/gitsource": {"internal/usertext"},
+
 	// Development tools and test helpers, which the product does not import.
 	"internal/bench":       {"internal/simyear", "*"},
 	"internal/bench/probe": {},
 	"internal/bustest":     {"graph", "graph/plan", "graph/view", "region/bus"},
+	"internal/chartgen":    {"internal/catalogfile", "server"},
+	"internal/rehearse":    {"internal/retry"},
 	"internal/dist":        {},
 	"internal/graphtest":   {"graph", "graph/plan", "graph/view", "graph/walk", "internal/longtest"},
 	"internal/kafkatest":   {"internal/freeport", "internal/longtest"},
@@ -318,11 +326,11 @@ var layout = map[string][]string{
 var core = []string{"clients/go", "clients/go/tracelog", "graph", "graph/codec", "graph/plan", "graph/view", "graph/walk"}
 
 // tools are packages for tests and development, which the product must not link.
-var tools = []string{"analysis/internal/jobtest", "ingest/internal/bi/bitest", "ingest/internal/models/modelstest", "internal/bench", "internal/bustest", "internal/clientgen", "internal/dist", "internal/freeport", "internal/graphtest", "internal/kafkatest", "internal/lint", "internal/longtest", "internal/nebulatest", "internal/querygen", "internal/reference", "internal/release", "internal/servertest", "internal/testreport", "internal/snapshottest", "internal/sqlproject", "internal/sqlscore", "internal/statetest"}
+var tools = []string{"analysis/internal/jobtest", "ingest/internal/bi/bitest", "ingest/internal/models/modelstest", "internal/bench", "internal/bustest", "internal/chartgen", "internal/rehearse", "internal/clientgen", "internal/dist", "internal/freeport", "internal/graphtest", "internal/kafkatest", "internal/lint", "internal/longtest", "internal/nebulatest", "internal/querygen", "internal/reference", "internal/release", "internal/servertest", "internal/testreport", "internal/snapshottest", "internal/sqlproject", "internal/sqlscore", "internal/statetest"}
 
 // homes lists, for each large dependency, the packages that may import it.
 var homes = map[string][]string{
-	"github.com/cockroachdb/pebble/v2":       {"graph/nebula", "graph/pebble", "graph/pebble/disk", "ingest/atlas/export", "internal/bench", "internal/release", "internal/scrub", "region", "region/log"},
+	"github.com/cockroachdb/pebble/v2":       {"graph/nebula", "graph/pebble", "graph/pebble/disk", "ingest/atlas/export", "internal/bench", "internal/release", "internal/scrub", "region", "region/log", "region/standby"},
 	"github.com/dgraph-io/ristretto/v2":      {"gateway/cache", "graph/pebble"},
 	"github.com/jackc/pgx/v5":                {"ingest/dbcatalog", "internal/bench"},
 	"github.com/vesoft-inc/nebula-go/v3":     {"graph/nebula", "internal/nebulatest"},
@@ -334,7 +342,8 @@ var homes = map[string][]string{
 	"go.etcd.io/bbolt":                       {"gateway/catalog"},
 	"github.com/go-json-experiment/json":     {"gateway/export", "ingest", "ingest/application", "ingest/atlas", "ingest/atlas/export", "ingest/internal/httpsql", "ingest/internal/program", "ingest/metadata", "ingest/openlineage", "ingest/querylog", "ingest/source", "ingest/task"},
 	"github.com/dop251/goja":                 {"ingest/internal/javascript"},
-	"go.yaml.in/yaml/v3":                     {"internal/accept", "ingest/dbt", "ingest/internal/dataform", "ingest/internal/jinja", "ingest/scan", "ingest/sql/syntax", "ingest/task/parser", "ingest/task/parser/config", "internal/budget", "server"},
+	"github.com/go-git/go-git/v5":            {"ingest/internal/gitsource"},
+	"go.yaml.in/yaml/v3":                     {"internal/catalogfile", "internal/chartgen", "internal/rehearse", "internal/accept", "ingest/dbt", "ingest/internal/dataform", "ingest/internal/jinja", "ingest/scan", "ingest/sql/syntax", "ingest/task/parser", "ingest/task/parser/config", "internal/budget", "server"},
 	"github.com/prometheus/client_golang":    {"server"},
 	"github.com/twmb/franz-go":               {"broker", "gateway/feed", "ingest/source", "ingest/trace", "internal/kafkatest", "region/bus/kafka"},
 	"github.com/vektah/gqlparser/v2":         {"gateway/internal/api", "gateway/internal/executor", "gateway/internal/transport", "gateway/internal/writergen", "internal/apiclient", "internal/bench", "internal/clientgen", "internal/querygen"},

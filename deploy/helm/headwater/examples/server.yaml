@@ -1,0 +1,3 @@
+# One server, which is enough for one site.
+server:
+  enabled: true

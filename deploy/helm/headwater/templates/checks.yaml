@@ -1,0 +1,28 @@
+{{- /* The rules that involve several values. values.schema.json has the others. */}}
+{{- $clustered := or .Values.region.enabled .Values.gateway.enabled }}
+{{- $front := include "headwater.front" . }}
+{{- if and .Values.server.enabled $clustered }}
+  {{- fail "server.enabled: a single server cannot be combined with a region or gateways" }}
+{{- else if not (or .Values.server.enabled $clustered) }}
+  {{- fail "set server.enabled, region.enabled or gateway.enabled, for example with a file from examples/" }}
+{{- else if not (regexMatch "^[a-z][a-z0-9-]{0,43}$" .Release.Name) }}
+  {{- fail "the release name must begin with a letter, and have at most 44 letters, digits and hyphens" }}
+{{- else if and .Values.ingress.host (not $front) }}
+  {{- fail "ingress.host: needs gateways or a single server; for a region, set ingress.eventsHost" }}
+{{- else if and .Values.ingress.eventsHost (not .Values.region.enabled) }}
+  {{- fail "ingress.eventsHost: needs a region" }}
+{{- else if and .Values.ingress.host (eq .Values.ingress.host .Values.ingress.eventsHost) }}
+  {{- fail "ingress.eventsHost: must differ from ingress.host" }}
+{{- else if and .Values.catalog.file (not $front) }}
+  {{- fail "catalog.file: a region has no catalog; set this in the release that has the gateways" }}
+{{- end }}
+{{- with .Values.secret.data }}
+  {{- $needed := list
+    (ternary "cluster-token" "" $clustered)
+    (ternary "store" "" (and $.Values.region.enabled $.Values.region.nebula))
+    (ternary $.Values.monitoring.tokenKey "" $.Values.monitoring.enabled)
+    (ternary "" $.Values.catalog.tokenKey (empty (or $.Values.catalog.file (and $front $.Values.region.enabled)))) }}
+  {{- range compact $needed }}
+    {{- if not (get $.Values.secret.data .) }}{{ fail (printf "secret.data.%s: is required" .) }}{{ end }}
+  {{- end }}
+{{- end }}

@@ -1,0 +1,98 @@
+package main
+
+import (
+	"encoding/base64"
+	"errors"
+	"flag"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"headwater/server"
+)
+
+const (
+	single  = "-f examples/server.yaml "
+	cluster = "-f examples/region.yaml -f examples/gateways.yaml "
+)
+
+func helm(t *testing.T, args string) (string, error) {
+	if _, err := exec.LookPath("helm"); err != nil {
+		t.Skip("helm is not installed")
+	}
+	cmd := exec.Command("helm", strings.Fields(args+" --kube-version 1.30.0")...)
+	cmd.Dir = chart
+	out, err := cmd.CombinedOutput()
+	return string(out), err
+}
+
+func TestExamplesPassLint(t *testing.T) {
+	for _, values := range []string{single, cluster, "-f examples/region.yaml", "-f examples/gateways.yaml"} {
+		if out, err := helm(t, "lint --strict . "+values); err != nil {
+			t.Errorf("%s: %s", values, out)
+		}
+	}
+}
+
+func TestServersAcceptTheirSettings(t *testing.T) {
+	alone, region, gateway := server.DefaultRegionConfig(), server.DefaultRegionConfig(), server.DefaultGatewayConfig()
+	region.ServeGateways = true
+	for values, config := range map[string]server.Config{
+		single + "--set server.settings.retention=30d":    &alone,
+		"-f examples/region.yaml":                         &region,
+		"-f examples/gateways.yaml --set ingress.host=hw": &gateway,
+	} {
+		out, _ := helm(t, "template hw . "+values)
+		found := regexp.MustCompile(`headwater.yaml: "(.*)"`).FindStringSubmatch(out)
+		if found == nil {
+			t.Fatal(out)
+		}
+		text, err := base64.StdEncoding.DecodeString(found[1])
+		file, flags := filepath.Join(t.TempDir(), "settings.yaml"), flag.NewFlagSet("", flag.ContinueOnError)
+		read := server.BindFlags(flags, config)
+		if err := errors.Join(err, os.WriteFile(file, text, 0o600), flags.Set("config", file), read()); err != nil {
+			t.Errorf("%v in\n%s", err, text)
+		}
+	}
+	if alone.Retention.String() != "30d" || len(region.Failover) != 3 || len(gateway.First.List) != 3 {
+		t.Errorf("retention %v, copies %v, gateways %v", alone.Retention, region.Failover, gateway.First)
+	}
+}
+
+func TestOnlySecretsHaveSecrets(t *testing.T) {
+	out, err := helm(t, "template hw . "+cluster+"--set monitoring.enabled=true,region.nebula=true,ingress.host=hw,"+
+		"secret.data.token=s3cret,secret.data.cluster-token=s3cret,secret.data.store=nebula://a:s3cret@b/c,"+
+		"region.settings.sources[0].from=postgres://a:s3cret@db/shop")
+	if err != nil || !strings.Contains(out, "HeadwaterRegionLost") {
+		t.Fatal(out)
+	}
+	for manifest := range strings.SplitSeq(out, "\n---\n") {
+		encoded := strings.Contains(manifest, base64.StdEncoding.EncodeToString([]byte("s3cret")))
+		if strings.Contains(manifest, "s3cret") || encoded && !strings.Contains(manifest, "\nkind: Secret\n") {
+			t.Errorf("a secret is in\n%s", manifest)
+		}
+	}
+}
+
+func TestWrongValuesAreRefusedWithTheirPath(t *testing.T) {
+	for value, path := range map[string]string{
+		"region.replicas=2":                     "region.replicas",
+		"region.storage.size=10GB":              "region.storage.size",
+		"region.settings.minFree=1GB":           "region.settings.minFree",
+		"region.settings.sources[0].every=5":    "region.settings.sources.0.every",
+		"gateway.settings.oidc.isuer=https://a": "gateway.settings.oidc.*isuer",
+		"gateway.settings.listen=:80":           "gateway.settings.*listen",
+		"ingress.host=https://hw":               "ingress.host",
+		"catalog.file.tags[0].nam=a":            "catalog.file.tags.0.*nam",
+		"server.enabled=true":                   "server.enabled",
+		"secret.data.token=a":                   "secret.data.cluster-token",
+	} {
+		out, err := helm(t, "template hw . "+cluster+"--set "+value)
+		if err == nil || !regexp.MustCompile(path).MatchString(out) {
+			t.Errorf("%s: %.300s", value, out)
+		}
+	}
+}
