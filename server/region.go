@@ -114,6 +114,7 @@ func openRegion(ctx context.Context, c RegionConfig, shared *front, logger *slog
 	s.serving, s.stopServing = context.WithCancel(context.Background())
 	defer func() {
 		if err != nil {
+			s.front.Begin(nil) // it may have told the other copies that it is the primary
 			opened, err = nil, errors.Join(err, s.close())
 		}
 	}()
