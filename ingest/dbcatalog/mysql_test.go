@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"reflect"
 	"slices"
+	"strings"
 	"testing"
 
 	"headwater/ingest"
@@ -53,6 +54,13 @@ func TestMariaDB(t *testing.T) {
 		l := scan(t, "mysql://clerk:"+escaped+"@"+address+"/yard", tunnel)
 		if len(l.Items) != 1 || len(l.Unread) != 2 || l.Unread[0].Where != "yard.bad" || l.Unread[1].Where != "the routines of yard" {
 			t.Errorf("got %d items, and unread %+v", len(l.Items), l.Unread)
+		}
+	})
+	// MySQL 8 has these names only among the columns. MariaDB also puts them into the definition.
+	t.Run("views_list_their_columns", func(t *testing.T) {
+		execute(t, db, "CREATE DATABASE named", "CREATE VIEW named.v (a, b) AS SELECT 1, 2")
+		if c := decode(t, scan(t, server+"/named", tunnel)); len(c.tasks) != 1 || !strings.Contains(c.tasks[0].SQL, "(`a`, `b`) AS") {
+			t.Errorf("got %v", c.tasks)
 		}
 	})
 	t.Run("errors", func(t *testing.T) {
