@@ -11,6 +11,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"headwater/ingest/atlas"
 	"headwater/ingest/temporary"
 	"headwater/region"
 )
@@ -65,7 +66,9 @@ func (l TemporaryRules) compile() (temporary.Rules, error) {
 
 func (s *Region) newSplicer() (*temporary.Splicer, error) {
 	rules, err := s.config.Temporary.compile()
-	return &temporary.Splicer{Rules: rules, Graph: s.Store, Deriver: s.deriver, FindTable: region.FindTable}, err
+	return &temporary.Splicer{
+		Rules: rules, Graph: s.Store, Deriver: s.deriver, FindTable: region.FindTable, Announced: atlas.Columns,
+	}, err
 }
 
 // TemporaryPath precedes check and prune, which both answer with a temporary.Survey. The body of check may have a list of rules to

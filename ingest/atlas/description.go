@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"headwater/graph"
+	"headwater/ingest"
 	"headwater/ingest/naming"
 	"headwater/ingest/redact"
 )
@@ -165,4 +166,14 @@ func (d *description) dataset(name graph.Name) graph.Dataset {
 		w.Lineage.Columns = append(w.Lineage.Columns, graph.ColumnLineage{Column: column, Inputs: []graph.Source{from}})
 	}
 	return w
+}
+
+// Columns returns the columns that the messages so far have given a table.
+func Columns(s ingest.State, table graph.Name) (paths []string) {
+	var d description
+	load(s, tableKey(table), &d)
+	for _, f := range d.Facts.Schema() {
+		paths = append(paths, f.Path)
+	}
+	return paths
 }

@@ -68,19 +68,27 @@ type runBuilder struct {
 	// cluster is that of the last data set which has one.
 	cluster  string
 	hasPaths bool
+	// isHive is set for a process of Hive, and merges if Hive runs its statement as a MERGE.
+	isHive, merges bool
 	// outputDeleted is when the first output was deleted, or 0.
 	outputDeleted int64
 }
 
 func (b *builder) readProcess(p, execution *entity, lineages []*entity) {
 	r := runBuilder{builder: b, run: run{origin: Origin}}
+	if r.content.SQL = queryOf(p, execution); p.typeName == hiveProcessType {
+		r.readHiveStatement()
+	}
 	inputs, outputs := r.dataSets(p, "inputs"), r.dataSets(p, "outputs")
 	if len(inputs)+len(outputs) == 0 {
 		return // it must not replace what an earlier message has reported
 	}
 	r.addColumns(p, inputs, outputs)
+	tables := slices.Concat(inputs, outputs)
 	for _, e := range lineages {
-		r.addColumns(e, r.dataSets(e, "inputs"), r.dataSets(e, "outputs"))
+		if !r.isMisleading(e, tables) {
+			r.addColumns(e, r.dataSets(e, "inputs"), r.dataSets(e, "outputs"))
+		}
 	}
 
 	info, named := types[p.typeName], false
@@ -106,7 +114,7 @@ func (b *builder) readProcess(p, execution *entity, lineages []*entity) {
 	if owner := p.text("owner"); owner != "" {
 		c.Facts.Owners = []string{owner}
 	}
-	if c.SQL = queryOf(p, execution); c.SQL != "" {
+	if c.SQL != "" {
 		c.Dialect = info.scheme
 	}
 	for i := range c.Writes {
@@ -126,6 +134,8 @@ func (b *builder) readProcess(p, execution *entity, lineages []*entity) {
 	}
 	r.id = cmp.Or(execution.text("queryId"), p.text("queryId"))
 	switch id, ok := p.attributes["executionId"]; {
+	case r.definesView && !strings.Contains(p.text("operationType"), "MATERIALIZED"):
+		r.id = "" // as runs, definitions that come back would be variants, which all count
 	case r.id != "" || info.role != process:
 	case ok && id != nil:
 		r.id = fmt.Sprintf("%s-%s", p.qualifiedName(), strings.Trim(string(marshal(id)), `"`))
@@ -151,8 +161,18 @@ func (r *runBuilder) dataSets(p *entity, attribute string) (names []graph.Name) 
 	if attribute == "outputs" {
 		list = &r.content.Writes
 	}
-	for _, e := range r.refs(p, attribute) {
+	entities := r.refs(p, attribute)
+	if p.typeName == hiveProcessType {
+		entities = append(entities, r.omittedTables(p, attribute)...)
+	}
+	for _, e := range entities {
 		n := r.nameOf(e)
+		if r.isHive && isHiveInternal(n) {
+			continue
+		}
+		if r.isHive && e.role() == path {
+			n = r.inDefaultFileSystem(e, n)
+		}
 		if n.Column != "" && e.deleted || e.role() == database || !r.check(e, n) {
 			continue
 		}
@@ -188,6 +208,11 @@ func indexOf(list []graph.Dataset, n graph.Name) int {
 // the value is changed.
 var dependencyKinds = map[string]graph.Kinds{"SIMPLE": graph.Identity, "EXPRESSION": graph.Transformation, "SCRIPT": graph.Transformation}
 
+// dependencyType returns how the column of a lineage is computed. The misspelling is that of Atlas' model.
+func dependencyType(lineage *entity) string {
+	return lineage.text("depenendencyType", "dependencyType")
+}
+
 // maxFlows limits the flows into columns in one message. Their number can be the square of its size.
 const maxFlows = 1_000_000
 
@@ -207,7 +232,7 @@ func (r *runBuilder) addColumns(e *entity, inputs, outputs []graph.Name) {
 	for _, n := range inputs {
 		r.budget.Retain(budget.Product(len(outputs), len(n.Name)+len(n.Column)+len(e.text("expression"))))
 		sources = append(sources, graph.Source{
-			Name: n, Kinds: dependencyKinds[e.text("depenendencyType", "dependencyType")], Expression: e.text("expression"),
+			Name: n, Kinds: dependencyKinds[dependencyType(e)], Expression: e.text("expression"),
 		})
 	}
 	for _, n := range outputs {

@@ -73,7 +73,7 @@ func (b *builder) readTable(e *entity) bool {
 // describe returns what an entity reports about a data store. It returns false if that is nothing.
 func (b *builder) describe(e *entity) (c change, ok bool) {
 	c = change{name: b.nameOf(e).DataStore(), updated: e.updated, tags: slices.Clone(e.tags)}
-	if !b.check(e, c.name) || naming.IsPart(c.name) {
+	if !b.check(e, c.name) || naming.IsPart(c.name) || isHiveInternal(c.name) {
 		return c, false
 	}
 	c.temporary = isTemporary(e, c.name)
@@ -153,7 +153,7 @@ func (b *builder) readStorage(old, e *entity) {
 	}
 }
 
-var renameStatement = regexp.MustCompile("(?is)^(?:\\s|--[^\n]*\n)*alter\\s+(?:table|view)\\s+([\\w.`]+)\\s+rename\\s+to\\s+[\\w.`]+[\\s;]*$")
+var renameStatement = regexp.MustCompile(statementStart + "alter\\s+(?:table|view)\\s+([\\w.`]+)\\s+rename\\s+to\\s+[\\w.`]+[\\s;]*$")
 
 // readDDL reads a statement. If only the metastore is to report tables, this is all that HiveServer2 reports of a rename.
 func (b *builder) readDDL(e *entity) {
@@ -176,7 +176,10 @@ func (b *builder) readDDL(e *entity) {
 // report only the query.
 func (b *builder) readView(e *entity, c change, query string) {
 	database, name, ok := strings.Cut(strings.ToLower(c.name.Name), ".")
-	if !ok || types[e.typeName].scheme != hiveScheme || slices.ContainsFunc(b.runs, func(r run) bool { return r.origin == Origin }) {
+	isOtherWork := func(r run) bool { // than to rebuild the view
+		return r.origin == Origin && (!rebuildStatement.MatchString(r.content.SQL) || indexOf(r.content.Writes, c.name) < 0)
+	}
+	if !ok || types[e.typeName].scheme != hiveScheme || slices.ContainsFunc(b.runs, isOtherWork) {
 		return
 	}
 	verb := strings.ReplaceAll(c.kind, "_", " ")

@@ -75,6 +75,8 @@ func canDerive(c *graph.Content, w *graph.Dataset) bool {
 		return false
 	case parsesText(c.Facts.Kind):
 		return true
+	case l.BySQL && slices.ContainsFunc(c.Reads, func(r graph.Dataset) bool { return !mentions(l, r.Name) }):
+		return true // the input may only be joined
 	}
 	return slices.ContainsFunc(w.Facts.Columns, func(f graph.Field) bool { return !hasSources(w, f.Path) })
 }

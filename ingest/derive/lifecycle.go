@@ -14,8 +14,17 @@ var ifNotExists = regexp.MustCompile(`(?i)\bIF\s+NOT\s+EXISTS\b`)
 func (d *Deriver) Replaces(subject graph.Name, c *graph.Content) (replaced []graph.Name) {
 	a, names := d.Analyze(subject, c, nil)
 	timeline := newTimeline(a)
+	adopting := map[*sql.Table]bool{} // tables that are declared over files, whose rows stay
+	for _, x := range a.Changes {
+		if x.Verb == "CREATE" && x.Location != "" && len(x.Columns) > 0 {
+			adopting[x.Table] = true
+		}
+	}
 	for i := range a.Changes {
 		x := &a.Changes[i]
+		if adopting[x.Table] {
+			continue
+		}
 		if x.Verb == "DROP" && !x.Cleanup && timeline.writtenAfter(x) || x.Verb == "CREATE" && !ifNotExists.MatchString(x.Statement.In(a.Text)) {
 			if n, ok := names.dataStore(x.Table); ok {
 				replaced = append(replaced, n)

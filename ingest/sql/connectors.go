@@ -283,5 +283,9 @@ func columnsOf(c Catalog, t *Table) ([]string, bool) {
 	if servers, ok := c.(ServerCatalog); ok && t.Server != "" {
 		return servers.ColumnsAt(t.Server, t.Parts)
 	}
+	if files, ok := c.(FileCatalog); ok && t.Kind == PathTable {
+		fields, known := files.Fields(t.Name)
+		return fields, known && len(fields) > 1 // a single field may be a whole line
+	}
 	return c.Columns(t.Parts)
 }

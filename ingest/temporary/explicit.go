@@ -50,12 +50,16 @@ func (x *splicing) derive(d *graph.Delta) *graph.Content {
 	if err == nil {
 		defer func() { _ = v.Close() }() // it was only read
 	}
+	tables := x.Rules.tablesOf(&d.Content)
 	columns := func(n graph.Name) (paths []string, known bool) {
-		if x.Rules.Match(n) {
+		if tables[n.ID()].treatment != keep || x.Rules.Match(n) {
 			t := x.table(n)
 			paths = t.columns(d.Time)
 		} else if err == nil {
 			paths, _, _ = view.ColumnPaths(ctx, v, n)
+		}
+		if len(paths) == 0 && x.Announced != nil {
+			paths = x.Announced(x.state, n)
 		}
 		return paths, len(paths) > 0
 	}

@@ -27,13 +27,15 @@ import (
 	"headwater/ingest/task"
 )
 
-// A Splicer implements region.Splicer. All fields but Rules are required.
+// A Splicer implements region.Splicer. All fields but Rules and Announced are required.
 type Splicer struct {
 	Rules   Rules
 	Graph   view.Store
 	Deriver *derive.Deriver
 	// FindTable returns the data store of a graph that a job means by the name of a table in its SQL.
 	FindTable func(ctx context.Context, v view.View, job graph.Name, dialect string, table []string) (graph.Name, bool, error)
+	// Announced returns the columns that earlier messages gave a table, which may not have reached the graph yet.
+	Announced func(ingest.State, graph.Name) []string
 }
 
 // Concerns implements region.Splicer.

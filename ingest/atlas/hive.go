@@ -1,0 +1,92 @@
+package atlas
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"headwater/graph"
+)
+
+// This file corrects what Hive's hook leaves out of a process or reports wrongly.
+
+const hiveProcessType = "hive_process"
+
+// statementStart matches what may precede the first word of a statement.
+const statementStart = `(?is)^(?:\s|--[^\n]*\n)*`
+
+var (
+	mergeStatement   = regexp.MustCompile(statementStart + `merge\s`)
+	rebuildStatement = regexp.MustCompile(statementStart + `alter\s+materialized\s+view\s`)
+	createsTemporary = regexp.MustCompile(`(` + statementStart + `create\s+)temporary\s+`)
+	usesLocalPath    = regexp.MustCompile(`(?i)\blocal\s+(?:directory|inpath)\b`)
+)
+
+// isHiveInternal reports whether a table or directory only serves Hive to run a statement.
+func isHiveInternal(n graph.Name) bool {
+	return strings.Contains(n.Name, "/-mr-1") || strings.Contains(n.Name, ".merge_tmp_table_temp-") ||
+		strings.Contains(n.Name, ".values__tmp__table__")
+}
+
+// inDefaultFileSystem names a path that a statement gives without a file system, if the cluster's HDFS is known.
+func (r *runBuilder) inDefaultFileSystem(e *entity, n graph.Name) graph.Name {
+	cluster := e.text("clusterName")
+	at := slices.IndexFunc(r.Clusters, func(c Cluster) bool { return c.Name == cluster && c.scheme() == hdfsScheme })
+	if at >= 0 && strings.HasPrefix(e.qualifiedName(), "/") && !usesLocalPath.MatchString(r.content.SQL) {
+		n.Namespace = r.Clusters[at].Namespace
+	}
+	return n
+}
+
+// omittedTables returns inputs or outputs that only the qualified name of a query has. By default, the hook omits
+// temporary tables. That of Atlas 2.1 also omits an output that is an input too.
+func (r *runBuilder) omittedTables(p *entity, attribute string) (tables []*entity) {
+	part, outputs, isQuery := strings.Cut(p.qualifiedName(), "->")
+	if !isQuery || r.imported {
+		return nil
+	}
+	if attribute == "outputs" {
+		part = outputs
+	} else if !strings.Contains(part, "_temp-") {
+		return nil
+	}
+	for _, m := range versionedTable.FindAllStringSubmatch(part, -1) {
+		t := &entity{typeName: "hive_table", attributes: object{"qualifiedName": m[1] + "@" + m[2]}}
+		// The name also lists the tables below views, which are no inputs.
+		if session.MatchString(m[1]) || attribute == "outputs" && indexOf(r.content.Reads, r.nameOf(t)) >= 0 {
+			tables = append(tables, t)
+		}
+	}
+	return tables
+}
+
+// isMisleading reports whether the SQL describes a column better than Hive's lineage does. tables are the inputs and
+// outputs of the statement.
+func (r *runBuilder) isMisleading(lineage *entity, tables []graph.Name) bool {
+	if !r.isHive || r.content.SQL == "" || r.hasPaths {
+		return false
+	}
+	if r.merges {
+		return true // the lineage has only one branch
+	}
+	sources := r.refs(lineage, "inputs")
+	if len(sources) > 1 && dependencyType(lineage) == "SCRIPT" {
+		return true // a window or table function gets all columns in its scope
+	}
+	expression := lineage.text("expression")
+	return slices.ContainsFunc(sources, func(e *entity) bool {
+		n := r.nameOf(e)
+		isBelowView := !slices.Contains(tables, n.DataStore())
+		isCounted, isNested := n.Column == "", strings.Contains(expression, n.Column+".")
+		return isBelowView || isCounted || isNested
+	})
+}
+
+// readHiveStatement prepares the SQL of a process of Hive.
+func (r *runBuilder) readHiveStatement() {
+	sql := r.content.SQL
+	r.isHive = true
+	r.merges = mergeStatement.MatchString(sql) || rebuildStatement.MatchString(sql)
+	// The analysis would end a temporary table with its statement, but later messages read it.
+	r.content.SQL = createsTemporary.ReplaceAllString(sql, "$1")
+}
