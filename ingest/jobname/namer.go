@@ -19,6 +19,7 @@ import (
 //  2. A date is folded, but jobs that have no output and not all inputs in common stay apart.
 //  3. Any other UUID, hash or number may be that of an account or a connection. It is folded once two names have each run
 //     once, with the same inputs and outputs. A name that has run twice is never folded.
+//  4. Jobs with a default name stay apart unless they have an output in common.
 //
 // It is safe for concurrent use. What it knows is a cache of the graph, which it reads when it first meets a family of names.
 type Namer struct {
@@ -73,7 +74,7 @@ func (n *Namer) Name(ctx context.Context, deltas []graph.Delta) []graph.Delta {
 	return deltas
 }
 
-// varies returns the folded form of a name, and whether that has placeholders and no rule applies.
+// varies returns the folded form of a name, and whether several jobs or names may share that and no rule applies.
 func (n *Namer) varies(job graph.Name) (folded graph.Name, hasID, ok bool) {
 	if job.Kind != graph.ProcessKind {
 		return job, false, false
@@ -83,7 +84,7 @@ func (n *Namer) varies(job graph.Name) (folded graph.Name, hasID, ok bool) {
 	}
 	folded = job
 	folded.Name, hasID = fold(job.Name)
-	return folded, hasID, folded.Name != job.Name && folded.Name != withoutSteps(job.Name)
+	return folded, hasID, folded.Name != job.Name && folded.Name != withoutSteps(job.Name) || isDefaultName(job.Name)
 }
 
 // Of returns the name of the job that has reported itself as job, or that it is likely to get.
@@ -119,7 +120,9 @@ func (n *Namer) subject(
 	content := f.open[d.Run].content(d)
 	next := newMember(d.Subject.Name, d.Run, d.Time, content)
 	ended := d.State == graph.Completed || d.State == graph.Declared || content.Streaming
-	if !hasID && isDated(d.Subject.Name, d.Time) {
+	if subject == d.Subject { // a default name
+		next.name, ended = f.nameByOutputs(next), true
+	} else if !hasID && isDated(d.Subject.Name, d.Time) {
 		next.name = f.nameDated(next, subject.Name)
 	} else {
 		next.name, replaced = f.nameInDoubt(next, name(nil, d.Subject, content).Name, ended)

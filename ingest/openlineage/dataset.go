@@ -2,6 +2,7 @@ package openlineage
 
 import (
 	"slices"
+	"strings"
 
 	"headwater/graph"
 )
@@ -11,6 +12,8 @@ type datasetList struct {
 	list []graph.Dataset
 	// extras has what graph.Dataset has no field for, with an element for each dataset that reports any of it.
 	extras []extra
+	// unlocated has what a job of Flink calls the tables that it reports without a data store.
+	unlocated []string
 }
 
 // An extra has what an event reports about a dataset and graph.Dataset has no field for.
@@ -70,12 +73,20 @@ func (e *event) readDataset(l *datasetList) {
 			r.skip()
 		}
 	}
+	if e.isUnlocated(l, namespace, name) {
+		e.rawFacets = e.rawFacets[:from]
+		return
+	}
 	n := r.dataStore(namespace, name)
 	if r.failed() {
 		e.rawFacets = e.rawFacets[:from]
 		return
 	}
 	l.list = append(l.list, d.toGraph(n))
+	if strings.Contains(n.Name, ";") && e.part != partDataset && e.isFromFlink() && l.splitTopics() {
+		e.rawFacets = e.rawFacets[:from]
+		return
+	}
 	if x := &d.extra; len(e.rawFacets) > from || len(x.partitions) > 0 || x.jobs != nil {
 		x.name = n
 		x.rawFacets = e.rawSince(from)

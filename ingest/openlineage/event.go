@@ -29,6 +29,8 @@ type event struct {
 	forwarded bool
 	// manifest is set if it is ManifestProducer.
 	manifest bool
+	// flink caches isFromFlink.
+	flink *bool
 	// dataset is the dataset that is being read.
 	dataset dataset
 	// rawFacets holds the uninterpreted facets of all nodes. Each node has a span of it, and so has each group of the
@@ -261,6 +263,7 @@ func (e *event) jobDeltas() []graph.Delta {
 	e.outputs.merge()
 	d.Content.Reads, d.Content.Writes = e.inputs.list, e.outputs.list
 	removeRowPositions(&d.Content)
+	e.tagUnlocated(&d.Content)
 	for i := range e.outputs.extras {
 		if x := e.outputs.extras[i].jobs; x != nil {
 			d.Content.Processes = x.flows(d.Content.Processes, d.Subject, d.Subject)
