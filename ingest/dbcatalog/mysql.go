@@ -174,11 +174,12 @@ func (s *mysqlServer) readTables(ctx context.Context, database string) (mysqlTab
 		}
 		tables[name] = s.addTable(s.name(database, name), kind, comment, "")
 	}
-	rows, err = s.query(ctx, `SELECT table_name, column_name, column_type, column_comment FROM information_schema.columns
-		WHERE table_schema = ? ORDER BY table_name, ordinal_position`, database)
+	rows, err = s.query(ctx, `SELECT table_name, column_name, column_type, column_comment, extra
+		FROM information_schema.columns WHERE table_schema = ? ORDER BY table_name, ordinal_position`, database)
 	for _, row := range rows {
 		if t := tables[row[0]]; t != nil {
-			t.Columns = append(t.Columns, metadata.Column{Name: row[1], Type: row[2], Description: row[3]})
+			column := metadata.Column{Name: row[1], Type: row[2], Description: row[3]}
+			s.addColumn(t, column, strings.Contains(row[4], "INVISIBLE"))
 		}
 	}
 

@@ -63,6 +63,13 @@ func TestMariaDB(t *testing.T) {
 			t.Errorf("got %v", c.tasks)
 		}
 	})
+	t.Run("invisible_columns_are_not_in_the_schema", func(t *testing.T) {
+		execute(t, db, "CREATE DATABASE partly", "CREATE TABLE partly.t (unseen int INVISIBLE, shown int)")
+		got := string(scan(t, server+"/partly", tunnel).Items[0].Body)
+		if !strings.Contains(got, "shown") || strings.Contains(got, "unseen") {
+			t.Error(got)
+		}
+	})
 	t.Run("errors", func(t *testing.T) {
 		wantError(t, "mysql://reader:s3cret@"+address, "Access denied")
 		wantError(t, server+"/shoe", "Unknown database 'shoe'")
