@@ -87,6 +87,7 @@ func TestWrongValuesAreRefusedWithTheirPath(t *testing.T) {
 		"gateway.settings.listen=:80":           "gateway.settings.*listen",
 		"ingress.host=https://hw":               "ingress.host",
 		"catalog.file.tags[0].nam=a":            "catalog.file.tags.0.*nam",
+		"pod.env[0].valu=a":                     "pod.env.0.*valu",
 		"server.enabled=true":                   "server.enabled",
 		"secret.data.token=a":                   "secret.data.cluster-token",
 	} {

@@ -66,6 +66,9 @@ const dnsName = `[a-z0-9]([a-z0-9.-]*[a-z0-9])?`
 
 var quantity = matching(`[0-9.]+(m|k|[MGTP]|[KMGTP]i)?`)
 
+// variable is an environment variable of a container.
+var variable = object(schema{"name": of("string"), "value": of("string"), "valueFrom": of("object")})
+
 // rules has the schemas that don't follow from a default, by the end of their path.
 var rules = map[string]schema{
 	".global":            of("object"),
@@ -80,6 +83,7 @@ var rules = map[string]schema{
 	".eventsHost":        matching("|" + dnsName),
 	".region.name":       matching(`[A-Za-z0-9][\w.-]{0,63}`),
 	".replicas":          oneOf(1, 3, 5),
+	".pod.env":           listOf(variable),
 	".storage.size":      quantity,
 	".requests":          mapOf(orNumber(quantity)),
 	".limits":            mapOf(orNumber(quantity)),
