@@ -135,12 +135,14 @@ func (r *Remote) clone(
 		return c, fmt.Errorf("%s has no directory %q", branch.Name().Short(), r.folder)
 	}
 	c = Checkout{Folder: filepath.Join(dir, r.folder), Commit: commit.Hash.String(), head: branch.Hash()}
-	c.Submodules, err = r.writeTree(ctx, dir, tree)
+	c.Submodules, err = r.writeTree(ctx, dir, tree, maxFiles, maxBytes)
 	return c, err
 }
 
 // writeTree writes the files of the Remote's folder, and those that name its owners. Nothing is written outside dir.
-func (r *Remote) writeTree(ctx context.Context, dir string, tree *object.Tree) (submodules []string, _ error) {
+func (r *Remote) writeTree(
+	ctx context.Context, dir string, tree *object.Tree, maxFiles int, maxBytes int64,
+) (submodules []string, _ error) {
 	root, err := os.OpenRoot(dir)
 	if err != nil {
 		return nil, err
