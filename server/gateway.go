@@ -219,7 +219,7 @@ func (s *Gateway) Run(ctx context.Context, up func(url string)) error {
 	g.Go(func() error {
 		<-gctx.Done()
 		s.Logger.Info("stopping: finishing requests")
-		stop, cancel := context.WithTimeout(context.WithoutCancel(ctx), 15*time.Second)
+		stop, cancel := context.WithTimeout(context.WithoutCancel(ctx), shutdownTime)
 		defer cancel()
 		s.stopServing()
 		return s.http.Shutdown(stop)

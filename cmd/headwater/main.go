@@ -106,7 +106,7 @@ func jobs(out, log io.Writer) []job {
 		{"doctor", "", "list connected sources, explain where their lineage does not connect, and suggest fixes", doctorCommand(plain, plainWriter{log})},
 		{"token", "create|list|revoke [NAME|ID]", "create and revoke API tokens, which are kept in a file that servers read", tokenCommand(plain)},
 		{"policy", "list | set TAG | remove TAG", "restrict a tag to specific groups and identities", policyCommand(plain)},
-		{"admin", "SUBJECT list|set|remove [ARGUMENT ...]",
+		{"admin", "SUBJECT list|set|remove [ARGUMENT ...] | export | diff FILE | apply FILE",
 			"view and edit the Headwater catalog, including regions, naming rules and global tables",
 			adminCommand(os.Stdin, plain)},
 		{"dead", "list|show|replay|drop [ID]", "list, replay or drop events that could not be applied", deadCommand(plain)},

@@ -66,6 +66,9 @@ func (m *mutation) ApplyCatalogFile(ctx context.Context, file string, prune bool
 			return nil, failure
 		}
 	}
+	if len(plan) > 0 && plan[0].Change != nil && m.options.Tags != nil {
+		m.settleTags(inTime)
+	}
 	return &AppliedCatalogFile{Differences: differences, Finished: true}, nil
 }
 
@@ -175,16 +178,9 @@ func missingNodes(ctx context.Context, names []graph.ID) []graph.ID {
 	if err != nil {
 		return nil
 	}
-	found := map[graph.ID]bool{}
-	gaps, err := v.Nodes(ctx, names, 0, func(n view.Node) error {
-		found[n.ID] = true
-		return nil
-	})
+	found, gaps, err := view.NodesOf(ctx, v, names)
 	if err != nil || len(gaps) > 0 {
 		return nil
 	}
-	return slices.DeleteFunc(names, func(name graph.ID) bool {
-		id, err := v.Resolve(ctx, name)
-		return err != nil || found[id]
-	})
+	return slices.DeleteFunc(names, func(name graph.ID) bool { return !found[name].IsZero() })
 }
