@@ -19,7 +19,7 @@ import (
 	"headwater/region/internal/reconcile"
 )
 
-const incompleteTag = "lineage-incomplete"
+const incompleteTag = mention.IncompleteTag
 
 // doubtReasons has the tags with which a process shows that it was not fully understood, each with what precedes its value in a doubt.
 var doubtReasons = map[string]string{

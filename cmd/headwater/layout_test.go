@@ -42,7 +42,7 @@ var layout = map[string][]string{
 	// Ways in. SQL knows no graph.
 	"ingest":             {"internal/accept", "graph", "internal/mention"},
 	"ingest/application": {"internal/tracelink", "graph", "graph/view", "ingest", "ingest/derive", "ingest/naming", "ingest/redact", "ingest/sql"},
-	"ingest/openlineage": {"internal/skipped", "graph", "ingest", "ingest/naming", "internal/budget"},
+	"ingest/openlineage": {"internal/mention", "internal/skipped", "graph", "ingest", "ingest/naming", "internal/budget"},
 	"ingest/jobname":     {"ingest/openlineage", "graph", "graph/plan", "graph/view", "ingest", "ingest/sql/syntax"},
 	"ingest/naming":      {"internal/dated", "graph", "ingest/redact"},
 	"ingest/redact":      {"graph"},
@@ -93,7 +93,7 @@ var layout = map[string][]string{
 	"ingest/dashboard/tool": {"internal/sqlshape", "graph", "ingest", "ingest/internal/bi", "ingest/internal/bi/lookml", "ingest/internal/bi/powerbi", "ingest/internal/bi/tableau", "ingest/dashboard", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql/syntax", "ingest/task/parser", "ingest/task/parser/config"},
 
 	// Apache Atlas.
-	"ingest/atlas":        {"graph", "ingest", "ingest/naming", "ingest/redact", "internal/budget"},
+	"ingest/atlas":        {"ingest/sql", "internal/mention", "graph", "ingest", "ingest/naming", "ingest/redact", "internal/budget"},
 	"ingest/atlas/export": {"graph/pebble/disk", "ingest/atlas", "internal/budget"},
 	"gateway/atlasapi":    {"gateway/catalog", "graph", "graph/plan", "graph/view", "graph/walk", "ingest/atlas", "ingest/naming"},
 

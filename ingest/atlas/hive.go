@@ -1,11 +1,15 @@
 package atlas
 
 import (
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
 
 	"headwater/graph"
+	"headwater/ingest"
+	"headwater/ingest/sql"
+	"headwater/internal/mention"
 )
 
 // This file corrects what Hive's hook leaves out of a process or reports wrongly.
@@ -84,9 +88,29 @@ func (r *runBuilder) isMisleading(lineage *entity, tables []graph.Name) bool {
 
 // readHiveStatement prepares the SQL of a process of Hive.
 func (r *runBuilder) readHiveStatement() {
-	sql := r.content.SQL
+	text := r.content.SQL
 	r.isHive = true
-	r.merges = mergeStatement.MatchString(sql) || rebuildStatement.MatchString(sql)
+	r.merges = mergeStatement.MatchString(text) || rebuildStatement.MatchString(text)
 	// The analysis would end a temporary table with its statement, but later messages read it.
-	r.content.SQL = createsTemporary.ReplaceAllString(sql, "$1")
+	r.content.SQL = createsTemporary.ReplaceAllString(text, "$1")
+}
+
+// tagOmittedInput marks a CREATE TABLE AS that reads a table which the hook has omitted. Unlike that of a query, its
+// qualified name does not list temporary inputs.
+func (r *runBuilder) tagOmittedInput() {
+	c, reported := &r.content, map[string]bool{}
+	for _, d := range c.Reads {
+		if d.Facts.Kind == ingest.TemporaryKind {
+			return // this hook reports them
+		}
+		_, table, _ := strings.Cut(d.Name.Name, ".")
+		reported[strings.ToLower(table)] = true
+	}
+	for _, t := range sql.Analyze(c.SQL, sql.Options{Dialect: hiveScheme}).Inputs {
+		if t.Kind == sql.BaseTable && !reported[strings.ToLower(t.Parts[len(t.Parts)-1])] {
+			reason := fmt.Sprintf("Hive's hook did not report the input %.100s, which may be a temporary table", t)
+			c.Facts.Tags = append(slices.Clip(c.Facts.Tags), graph.Tag{Name: mention.IncompleteTag, Value: reason})
+			return
+		}
+	}
 }

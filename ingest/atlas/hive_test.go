@@ -24,3 +24,13 @@ func TestHiveProcessesAreCorrected(t *testing.T) {
 		}
 	}
 }
+
+func TestOmittedInputOfANewTableIsMarked(t *testing.T) {
+	for query, tags := range map[string]int{"select * from a, s": 1, "with s as (select 1) select * from db.A, s": 0} {
+		process := def("hive_process", "db.b@c:1", flow(ref("hive_table", "db.a@c"), ref("hive_table", "db.b@c"))+
+			`, "operationType": "CREATETABLE_AS_SELECT", "queryText": "create table b as `+query+`"`)
+		if got := newStream().send(create(process)).Deltas[0].Content.Facts.Tags; len(got) != tags {
+			t.Errorf("%s: got %v", query, got)
+		}
+	}
+}

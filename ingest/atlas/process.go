@@ -117,6 +117,9 @@ func (b *builder) readProcess(p, execution *entity, lineages []*entity) {
 	if c.SQL != "" {
 		c.Dialect = info.scheme
 	}
+	if r.isHive && len(inputs) > 0 && strings.Contains(p.text("operationType"), "AS_SELECT") {
+		r.tagOmittedInput()
+	}
 	for i := range c.Writes {
 		switch w := &c.Writes[i]; {
 		case r.hasPaths:

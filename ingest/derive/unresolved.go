@@ -89,7 +89,7 @@ func (x *Names) isUnconfirmed(n graph.Name) bool {
 }
 
 // incompleteTag is task.IncompleteTag, whose package imports this one.
-const incompleteTag = "lineage-incomplete"
+const incompleteTag = mention.IncompleteTag
 
 // tagGuessedTable marks a process if its SQL has a short name that is uncertain, and the process does not report that
 // table itself. Tasks may have the tag already, and the reader of a query log decides with more evidence.

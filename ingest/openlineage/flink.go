@@ -9,12 +9,10 @@ import (
 
 	"headwater/graph"
 	"headwater/internal/budget"
+	"headwater/internal/mention"
 )
 
-// incompleteTag marks a job that has more lineage than its events report. Its value says why.
-const incompleteTag = "lineage-incomplete"
-
-// maxUnlocated is how many tables the value of that tag names.
+// maxUnlocated is how many tables a doubt names.
 const maxUnlocated = 5
 
 // isFromFlink reports whether OpenLineage's listener for Flink has produced the event. It searches the text, since the
@@ -52,7 +50,7 @@ func (e *event) tagUnlocated(c *graph.Content) {
 		tables = append(tables[:maxUnlocated], "others")
 	}
 	reason := "Flink did not report the data store behind " + strings.Join(tables, ", ")
-	c.Facts.Tags = append(c.Facts.Tags, graph.Tag{Name: incompleteTag, Value: reason})
+	c.Facts.Tags = append(c.Facts.Tags, graph.Tag{Name: mention.IncompleteTag, Value: reason})
 }
 
 // splitTopics turns the last dataset into one for each topic, if its name is a list like that of Flink's option topic.

@@ -5,6 +5,9 @@ import (
 	"strings"
 )
 
+// IncompleteTag marks a process that may have more lineage than is known. Its value says why.
+const IncompleteTag = "lineage-incomplete"
+
 // UnresolvedTag marks a process whose SQL has columns that belong to no known table, as when several tables without a schema may
 // have them. Its value lists these columns and those that are computed from them.
 const UnresolvedTag = "columns-unresolved"
