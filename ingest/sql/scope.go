@@ -322,6 +322,12 @@ func (s *scope) findTable(r *resolver, q []syntax.Ident) *binding {
 			return b
 		}
 	}
+	for i := 0; r.rules.name == "mysql" && len(q) == 2 && i < len(s.tables); i++ {
+		// MySQL accepts a database before an alias, and stores views that way.
+		if b := &s.tables[i]; strings.EqualFold(b.alias, q[1].Text) {
+			return b
+		}
+	}
 	return nil
 }
 

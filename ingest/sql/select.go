@@ -1,6 +1,7 @@
 package sql
 
 import (
+	"slices"
 	"strings"
 
 	"headwater/ingest/sql/syntax"
@@ -159,6 +160,18 @@ func (s *selectList) exprColumn(r *resolver, e syntax.Expr, item syntax.Node) in
 	return id
 }
 
+// hasOwnSource reports whether a SELECT has a FROM clause, rather than nothing or only lateral views.
+func hasOwnSource(x *syntax.Select) bool {
+	if len(x.From) == 0 {
+		return false
+	}
+	ref := x.From[0]
+	for view, ok := ref.(*syntax.LateralView); ok; view, ok = ref.(*syntax.LateralView) {
+		ref = view.Source
+	}
+	return ref != nil
+}
+
 // resolveSelect resolves a SELECT. Q is the query that it is the body of, whose ORDER BY applies,
 // or nil.
 func (r *resolver) resolveSelect(x *syntax.Select, q *syntax.Query, outer *scope) *relation {
@@ -167,10 +180,10 @@ func (r *resolver) resolveSelect(x *syntax.Select, q *syntax.Query, outer *scope
 		r.captureScope, r.capturedScope = false, s
 	}
 	f := r.newFromBuilder(s)
-	if rows := r.sharedSource; rows != nil && len(x.From) == 0 {
+	if rows := r.sharedSource; rows != nil && !hasOwnSource(x) {
 		// An INSERT of a multi-insert reads the rows of the common FROM clause.
 		r.sharedSource = nil
-		s.tables, s.merged = rows.scope.tables, rows.scope.merged
+		s.tables, s.merged = slices.Clip(rows.scope.tables), rows.scope.merged
 		f.node, f.whereJoins = rows.node, rows.whereJoins
 		f.acc.deps = append(f.acc.deps, rows.acc.deps...)
 		f.acc.subqueries = append(f.acc.subqueries, rows.acc.subqueries...)

@@ -194,8 +194,12 @@ func (p *parser) arrayJoin() TableRef {
 	return a
 }
 
-// lateralView parses LATERAL VIEW [OUTER] f(…) t AS a, b over source.
+// lateralView parses LATERAL VIEW [OUTER] f(…) t AS a, b over source, which may be nil.
 func (p *parser) lateralView(source TableRef) TableRef {
+	first := p.pos()
+	if source != nil {
+		first = source.Range().Start
+	}
 	p.step(2)
 	v := &LateralView{Source: source, Outer: p.take("OUTER")}
 	n := p.name()
@@ -220,7 +224,7 @@ func (p *parser) lateralView(source TableRef) TableRef {
 		}
 	}
 	v.Alias.Span = p.spanFrom(start)
-	v.Span = p.spanFrom(source.Range().Start)
+	v.Span = p.spanFrom(first)
 	return v
 }
 

@@ -37,6 +37,15 @@ func (p *parser) clauses(s *Select) {
 		case "FROM":
 			p.next()
 			s.From = p.fromList()
+		case "LATERAL": // in a branch of a multi-insert
+			if len(s.From) > 0 || !p.isAhead(1, "VIEW") {
+				return
+			}
+			var view TableRef
+			for p.seq("LATERAL", "VIEW") {
+				view = p.lateralView(view)
+			}
+			s.From = []TableRef{view}
 		case "INTO":
 			if !p.selectInto(s) {
 				return
