@@ -216,8 +216,12 @@ func (v *Survey) Connections() *report.Report {
 			continue
 		}
 		if scheme, address, _ := strings.Cut(at.namespace, "://"); c.listed == 0 && slices.Contains(scannable, platform.Scheme) {
+			source := fmt.Sprintf("sources: [{from: %q, secretFile: FILE}]", scheme+"://USER@"+address+"/DATABASE")
+			if platform.Scheme == "hive" { // a metastore takes no password
+				source = fmt.Sprintf("sources: [{from: %q}]", at.namespace)
+			}
 			add(at, notConnected, "Connect this database to import its full table schemas. For now, Headwater knows only the columns that jobs report.",
-				fmt.Sprintf("sources: [{from: %q, secretFile: FILE}]", scheme+"://USER@"+address+"/DATABASE"))
+				source)
 		}
 		if onlyRead {
 			continue
