@@ -75,6 +75,17 @@ func TestRecordedHive(t *testing.T) {
 	})
 }
 
+func TestRecordedHiveSwapAndEmptyPartitions(t *testing.T) {
+	t.Parallel()
+	url := serveForTest(t)
+	replay(t, url, "hive-swap")
+	wantUpstream(t, url, map[string]string{
+		"rides.live#label": "trips#note !drivers",
+		"rides.fares#fare": "trips#fare !doubt",
+		"rides2.p0#day":    "s#dt !doubt",
+	})
+}
+
 func TestRecordedFlink(t *testing.T) {
 	t.Parallel()
 	url := serveForTest(t)

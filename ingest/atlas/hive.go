@@ -1,6 +1,7 @@
 package atlas
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -23,6 +24,7 @@ var (
 	mergeStatement   = regexp.MustCompile(statementStart + `merge\s`)
 	rebuildStatement = regexp.MustCompile(statementStart + `alter\s+materialized\s+view\s`)
 	createsTemporary = regexp.MustCompile(`(` + statementStart + `create\s+)temporary\s+`)
+	dynamicPartition = regexp.MustCompile(`(?i)\bpartition\s*\((?:[^()]*,)?[^=(),]+\)`)
 	usesLocalPath    = regexp.MustCompile(`(?i)\blocal\s+(?:directory|inpath)\b`)
 )
 
@@ -95,22 +97,52 @@ func (r *runBuilder) readHiveStatement() {
 	r.content.SQL = createsTemporary.ReplaceAllString(text, "$1")
 }
 
-// tagOmittedInput marks a CREATE TABLE AS that reads a table which the hook has omitted. Unlike that of a query, its
-// qualified name does not list temporary inputs.
-func (r *runBuilder) tagOmittedInput() {
-	c, reported := &r.content, map[string]bool{}
-	for _, d := range c.Reads {
-		if d.Facts.Kind == ingest.TemporaryKind {
-			return // this hook reports them
-		}
-		_, table, _ := strings.Cut(d.Name.Name, ".")
-		reported[strings.ToLower(table)] = true
+// completeFromSQL looks for omitted tables that only the statement names, and returns the outputs that it adds.
+func (r *runBuilder) completeFromSQL(operation string) (outputs []graph.Name) {
+	c := &r.content
+	// The qualified name of CREATE TABLE AS has no inputs. Hive omits a table if no row reaches a dynamic partition.
+	isTemporary := func(d graph.Dataset) bool { return d.Facts.Kind == ingest.TemporaryKind }
+	mayLackInput := strings.Contains(operation, "AS_SELECT") && !slices.ContainsFunc(c.Reads, isTemporary)
+	mayLackOutput := operation == "QUERY" && dynamicPartition.MatchString(c.SQL)
+	if !mayLackInput && !mayLackOutput || len(c.Reads) == 0 {
+		return nil
 	}
-	for _, t := range sql.Analyze(c.SQL, sql.Options{Dialect: hiveScheme}).Inputs {
-		if t.Kind == sql.BaseTable && !reported[strings.ToLower(t.Parts[len(t.Parts)-1])] {
-			reason := fmt.Sprintf("Hive's hook did not report the input %.100s, which may be a temporary table", t)
-			c.Facts.Tags = append(slices.Clip(c.Facts.Tags), graph.Tag{Name: mention.IncompleteTag, Value: reason})
-			return
+
+	a := sql.Analyze(c.SQL, sql.Options{Dialect: hiveScheme})
+	read, written := databasesByTable(c.Reads), databasesByTable(c.Writes)
+	var current, omitted string
+	for _, t := range a.Inputs {
+		switch database, ok := read[strings.ToLower(t.Name)]; {
+		case ok && len(t.Parts) == 1:
+			current = database
+		case !ok && mayLackInput && t.Kind == sql.BaseTable:
+			omitted = t.String()
 		}
 	}
+	for _, t := range a.Outputs {
+		if _, ok := written[strings.ToLower(t.Name)]; ok || !mayLackOutput || t.Kind != sql.BaseTable {
+			continue
+		}
+		parts, n := slices.Concat([]string{current}, t.Parts), c.Reads[0].Name
+		n.Name = strings.ToLower(strings.Join(parts[len(parts)-2:], "."))
+		if strings.HasPrefix(n.Name, ".") || n.Check() != nil {
+			omitted = t.String()
+		} else {
+			outputs, c.Writes = append(outputs, n), append(c.Writes, graph.Dataset{Name: n})
+		}
+	}
+	if omitted != "" {
+		reason := fmt.Sprintf("Hive's hook did not report the table %.100s, which may be temporary or empty", omitted)
+		c.Facts.Tags = []graph.Tag{{Name: mention.IncompleteTag, Value: reason}}
+	}
+	return outputs
+}
+
+func databasesByTable(tables []graph.Dataset) map[string]string {
+	databases := map[string]string{}
+	for _, d := range tables {
+		database, table, _ := strings.Cut(cmp.Or(d.SQLName, d.Name.Name), ".")
+		databases[strings.ToLower(table)] = database
+	}
+	return databases
 }

@@ -83,6 +83,9 @@ func (b *builder) readProcess(p, execution *entity, lineages []*entity) {
 	if len(inputs)+len(outputs) == 0 {
 		return // it must not replace what an earlier message has reported
 	}
+	if r.isHive {
+		outputs = append(outputs, r.completeFromSQL(p.text("operationType"))...)
+	}
 	r.addColumns(p, inputs, outputs)
 	tables := slices.Concat(inputs, outputs)
 	for _, e := range lineages {
@@ -109,16 +112,14 @@ func (b *builder) readProcess(p, execution *entity, lineages []*entity) {
 	}
 	c := &r.content
 	c.Facts = graph.Facts{
-		Kind: strings.ToUpper(strings.TrimSuffix(p.typeName, "_process")), Description: p.text("userDescription", "description"), Tags: p.tags,
+		Kind: strings.ToUpper(strings.TrimSuffix(p.typeName, "_process")), Description: p.text("userDescription", "description"),
+		Tags: slices.Concat(p.tags, c.Facts.Tags),
 	}
 	if owner := p.text("owner"); owner != "" {
 		c.Facts.Owners = []string{owner}
 	}
 	if c.SQL != "" {
 		c.Dialect = info.scheme
-	}
-	if r.isHive && len(inputs) > 0 && strings.Contains(p.text("operationType"), "AS_SELECT") {
-		r.tagOmittedInput()
 	}
 	for i := range c.Writes {
 		switch w := &c.Writes[i]; {

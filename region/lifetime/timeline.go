@@ -209,6 +209,9 @@ func (t *timeline) readRun(u *user, r plan.Report, contents []*graph.Content, re
 	}
 	// DDL is no write: pipelines may share the job that prepares a staging table, or swaps it.
 	ddl := arrived || slices.ContainsFunc(x.datasets, func(d graph.Dataset) bool { return d.Lifecycle == "CREATE" })
+	// Atlas' hooks report DDL as a description of the table.
+	record := &u.contributions[0].Record
+	ddl = ddl || record.Subject.Kind == graph.DataStoreKind && graph.System(record.Origin) == "atlas"
 	switch writes := len(x.inputs) > 0 || len(x.datasets) > 0 && !ddl; {
 	case writes && r.Sparse:
 		u.sparseFrom = cmp.Or(u.sparseFrom, x.start)
