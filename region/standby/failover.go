@@ -38,6 +38,9 @@ const (
 	probeInterval = pollTime / 4
 	// campaignInterval is how often it decides what to do about the answers.
 	campaignInterval = probeInterval / 4
+	// grantTime is the longest that standbys wait for the holder of a grant to ask for their promises. It leaves a
+	// handover time for another attempt.
+	grantTime = resignationTime / 3
 )
 
 // An election is what a standby with a Failover knows about the other copies. It becomes the primary in these steps:
@@ -60,8 +63,9 @@ type election struct {
 	primaryTerm uint64
 	following   context.Context
 	unfollow    context.CancelFunc
-	// heard is when a primary last answered, or else when the standby started.
-	heard time.Time
+	// heard is when a primary last answered, or else when the standby started or learned of the term newest.
+	heard  time.Time
+	newest uint64
 	// granted is the newest grant that a gateway has sent, at grantedAt. wanted is the term that the standby asks for, or 0.
 	granted   term.Grant
 	grantedAt time.Time
@@ -103,9 +107,7 @@ func (e *election) observe(a term.Answer, own term.State) {
 	if a.Err == nil && a.ID == own.ID && slices.Contains(e.Copies, a.Address) {
 		e.self = a.Address
 	}
-	if e.primaryTerm < own.Newest() {
-		e.dropPrimary()
-	}
+	e.noteTerm(own.Newest())
 	related := own.Roster.Group == "" || own.Roster.Group == a.Roster.Group
 	if a.Err != nil || !a.Primary() || !related || a.Roster.Term < own.Newest() {
 		return
@@ -121,6 +123,17 @@ func (e *election) observe(a term.Answer, own term.State) {
 		e.dropPrimary()
 		e.primary, e.primaryTerm = a.Address, a.Roster.Term
 		e.following, e.unfollow = context.WithCancel(context.Background())
+	}
+}
+
+// noteTerm gives the primary of a new term its own time to answer. If the silence of its predecessor still counted, the
+// loser of an election would ask for the next term at once. e.mu is held.
+func (e *election) noteTerm(newest uint64) {
+	if e.primaryTerm < newest {
+		e.dropPrimary()
+	}
+	if e.newest < newest {
+		e.newest, e.heard = newest, time.Now()
 	}
 }
 
@@ -209,6 +222,7 @@ type decision struct {
 func (e *election) decide(own term.Status, hasGraph bool) (d decision) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
+	e.noteTerm(own.Newest())
 	silence, wanted := time.Since(e.heard), e.wanted
 	if silence >= e.After {
 		e.dropPrimary()
@@ -286,7 +300,7 @@ func (e *election) decideTakeover(own term.Status, silence time.Duration, wanted
 	case e.granted == term.Grant{Term: wanted, To: own.ID} && wanted >= number:
 		e.waiting = nil
 		return decision{grant: e.granted, voters: voters}
-	case e.granted.Term > own.Roster.Term && time.Since(e.grantedAt) < e.After:
+	case e.granted.Term > own.Roster.Term && time.Since(e.grantedAt) < min(e.After, grantTime):
 		e.waiting = fmt.Errorf("the gateways have granted term %d, which has not begun yet", e.granted.Term)
 	default:
 		e.wanted = max(number, e.granted.Term+1)

@@ -75,6 +75,28 @@ func TestElection(t *testing.T) {
 			time.Sleep(time.Second)
 			b.want("wants 2, begins 0")
 		},
+		"the_loser_waits_for_the_winner": func(b *ballot) {
+			b.lose("a")
+			time.Sleep(time.Second)
+			b.want("wants 1")
+			b.own.Promised = 1
+			b.want("wants 0")
+			b.grant(1, "c")
+			b.own.Roster = b.own.Roster.With(b.own.Roster.Standbys[1], b.own.Roster.Standbys[:1], 5)
+			b.own.Roster.Term = 1
+			b.want("wants 0")
+			b.lose("c")
+			time.Sleep(time.Second)
+			b.want("wants 2")
+		},
+		"a_handover_outlasts_an_unused_grant": func(b *ballot) {
+			b.After = time.Hour
+			b.grant(1, "c")
+			b.answer("a", func(a *term.Answer) { a.Standby, a.Resigned = false, true })
+			b.want("wants 0")
+			time.Sleep(resignationTime / 2)
+			b.want("wants 2")
+		},
 		"an_old_grant_is_not_used": func(b *ballot) {
 			b.grant(1, "b")
 			b.lose("a")

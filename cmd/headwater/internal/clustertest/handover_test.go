@@ -53,6 +53,13 @@ func (s *site) awaitHandoverReady() *machine {
 func TestHandoverFailsNoRequest(t *testing.T) {
 	t.Parallel()
 	s := startSiteWith(t, time.Hour) // only a handover can replace the primary
+	t.Cleanup(func() {
+		for _, m := range s.copies {
+			if t.Failed() {
+				t.Logf("%s:\n%s", m.address, m.output())
+			}
+		}
+	})
 	for round := range 2 {
 		primary := s.awaitHandoverReady()
 		stops := map[*machine]func(){}
