@@ -147,16 +147,26 @@ func (d *description) addLists(c *call, results []testResult) {
 	list("Written by", d.Producers)
 	list("Reads", d.Reads)
 	list("Writes", d.Writes)
+	d.addColumns(c)
+	d.addTests(c, results)
+	list("Read by", d.Consumers)
+	addScript(c, "SQL", d.SQL)
+}
+
+// addColumns lists the columns, and marks those that only lineage names, such as the former name of a renamed one.
+func (d *description) addColumns(c *call) {
+	hasSchema := slices.ContainsFunc(d.Columns.Nodes, func(column node) bool { return column.Ordinal > 0 })
 	for _, column := range d.Columns.Nodes {
-		c.add("Columns", sentences(strings.TrimSpace(column.Path+" "+clip(column.ColumnType, meaningTokens)), labelled("tags", tagList(column.Tags)),
-			clip(column.Description, meaningTokens)))
+		var remark string
+		if isField := strings.ContainsAny(column.Path, ".["); hasSchema && column.Ordinal == 0 && !isField {
+			remark = "not in the table's schema"
+		}
+		c.add("Columns", sentences(strings.TrimSpace(column.Path+" "+clip(column.ColumnType, meaningTokens)), remark,
+			labelled("tags", tagList(column.Tags)), clip(column.Description, meaningTokens)))
 	}
 	if more := d.Columns.TotalCount - len(d.Columns.Nodes); more > 0 {
 		c.add("Columns", "and "+number(more)+" more, which a search can find")
 	}
-	d.addTests(c, results)
-	list("Read by", d.Consumers)
-	addScript(c, "SQL", d.SQL)
 }
 
 // meaningTokens is how much of the description of a column that of its table shows.

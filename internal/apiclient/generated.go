@@ -5,8 +5,9 @@ package apiclient
 import (
 	"context"
 	"encoding/json"
-	"headwater/internal/undo"
 	"time"
+
+	"headwater/internal/undo"
 
 	"github.com/Khan/genqlient/graphql"
 )
@@ -11150,6 +11151,7 @@ query Describe ($of: NodeRef!) {
 				totalCount
 				nodes {
 					path
+					ordinal
 					type
 					description
 					tags {
