@@ -63,9 +63,12 @@ func TestRecordedHive(t *testing.T) {
 			"shop.t13#v": "c#tier",                   // a renamed table
 			"shop.t14":   "/data/in/rows.txt !doubt", // LOAD DATA
 			"shop.t15":   "shop.c",                   // an external table over an earlier export
-			"shop.m20#v": "t19#a",                    // a materialized view
+			"shop.m20#v": "t19#a",                    // a rebuilt materialized view
 		})
 		wantAnswer(t, url, "lineage --down shop.o", "!scratch")
+		if recording == "hive-atlas-2.1" { // the later hook reports a rebuild without the view's definition
+			wantAnswer(t, url, "lineage --up shop.m20#v", "t19#a", "!coarse")
+		}
 	}
 	wantUpstream(t, url, map[string]string{
 		"shop.t12#v": "c#name !coarse !doubt", // through a temporary table
@@ -84,6 +87,7 @@ func TestRecordedHiveSwapAndEmptyPartitions(t *testing.T) {
 		"rides.fares#fare": "trips#fare !doubt",
 		"rides2.p0#day":    "s#dt !doubt",
 	})
+	wantAnswer(t, url, "describe rides.ranked", "rk; not in the table's schema", "fare_rank int\n")
 }
 
 func TestRecordedFlink(t *testing.T) {

@@ -50,10 +50,19 @@ type Clusters []Cluster
 // defaultCluster is what hooks call their cluster unless it is configured.
 const defaultCluster = "primary"
 
+// configured returns the namespace that the list gives a cluster on a platform.
+func (l Clusters) configured(scheme, cluster string) (namespace string, ok bool) {
+	i := slices.IndexFunc(l, func(c Cluster) bool { return c.Name == cluster && c.scheme() == scheme })
+	if i < 0 {
+		return "", false
+	}
+	return l[i].Namespace, true
+}
+
 // namespace returns the namespace of a cluster's data stores on a platform. A cluster that is written like a namespace is one.
 func (l Clusters) namespace(scheme, cluster string) string {
-	if i := slices.IndexFunc(l, func(c Cluster) bool { return c.Name == cluster && c.scheme() == scheme }); i >= 0 {
-		return l[i].Namespace
+	if namespace, ok := l.configured(scheme, cluster); ok {
+		return namespace
 	}
 	if strings.Contains(cluster, "://") {
 		return cluster

@@ -36,10 +36,9 @@ func isHiveInternal(n graph.Name) bool {
 
 // inDefaultFileSystem names a path that a statement gives without a file system, if the cluster's HDFS is known.
 func (r *runBuilder) inDefaultFileSystem(e *entity, n graph.Name) graph.Name {
-	cluster := e.text("clusterName")
-	at := slices.IndexFunc(r.Clusters, func(c Cluster) bool { return c.Name == cluster && c.scheme() == hdfsScheme })
-	if at >= 0 && strings.HasPrefix(e.qualifiedName(), "/") && !usesLocalPath.MatchString(r.content.SQL) {
-		n.Namespace = r.Clusters[at].Namespace
+	namespace, known := r.Clusters.configured(hdfsScheme, e.text("clusterName"))
+	if known && strings.HasPrefix(e.qualifiedName(), "/") && !usesLocalPath.MatchString(r.content.SQL) {
+		n.Namespace = namespace
 	}
 	return n
 }
@@ -95,6 +94,21 @@ func (r *runBuilder) readHiveStatement() {
 	r.merges = mergeStatement.MatchString(text) || rebuildStatement.MatchString(text)
 	// The analysis would end a temporary table with its statement, but later messages read it.
 	r.content.SQL = createsTemporary.ReplaceAllString(text, "$1")
+}
+
+// explainRebuild gives the rebuild of a materialized view the definition of that view as its SQL. Hive may merge new
+// rows into the old ones, but the result is that of the definition, so the view is not an input.
+func (r *runBuilder) explainRebuild(p *entity) {
+	c := &r.content
+	if !rebuildStatement.MatchString(c.SQL) {
+		return
+	}
+	for _, e := range slices.Concat(r.refs(p, "outputs"), r.refs(p, "inputs")) {
+		if view, query := r.nameOf(e), viewQuery(e); query != "" && indexOf(c.Writes, view) >= 0 {
+			c.SQL = viewStatement("MATERIALIZED_VIEW", view, query)
+			c.Reads = slices.DeleteFunc(c.Reads, func(d graph.Dataset) bool { return d.Name == view })
+		}
+	}
 }
 
 // completeFromSQL looks for omitted tables that only the statement names, and returns the outputs that it adds.

@@ -85,6 +85,7 @@ func (b *builder) readProcess(p, execution *entity, lineages []*entity) {
 	}
 	if r.isHive {
 		outputs = append(outputs, r.completeFromSQL(p.text("operationType"))...)
+		r.explainRebuild(p)
 	}
 	r.addColumns(p, inputs, outputs)
 	tables := slices.Concat(inputs, outputs)

@@ -63,7 +63,7 @@ func (b *builder) readTable(e *entity) bool {
 	}
 	if e.deleted {
 		c = change{action: drop, name: c.name, temporary: c.temporary, updated: e.updated}
-	} else if query := e.text("viewExpandedText", "viewOriginalText"); query != "" && viewKinds[c.kind] != "" && !c.temporary {
+	} else if query := viewQuery(e); query != "" && viewKinds[c.kind] != "" && !c.temporary {
 		b.readView(e, c, query)
 	}
 	b.changes = append(b.changes, c)
@@ -176,19 +176,24 @@ func (b *builder) readDDL(e *entity) {
 // report only the query.
 func (b *builder) readView(e *entity, c change, query string) {
 	database, name, ok := strings.Cut(strings.ToLower(c.name.Name), ".")
-	isOtherWork := func(r run) bool { // than to rebuild the view
-		return r.origin == Origin && (!rebuildStatement.MatchString(r.content.SQL) || indexOf(r.content.Writes, c.name) < 0)
-	}
-	if !ok || types[e.typeName].scheme != hiveScheme || slices.ContainsFunc(b.runs, isOtherWork) {
+	isProcess := func(r run) bool { return r.origin == Origin }
+	if !ok || types[e.typeName].scheme != hiveScheme || slices.ContainsFunc(b.runs, isProcess) {
 		return
 	}
-	verb := strings.ReplaceAll(c.kind, "_", " ")
 	b.runs = append(b.runs, run{
 		name:   graph.Name{Kind: graph.ProcessKind, Region: b.region, Namespace: c.name.Namespace, Name: "create " + database + "." + name},
 		origin: viewOrigin, ended: e.updated,
 		content: graph.Content{
-			SQL: "CREATE " + verb + " `" + database + "`.`" + name + "` AS " + query, Dialect: "hive", Facts: graph.Facts{Kind: "HIVE"},
+			SQL: viewStatement(c.kind, c.name, query), Dialect: "hive", Facts: graph.Facts{Kind: "HIVE"},
 			Database: graph.Database{Namespace: c.name.Namespace, Schema: database}, Writes: []graph.Dataset{{Name: c.name}},
 		},
 	})
+}
+
+func viewQuery(view *entity) string { return view.text("viewExpandedText", "viewOriginalText") }
+
+// viewStatement returns the SQL that defines a view of one of the viewKinds.
+func viewStatement(kind string, view graph.Name, query string) string {
+	name := strings.Replace(strings.ToLower(view.Name), ".", "`.`", 1)
+	return "CREATE " + strings.ReplaceAll(kind, "_", " ") + " `" + name + "` AS " + query
 }
