@@ -54,10 +54,11 @@ func (m *mutation) ApplyCatalogFile(ctx context.Context, file string, prune bool
 		if i > 0 && inTime.Err() != nil {
 			return &AppliedCatalogFile{Differences: differences[:i]}, nil
 		}
-		if _, err := m.change(ctx, nil, d.Change); err != nil {
-			if isObsolete(ctx, file, prune, d) {
-				return &AppliedCatalogFile{Differences: differences[:i]}, nil
-			}
+		result, err := m.change(ctx, nil, d.Change)
+		if (err != nil || !result.Changed) && isObsolete(ctx, file, prune, d) {
+			return &AppliedCatalogFile{Differences: differences[:i]}, nil
+		}
+		if err != nil {
 			failure := &clientError{code: codeUnavailable}
 			if cause, ok := errors.AsType[*clientError](err); ok {
 				failure.code = cause.code
