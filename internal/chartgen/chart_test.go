@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"headwater/ingest/pull"
 	"headwater/server"
 )
 
@@ -94,6 +95,22 @@ func TestWrongValuesAreRefusedWithTheirPath(t *testing.T) {
 		out, err := helm(t, "template hw . "+cluster+"--set "+value)
 		if err == nil || !regexp.MustCompile(path).MatchString(out) {
 			t.Errorf("%s: %.300s", value, out)
+		}
+	}
+}
+
+func TestSourcesAreCheckedAsTheServerDoes(t *testing.T) {
+	for _, from := range []string{
+		"", "/srv/sql", "dbt:///srv/target", "jdbc:postgresql://db/shop", "postgress://a:s3cret@db/shop",
+		"git+https://host/a", "git+htps://host/a", "https://host/a.git", "https://host/a", "git@host:a.git",
+		"ssh://git@host/a", "superset+https://bi", "tableau+https://bi", "tasks+http://host",
+	} {
+		_, want := pull.Open(pull.Config{From: from})
+		out, err := helm(t, "template hw . "+cluster+"--set region.settings.sources[0].from="+from+
+			",region.settings.sources[0].name=a")
+		refused := err != nil && strings.Contains(out, "region.settings.sources.0.from")
+		if refused != (want != nil) || strings.Contains(out, "s3cret") {
+			t.Errorf("%s: the server says %v, and Helm %.300s", from, want, out)
 		}
 	}
 }

@@ -26,3 +26,19 @@
     {{- if not (get $.Values.secret.data .) }}{{ fail (printf "secret.data.%s: is required" .) }}{{ end }}
   {{- end }}
 {{- end }}
+{{- /* Sources are checked here because the schema's errors can quote a value, and a URL may have a password. */}}
+{{- $databases := "postgres(ql)?|mysql|mariadb|doris|starrocks|hive|thrift|clickhouse|trino|snowflake|bigquery" }}
+{{- $schemes := join "|" (list
+  (printf "(jdbc:)?(%s|databricks|sqlserver|mssql|oracle)" $databases)
+  "(git|tasks|registry|superset|metabase|grafana)[+]https?" "(git[+])?ssh" "audit[+]doris") }}
+{{- $urls := printf `^(?i:%s)://.|^(dbt|log[+][^:]+):.|^https?://.*[.]git/?([?]|$)` $schemes }}
+{{- range $role := list "server" "region" }}
+  {{- range $i, $source := ((get $.Values $role).settings).sources }}
+    {{- $path := printf "%s.settings.sources.%d.from" $role $i }}
+    {{- if not $source.from }}
+      {{- fail (printf "%s: a directory or a URL is required" $path) }}
+    {{- else if and (contains "://" $source.from) (not (regexMatch $urls $source.from)) }}
+      {{- fail (printf "%s: must be the URL of a supported source, such as git+https://host/repository" $path) }}
+    {{- end }}
+  {{- end }}
+{{- end }}
