@@ -41,7 +41,8 @@ func (n *Node) leadOf(ctx context.Context, v view.View, id graph.ID) (lead doubt
 		}
 		for _, t := range c.Facts.Tags {
 			if _, isReason := doubtReasons[t.Name]; isReason {
-				onlyDefinition = onlyDefinition && t.Name == incompleteTag && current.Authority() == graph.ByDefinition
+				onlyDefinition = onlyDefinition && t.Name == mention.IncompleteTag &&
+					current.Authority() == graph.ByDefinition
 			}
 		}
 		addUses(&lead, c)

@@ -19,13 +19,11 @@ import (
 	"headwater/region/internal/reconcile"
 )
 
-const incompleteTag = mention.IncompleteTag
-
 // doubtReasons has the tags with which a process shows that it was not fully understood, each with what precedes its value in a doubt.
 var doubtReasons = map[string]string{
-	incompleteTag:   "",
-	"sql-timed-out": "its SQL is too large to be analyzed",
-	RefusedTag:      "its producer may not report that it changes ",
+	mention.IncompleteTag: "",
+	"sql-timed-out":       "its SQL is too large to be analyzed",
+	RefusedTag:            "its producer may not report that it changes ",
 }
 
 // leads are the jobs that were not understood and the probable twins; see package doubt. Intake only notes what has changed. The rest

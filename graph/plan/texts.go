@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"headwater/graph"
+	"headwater/internal/mention"
 )
 
 // textOrder has the authorities on the text of a job, the best first. A catalog has expanded the text of a view, and a
@@ -40,5 +41,5 @@ func (v *Version) Edited() int64 {
 // IsIncomplete reports whether the producer says that some of the lineage is missing.
 func (v *Version) IsIncomplete() bool {
 	return v.Content != nil &&
-		slices.ContainsFunc(v.Content.Facts.Tags, func(t graph.Tag) bool { return t.Name == "lineage-incomplete" })
+		slices.ContainsFunc(v.Content.Facts.Tags, func(t graph.Tag) bool { return t.Name == mention.IncompleteTag })
 }

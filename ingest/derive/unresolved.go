@@ -88,15 +88,12 @@ func (x *Names) isUnconfirmed(n graph.Name) bool {
 	return !known
 }
 
-// incompleteTag is task.IncompleteTag, whose package imports this one.
-const incompleteTag = mention.IncompleteTag
-
 // tagGuessedTable marks a process if its SQL has a short name that is uncertain, and the process does not report that
 // table itself. Tasks may have the tag already, and the reader of a query log decides with more evidence.
 func (m *contentBuilder) tagGuessedTable() {
 	x := m.names
 	if x.kind == "QUERY" && m.reported != nil && m.reported.Database.Namespace != "" ||
-		slices.ContainsFunc(x.tags, func(t graph.Tag) bool { return t.Name == incompleteTag }) {
+		slices.ContainsFunc(x.tags, func(t graph.Tag) bool { return t.Name == mention.IncompleteTag }) {
 		return
 	}
 	reason := ""
@@ -113,6 +110,6 @@ func (m *contentBuilder) tagGuessedTable() {
 		}
 	}
 	if reason != "" {
-		m.result.Facts.Tags = append(m.result.Facts.Tags, graph.Tag{Name: incompleteTag, Value: reason})
+		m.result.Facts.Tags = append(m.result.Facts.Tags, graph.Tag{Name: mention.IncompleteTag, Value: reason})
 	}
 }

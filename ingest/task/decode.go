@@ -17,7 +17,7 @@ import (
 )
 
 // IncompleteTag marks a process whose task was not understood completely. Its value is the first problem.
-const IncompleteTag = "lineage-incomplete"
+const IncompleteTag = mention.IncompleteTag
 
 // maxProblems is how many problems are kept with a task.
 const maxProblems = 20

@@ -6,17 +6,15 @@ import (
 	"slices"
 
 	"headwater/graph"
+	"headwater/internal/mention"
 )
 
 // A report that names only tables lets each input flow into each column of each output. That would blur what another
 // report of the same job knows by column, so it keeps such flows only from the inputs that the other does not know.
 
-// incompleteTag marks a job of which a part was not understood.
-const incompleteTag = "lineage-incomplete"
-
 // noteDetail records how exactly a current content of a report describes its outputs.
 func (r *report) noteDetail(c *graph.Content) {
-	isIncomplete := func(t graph.Tag) bool { return t.Name == incompleteTag }
+	isIncomplete := func(t graph.Tag) bool { return t.Name == mention.IncompleteTag }
 	r.incomplete = r.incomplete || slices.ContainsFunc(c.Facts.Tags, isIncomplete)
 	before := len(r.plain)
 	for i := range c.Writes {
