@@ -5,9 +5,8 @@ package apiclient
 import (
 	"context"
 	"encoding/json"
-	"time"
-
 	"headwater/internal/undo"
+	"time"
 
 	"github.com/Khan/genqlient/graphql"
 )
