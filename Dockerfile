@@ -14,6 +14,7 @@ RUN CGO_ENABLED=0 go build -trimpath -ldflags="-s -X main.commit=$COMMIT" -o /he
 FROM gcr.io/distroless/static-debian12:nonroot
 COPY --from=build /headwater /headwater
 COPY --from=build --chown=65532:65532 /data /data
+ENV PATH=/:$PATH
 VOLUME /data
 EXPOSE 8080 8090
 ENTRYPOINT ["/headwater"]
