@@ -11,9 +11,10 @@
 //	data.zip       the data folders of two regions, a gateway and, if the release has one, a standby
 //	answers.json   queries, and what the release answered
 //	rows.json      how many rows of each kind a region's graph has
-//	surface.txt    GraphQL schema, commands, flags, settings, routes, metrics and the exported Go API
+//	surface.txt    GraphQL schema, commands, flags, settings, routes, metrics, chart values and the exported Go API
 //	SITE.zip       the folder of a site (site.go) that has been given testdata/inputs/site, with its tokens and archives
 //	SITE.json      commands and requests to that site, with their exit codes and what they returned
+//	programs       what users write for the client libraries, the web component and the chart, and what the programs printed
 //
 // Two files there are not written by the command. lost.txt lists what later versions no longer offer, and corrected.json the
 // calls whose results were wrong, with the right ones.
@@ -87,6 +88,7 @@ func record(testdata, name, source string) error {
 		}
 	}
 	return errors.Join(
+		p.recordPrograms(filepath.Join(inputs, "programs"), filepath.Join(out, "programs"), work),
 		writeZip(filepath.Join(out, "data.zip"), c.dir),
 		writeJSON(filepath.Join(out, "answers.json"), append(answers, catalog)),
 		writeJSON(filepath.Join(out, "rows.json"), rows),

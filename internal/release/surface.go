@@ -21,6 +21,8 @@ func surface(c *cluster, inputs string) ([]string, error) {
 	add(commands(c.program))
 	add(declared(c.source))
 	add(goAPI(c.source))
+	add(goAPI(filepath.Join(c.source, "clients", "go")))
+	add(chartValues(c.source))
 	for role, s := range map[string]*server{"region": c.eu, "gateway": c.gateway, "standby": c.standby} {
 		if s != nil {
 			add(metrics(role, s))

@@ -1,7 +1,7 @@
 // The web component, on a portal of another origin.
 import {execFileSync} from 'node:child_process'
 import {once} from 'node:events'
-import {mkdtempSync, rmSync} from 'node:fs'
+import {existsSync, mkdtempSync, readdirSync, readFileSync, rmSync} from 'node:fs'
 import {createServer} from 'node:http'
 import type {AddressInfo} from 'node:net'
 import {tmpdir} from 'node:os'
@@ -189,4 +189,18 @@ test('a graph shows only what its token allows', async () => {
   await graph().evaluate((e, token) => void Object.assign(e, {token}), reader)
   await graph().locator('.card.restricted').waitFor()
   expect(await graph().locator('.frame').innerHTML()).not.toContain('salaries')
+})
+
+test('the portals of earlier releases work', async () => {
+  const releases = '../../internal/release/testdata/releases'
+  const files = readdirSync(releases).map(name => join(releases, name, 'programs/portal.html'))
+  expect.hasAssertions()
+  for (const file of files.filter(existsSync)) {
+    html = readFileSync(file, 'utf8').replaceAll('$SERVER', server.url).replaceAll('$TOKEN', admin)
+    await page.goto(origin)
+    await cards().toBe('contacts users')
+    await graph().locator('.card[title*="users"] .head').click()
+    await eventually(() => page.locator('body > output').innerText()).toBe('DATASTORE local db dw.users null false')
+    await cards().toBe('signups users')
+  }
 })

@@ -1,0 +1,1 @@
+archive(DB.run("select fee from desk.fines"))

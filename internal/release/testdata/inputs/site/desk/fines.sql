@@ -1,0 +1,1 @@
+insert into desk.fines select id, fee from desk.overdue;

@@ -1,0 +1,1 @@
+print(DB.run("select fee from desk.fines"))

@@ -1,0 +1,1 @@
+remind(DB.run("select fee from desk.fines"))
