@@ -8,6 +8,8 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest"
+	"headwater/ingest/redact"
+	"headwater/internal/arrival"
 	"headwater/internal/undo"
 	"headwater/region/internal/journal"
 	"headwater/region/log"
@@ -19,13 +21,22 @@ type History interface {
 	Record(s ingest.State, events [][]graph.Delta) (committed func())
 }
 
+// A context has the *arrival.Txn of its events under arrivalKey, so that the journal agrees with what decoders remember.
+type arrivalKey struct{}
+
 // appendWithHistory appends a delivery, and in the same write what it adds to the history and to the journal.
 func (n *Node) appendWithHistory(ctx context.Context, d log.Delivery) (uint64, error) {
 	if n.options.History == nil {
 		return n.log.AppendDelivery(ctx, d)
 	}
 	history := n.log.BeginBeside()
-	durable := n.journal.Record(history, undo.SenderOf(ctx), time.Now().UnixNano(), d.Events)
+	sender, now := undo.SenderOf(ctx), time.Now().UnixNano()
+	if txn, ok := ctx.Value(arrivalKey{}).(*arrival.Txn); ok {
+		sender, now = txn.Sender, txn.Time
+	}
+	n.journal.BeginWrite()
+	defer n.journal.EndWrite()
+	durable := n.journal.Record(history, sender, now, d.Events)
 	defer n.options.History.Record(history, d.Events)()
 	if d.State == nil {
 		d.State = history
@@ -56,6 +67,11 @@ func (n *Node) openJournal() error {
 
 // ExpireArrivals removes from a state the record of who has sent what, for the weeks that have ended by a time.
 func ExpireArrivals(s ingest.State, t time.Time) { journal.Expire(s, t.UnixNano()) }
+
+// RedactArrivals returns a value of the state without the secrets that the record of arrivals has there, or nil if it has none.
+func RedactArrivals(key string, value []byte) ([]byte, error) {
+	return journal.Rewrite(key, value, redact.Delta)
+}
 
 // addPartitions adds to completed runs the partitions that their SQL names, unless they report any themselves.
 func (n *Node) addPartitions(events [][]graph.Delta) {

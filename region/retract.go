@@ -14,6 +14,7 @@ import (
 	"headwater/graph/view"
 	"headwater/ingest"
 	"headwater/ingest/runs"
+	"headwater/internal/arrival"
 	"headwater/internal/dated"
 	"headwater/internal/undo"
 	"headwater/region/internal/journal"
@@ -30,37 +31,60 @@ type retraction struct {
 	*Node
 	query   undo.Retraction
 	sources undo.Sources
+	// inputs is sources, or nil if these are all.
+	inputs undo.Inputs
 	// The span is [from, until). since is when the journal begins, and began when the retraction did.
 	from, until, since, began int64
 
 	targets map[graph.Key]*target
 	// retracted are the selected reports of the journal, and observed the names of their facets and partitions. others
-	// are the remaining reports about these names and about the targets.
+	// are the remaining reports about these names and about the targets, as far as they are needed.
 	retracted, others []*journal.Report
 	observed          map[graph.ID]graph.Name
+	// revised take the places of some retracted reports. known has the IDs of all of these reports.
+	revised []*journal.Report
+	known   map[journal.ID]bool
+	// keptTimes has the sorted times of the remaining reports that are close to those of lost ones.
+	keptTimes []int64
 	// names has all that the targets mention. written has the time from which each of their outputs may differ.
 	names   map[graph.ID]graph.Name
 	written map[graph.ID]int64
 
-	listed []undo.Listed
-	result undo.Result
+	listed  []undo.Listed
+	outcome undo.Outcome
+	result  undo.Result
+}
+
+func (n *Node) newRetraction(q undo.Retraction, sources undo.Sources) *retraction {
+	x := &retraction{
+		Node: n, query: q, sources: sources, began: time.Now().UnixNano(), targets: map[graph.Key]*target{},
+		observed: map[graph.ID]graph.Name{}, names: map[graph.ID]graph.Name{}, written: map[graph.ID]int64{},
+		known:   map[journal.ID]bool{},
+		outcome: undo.Outcome{Remains: map[graph.Key]undo.Remainder{}, Runs: map[undo.Run]bool{}},
+	}
+	x.inputs, _ = sources.(undo.Inputs)
+	clamp := func(t time.Time) int64 { return min(max(int64(t.Sub(time.Unix(0, 0))), 0), x.began) }
+	x.from, x.until = clamp(q.From), clamp(cmp.Or(q.Until, time.Now()))
+	return x
 }
 
 // Retract removes reports as if they had never arrived, and returns once that has settled. Unless apply is set, it
-// only returns what it would do. Calls must not overlap with each other, or with listings of sources.
+// only returns what it would do. Calls must not overlap with each other, or with listings of sources. If the
+// region has inputs that remember messages, sources must be an undo.Inputs.
 func (n *Node) Retract(ctx context.Context, q undo.Retraction, sources undo.Sources, apply bool) (undo.Result, error) {
-	x := retraction{
-		Node: n, query: q, sources: sources, began: time.Now().UnixNano(), targets: map[graph.Key]*target{},
-		observed: map[graph.ID]graph.Name{}, names: map[graph.ID]graph.Name{}, written: map[graph.ID]int64{},
-	}
-	clamp := func(t time.Time) int64 { return min(max(int64(t.Sub(time.Unix(0, 0))), 0), x.began) }
-	x.from, x.until = clamp(q.From), clamp(cmp.Or(q.Until, time.Now()))
+	x := n.newRetraction(q, sources)
 	state := n.log.BeginBeside()
 	x.since = n.journal.Since(state)
+	x.query.From, x.query.Until = time.Unix(0, x.from), time.Unix(0, x.until)
+	if q.Token != "" { // what a token sent before the journal stays
+		x.query.From = time.Unix(0, max(x.from, x.since))
+	}
+	x.result.Scopes = map[string]undo.Scope{n.options.Region: {Until: x.query.Until}}
+	n.journal.Seal(x.until)
 	if err := cmp.Or(state.Err(), n.WaitDerived(ctx, n.Receipt())); err != nil {
 		return x.result, err
 	}
-	if err := x.selectReports(ctx); err != nil || len(x.targets) == 0 {
+	if err := x.selectReports(ctx); err != nil || x.result.Count == 0 {
 		return x.result, err
 	}
 	if err := n.readStore(ctx, func(v view.View) error { return x.preview(ctx, v) }); err != nil || !apply {
@@ -104,10 +128,11 @@ func (x *retraction) preview(ctx context.Context, v view.View) error {
 		if err := trial.add(ctx, &task); err != nil {
 			return err
 		}
-		now, _, _, err := trial.state.Current(task.Key())
+		now, newest, _, err := trial.state.Current(task.Key())
 		if err != nil {
 			return err
 		}
+		x.noteOutcome(t, undo.Remainder{Subject: t.subject, Content: now, Time: newest.End})
 		for _, r := range t.lost() {
 			x.result.Times = append(x.result.Times, r.Time)
 			x.listed = append(x.listed, undo.Listed{
@@ -133,6 +158,20 @@ func (x *retraction) preview(ctx context.Context, v view.View) error {
 		return err
 	}
 	return trial.describe(ctx, &x.result.Difference, func(id graph.ID) bool { return x.isOnlyInTargets(ctx, v, id) })
+}
+
+// noteOutcome records what a target loses and what remains of it, for the inputs and for other regions.
+func (x *retraction) noteOutcome(t *target, rest undo.Remainder) {
+	x.outcome.Remains[graph.Key{Subject: t.subject.ID(), Origin: t.origin}] = rest
+	kept, writes := runsOf(t.kept), undo.Writes{Tables: t.outputs}
+	for _, r := range t.lost() {
+		x.outcome.Runs[undo.Run{Origin: t.origin, RunKey: r.RunKey()}] = kept[r.RunKey()] == nil
+		writes.Times = append(writes.Times, r.Time)
+	}
+	slices.Sort(writes.Times)
+	if len(writes.Tables) > 0 {
+		x.result.Writes = append(x.result.Writes, writes)
+	}
 }
 
 // isOnlyInTargets reports whether no other contribution has ever mentioned a name. One that has ended keeps the name,
@@ -185,6 +224,7 @@ func (x *retraction) survey(ctx context.Context, v view.View, t *target, from in
 			x.names[id] = name.DataStore()
 			if writes {
 				changes(id)
+				t.outputs = append(t.outputs, id)
 			}
 			if len(t.estimated) > 0 {
 				t.mentions = append(t.mentions, id)
@@ -196,14 +236,23 @@ func (x *retraction) survey(ctx context.Context, v view.View, t *target, from in
 			}
 		}
 	}
-	t.mentions = graph.SortedSet(t.mentions)
+	t.mentions, t.outputs = graph.SortedSet(t.mentions), graph.SortedSet(t.outputs)
+	for _, id := range t.outputs {
+		node, err := v.Resolve(ctx, id)
+		if err != nil {
+			return err
+		}
+		if node != id {
+			t.outputs = append(t.outputs, node)
+		}
+	}
 	return nil
 }
 
 // warnAbout adds the caveats for what the reports of a target have left outside the graph and the history of runs.
 func (x *retraction) warnAbout(t *target) {
-	if graph.AuthorityOf(t.origin, "") == graph.ByObservation {
-		x.result.Warn("Usage counts and audited reads from query logs stay, and traces report recurring flows again.")
+	if graph.System(t.origin) == "querylog" {
+		x.result.Warn("Usage counts and audited reads from query logs stay.")
 	}
 	for _, r := range t.retracted {
 		if r.Time < x.since {
@@ -294,12 +343,12 @@ func (t *target) editHistory(h *runs.Recorder, definitions []plan.Observed) {
 // restoreConcurrent adds the events of retracted runs again that have arrived since the journal was read.
 func (x *retraction) restoreConcurrent(ctx context.Context) error {
 	const longestWrite = int64(time.Minute)
+	lost := map[graph.Key]map[graph.RunKey][]*journal.Report{}
+	for key, t := range x.targets {
+		lost[key] = runsOf(t.retracted)
+	}
 	late, err := x.readJournal(ctx, x.began-longestWrite, func(r *journal.Report) bool {
-		t := x.targets[r.Key()]
-		isSame := func(o *journal.Report) bool { return o.Arrived == r.Arrived && o.Index == r.Index }
-		inRun := func(o *journal.Report) bool { return o.RunKey() == r.RunKey() }
-		return t != nil && !x.selects(r) &&
-			!slices.ContainsFunc(t.kept, isSame) && slices.ContainsFunc(t.retracted, inRun)
+		return !x.known[r.ID()] && lost[r.Key()][r.RunKey()] != nil
 	})
 	if err != nil || len(late) == 0 {
 		return err
@@ -315,12 +364,24 @@ func (x *retraction) restoreConcurrent(ctx context.Context) error {
 	return x.appendTasks(ctx, state, events...)
 }
 
-// finish updates what the sources are known to have, and takes the reports out of the journal.
+// finish updates what the inputs remember, and takes the reports out of the journal.
 func (x *retraction) finish(ctx context.Context) error {
 	if _, err := x.sources.Retracted(x.listed, time.Unix(0, x.until), true); err != nil {
 		return err
 	}
-	state := x.log.BeginBeside()
-	journal.Remove(state, x.retracted)
+	if x.inputs != nil {
+		if err := x.inputs.Forget(ctx, &x.query, &x.outcome); err != nil {
+			return err
+		}
+	}
+	state, isRevised := x.log.BeginBeside(), map[journal.ID]bool{}
+	for _, r := range x.revised {
+		isRevised[r.ID()] = true
+	}
+	journal.Remove(state, slices.DeleteFunc(x.retracted, func(r *journal.Report) bool { return isRevised[r.ID()] }))
+	err := errors.Join(x.journal.Replace(state, x.revised), arrival.RecordRetraction(state, &x.query, x.began))
+	if err != nil {
+		return err
+	}
 	return x.appendTasks(ctx, state)
 }

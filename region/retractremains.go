@@ -12,6 +12,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
+	"headwater/internal/undo"
 	"headwater/region/lifetime"
 )
 
@@ -150,12 +151,7 @@ func (n *Node) appendAll(ctx context.Context, t retractTasks) error {
 // all jobs examined again that use what the targets wrote: the reconciler can't find the neighbours of what is gone.
 func (x *retraction) retractConclusions(ctx context.Context) error {
 	// The original of a retracted copy has the same time, and keeps its conclusions.
-	var kept []int64
-	for _, r := range x.others {
-		kept = append(kept, r.Time)
-	}
-	slices.Sort(kept)
-	isLost := func(run *plan.Run) bool { return follows(run, x.result.Times) && !follows(run, kept) }
+	isLost := func(run *plan.Run) bool { return follows(run, x.result.Times) && !follows(run, x.keptTimes) }
 
 	// What was derived from schemas that have expired can't be derived again.
 	var oldest int64
@@ -227,11 +223,28 @@ func follows(run *plan.Run, times []int64) bool {
 // RetractShared implements undo.RetractShared. Gateways share a drop or a write again if it still holds.
 func (n *Node) RetractShared(ctx context.Context, times []int64) (offset uint64, _ error) {
 	slices.Sort(times)
-	tasks := retractTasks{}
-	isLost := func(run plan.Run) bool { return follows(&run, times) }
+	return n.RetractWrites(ctx, []undo.Writes{{Times: times}})
+}
+
+// RetractWrites implements undo.RetractWrites.
+func (n *Node) RetractWrites(ctx context.Context, writes []undo.Writes) (offset uint64, _ error) {
+	var anyTable [][]int64
+	tasks, byTable := retractTasks{}, map[graph.ID][][]int64{}
+	for _, w := range writes {
+		if len(w.Tables) == 0 {
+			anyTable = append(anyTable, w.Times)
+		}
+		for _, id := range w.Tables {
+			byTable[id] = append(byTable[id], w.Times)
+		}
+	}
 	for record, err := range n.store.Contributions(ctx, graph.Key{}) {
 		if err != nil {
 			return 0, err
+		}
+		isLost := func(run plan.Run) bool {
+			has := func(times []int64) bool { return follows(&run, times) }
+			return slices.ContainsFunc(anyTable, has) || slices.ContainsFunc(byTable[record.Subject.ID()], has)
 		}
 		if record.Origin == graph.SharedOrigin && slices.ContainsFunc(record.Runs, isLost) {
 			tasks.add(&record, record.Runs[0].Start, func(run *plan.Run) bool { return isLost(*run) })

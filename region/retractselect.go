@@ -22,8 +22,11 @@ const maxRetracted = 500_000
 type target struct {
 	subject graph.Name
 	origin  string
-	// retracted and kept are its reports in the order of their arrival.
+	// kept has those of its remaining reports that the retraction needs, and keptDays the days of all remaining runs.
 	retracted, kept []*journal.Report
+	keptDays        map[calendar.Day]bool
+	// outputs are the data stores that it writes or drops.
+	outputs []graph.ID
 	// estimated are made up from the stored runs that the journal lacks.
 	estimated []*journal.Report
 	// mentions has the names in its contents if it has such runs.
@@ -65,7 +68,7 @@ func (x *retraction) readJournal(ctx context.Context, from int64, want func(*jou
 
 // selectReports finds the targets, with the reports that they lose and keep.
 func (x *retraction) selectReports(ctx context.Context) (err error) {
-	x.retracted, err = x.readJournal(ctx, x.from, func(r *journal.Report) bool {
+	selected, err := x.readJournal(ctx, x.from, func(r *journal.Report) bool {
 		if !x.selects(r) {
 			return false
 		}
@@ -76,30 +79,19 @@ func (x *retraction) selectReports(ctx context.Context) (err error) {
 		return err
 	}
 	if x.result.Count > maxRetracted {
-		const format = "%d reports match, and at most %d can be retracted at once; choose a shorter span"
-		return &graph.BadInputError{What: fmt.Sprintf(format, x.result.Count, maxRetracted)}
+		return tooManyReports(x.result.Count)
 	}
-	for _, r := range x.retracted {
-		t := x.targetOf(r.Subject, r.Origin)
-		t.retracted = append(t.retracted, r)
+	for _, r := range selected {
+		x.lose(r)
 		x.countArrival(r)
-		for _, o := range r.Observed {
-			x.observed[o.Name.ID()] = o.Name
-		}
+	}
+	if err := x.selectSummaries(ctx); err != nil {
+		return err
 	}
 	if err := x.selectUnrecorded(ctx); err != nil || len(x.targets) == 0 {
 		return err
 	}
-
-	x.others, err = x.readJournal(ctx, 0, func(r *journal.Report) bool {
-		sharesNode := func(o graph.Observation) bool { return !x.observed[o.Name.ID()].IsZero() }
-		return !x.selects(r) && (x.targets[r.Key()] != nil || slices.ContainsFunc(r.Observed, sharesNode))
-	})
-	for _, r := range x.others {
-		if t := x.targets[r.Key()]; t != nil {
-			t.kept = append(t.kept, r)
-		}
-	}
+	err = x.loadKept(ctx)
 
 	// The arrival of a run that the journal has is known, whatever its event time is.
 	for key, t := range x.targets {
@@ -112,6 +104,20 @@ func (x *retraction) selectReports(ctx context.Context) (err error) {
 	}
 	x.result.Count += x.result.Estimated
 	return err
+}
+
+func tooManyReports(count int) error {
+	const format = "%d reports match, and at most %d can be retracted at once; choose a shorter span"
+	return &graph.BadInputError{What: fmt.Sprintf(format, count, maxRetracted)}
+}
+
+// lose adds a report to those that are retracted.
+func (x *retraction) lose(r *journal.Report) {
+	t := x.targetOf(r.Subject, r.Origin)
+	x.retracted, t.retracted, x.known[r.ID()] = append(x.retracted, r), append(t.retracted, r), true
+	for _, o := range r.Observed {
+		x.observed[o.Name.ID()] = o.Name
+	}
 }
 
 func (x *retraction) countArrival(r *journal.Report) {
@@ -238,10 +244,8 @@ func (x *retraction) emptiedDays(t *target) []int64 {
 			days[day.Start()] = true
 		}
 	}
-	for _, r := range t.kept {
-		if r.Run != "" && r.State != graph.Deleting {
-			delete(days, calendar.DayOf(r.Time).Start())
-		}
+	for day := range t.keptDays {
+		delete(days, day.Start())
 	}
 	return slices.Sorted(maps.Keys(days))
 }

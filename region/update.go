@@ -6,7 +6,9 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest"
+	"headwater/internal/arrival"
 	"headwater/internal/retry"
+	"headwater/internal/undo"
 )
 
 var _ ingest.StateSink = (*Node)(nil)
@@ -42,11 +44,12 @@ func (n *Node) update(ctx context.Context, build func(ingest.State) (ingest.Deli
 		return ingest.Delivery{}, ingest.Receipt{}, ctx.Err()
 	}
 	state := n.log.Begin()
-	d, err := build(state)
+	txn := &arrival.Txn{State: state, Sender: undo.SenderOf(ctx), Time: time.Now().UnixNano()}
+	d, err := build(txn)
 	if err != nil {
 		return d, ingest.Receipt{}, err
 	}
-	receipt, err := n.deliver(ctx, d, state, which)
+	receipt, err := n.deliver(context.WithValue(ctx, arrivalKey{}, txn), d, state, which)
 	return d, receipt, err
 }
 
@@ -87,6 +90,7 @@ func (n *Node) ExpireState(ctx context.Context, expiries ...ingest.Expiry) {
 
 // ExpireStateOnce removes from the state what is no longer needed at a time.
 func (n *Node) ExpireStateOnce(ctx context.Context, now time.Time, expiries ...ingest.Expiry) error {
+	postponed := false
 	_, _, err := n.update(ctx, func(s ingest.State) (ingest.Delivery, error) {
 		d := ingest.Delivery{Undecoded: map[int]ingest.Undecoded{}}
 		for _, expire := range expiries {
@@ -97,7 +101,11 @@ func (n *Node) ExpireStateOnce(ctx context.Context, now time.Time, expiries ...i
 				d.Events = append(d.Events, nil)
 			}
 		}
+		postponed = arrival.In(s).Postponed
 		return d, nil
 	}, allReports)
+	if err == nil && postponed { // one write has the events of one sender
+		return n.ExpireStateOnce(ctx, now, expiries...)
+	}
 	return err
 }

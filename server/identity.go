@@ -61,5 +61,5 @@ func (s *Region) addTrace(ctx context.Context, body []byte, now time.Time) (bool
 	if maySendTraces(ctx) != nil {
 		return false, nil
 	}
-	return s.Traces.AddMessage(body, now)
+	return s.Traces.AddMessageContext(ctx, body, now)
 }

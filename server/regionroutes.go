@@ -120,6 +120,8 @@ func (s *Region) routeGateways() (err error) {
 		return s.Traces.Report(ctx)
 	})
 	undo.RetractShared.Handle(calls, s.Node.RetractShared)
+	undo.RetractWrites.Handle(calls, s.Node.RetractWrites)
+	undo.Finish.Handle(calls, s.finishRetractions)
 	undo.Method.Handle(calls, s.undoForGateway)
 	shared.Restricted.Handle(calls, func(context.Context, bool) (bool, error) { return s.router.restriction.applies(), nil })
 	s.indexes.words.Serve(calls)

@@ -24,7 +24,7 @@ func (s *Region) undo(ctx context.Context, q undo.Request) (result undo.Result, 
 			ctx = undo.WithSender(s.serving, undo.Sender{Client: q.Who})
 		}
 		if q.Retraction != nil {
-			result, err = s.Node.Retract(ctx, *q.Retraction, sources, q.Apply)
+			result, err = s.retract(ctx, q, sources)
 		} else {
 			result, err = s.Node.RetireJobs(ctx, q.Retirement, q.Apply)
 		}

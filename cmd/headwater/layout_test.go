@@ -41,14 +41,14 @@ var layout = map[string][]string{
 
 	// Ways in. SQL knows no graph.
 	"ingest":             {"internal/accept", "graph", "internal/mention"},
-	"ingest/application": {"internal/tracelink", "graph", "graph/view", "ingest", "ingest/derive", "ingest/naming", "ingest/redact", "ingest/sql"},
+	"ingest/application": {"internal/arrival", "internal/tracelink", "graph", "graph/view", "ingest", "ingest/derive", "ingest/naming", "ingest/redact", "ingest/sql"},
 	"ingest/openlineage": {"internal/mention", "internal/skipped", "graph", "ingest", "ingest/naming", "internal/budget"},
 	"ingest/jobname":     {"ingest/openlineage", "graph", "graph/plan", "graph/view", "ingest", "ingest/sql/syntax"},
 	"ingest/naming":      {"internal/dated", "graph", "ingest/redact"},
 	"ingest/redact":      {"graph"},
 	"ingest/dbt":         {"internal/dbttarget", "internal/sqlshape", "graph", "ingest/internal/jinja", "ingest/internal/models", "ingest/sql/syntax", "ingest/openlineage", "ingest/dashboard", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/task/parser/config", "internal/usertext", "internal/budget"},
 	"ingest/source":      {"ingest/internal/packed", "internal/accept", "internal/undo", "ingest/internal/otlp", "access", "broker", "graph", "ingest", "ingest/querylog", "ingest/redact", "internal/usertext", "internal/retry", "internal/budget", "ingest/internal/footprint"},
-	"ingest/trace":       {"ingest/internal/pgsession", "ingest/internal/scanned", "internal/mention", "internal/fieldpath", "internal/remote", "internal/tracelink", "internal/call", "ingest/internal/otlp", "broker", "graph", "graph/view", "ingest", "ingest/application", "ingest/derive", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "internal/retry", "internal/budget"},
+	"ingest/trace":       {"internal/arrival", "internal/undo", "ingest/internal/pgsession", "ingest/internal/scanned", "internal/mention", "internal/fieldpath", "internal/remote", "internal/tracelink", "internal/call", "ingest/internal/otlp", "broker", "graph", "graph/view", "ingest", "ingest/application", "ingest/derive", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "internal/retry", "internal/budget"},
 	"ingest/sql/syntax":  {"internal/budget"},
 	"ingest/sql":         {"ingest/internal/namescope", "ingest/internal/pgsession", "ingest/internal/jump", "internal/fieldpath", "ingest/internal/connector", "ingest/naming", "ingest/sql/syntax", "internal/usertext", "internal/budget", "internal/columntype"},
 	"ingest/derive":      {"ingest/internal/scanned", "internal/fieldpath", "internal/dated", "graph", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "internal/mention", "internal/runuse"},
@@ -93,15 +93,15 @@ var layout = map[string][]string{
 	"ingest/dashboard/tool": {"internal/sqlshape", "graph", "ingest", "ingest/internal/bi", "ingest/internal/bi/lookml", "ingest/internal/bi/powerbi", "ingest/internal/bi/tableau", "ingest/dashboard", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql/syntax", "ingest/task/parser", "ingest/task/parser/config"},
 
 	// Apache Atlas.
-	"ingest/atlas":        {"ingest/sql", "internal/mention", "graph", "ingest", "ingest/naming", "ingest/redact", "internal/budget"},
+	"ingest/atlas":        {"internal/arrival", "internal/undo", "ingest/sql", "internal/mention", "graph", "ingest", "ingest/naming", "ingest/redact", "internal/budget"},
 	"ingest/atlas/export": {"graph/pebble/disk", "ingest/atlas", "internal/budget"},
 	"gateway/atlasapi":    {"gateway/catalog", "graph", "graph/plan", "graph/view", "graph/walk", "ingest/atlas", "ingest/naming"},
 
 	// Query logs, and what is kept beside the graph.
 	"ingest/querylog":  {"ingest", "ingest/sql/syntax", "internal/usertext", "internal/budget"},
-	"ingest/audit":     {"ingest/internal/namescope", "ingest/internal/pgsession", "ingest/internal/scanned", "graph/plan", "internal/dated", "graph", "graph/view", "ingest", "ingest/derive", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/temporary", "ingest/usage"},
+	"ingest/audit":     {"internal/arrival", "internal/undo", "ingest/internal/namescope", "ingest/internal/pgsession", "ingest/internal/scanned", "graph/plan", "internal/dated", "graph", "graph/view", "ingest", "ingest/derive", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/temporary", "ingest/usage"},
 	"ingest/usage":     {"graph", "graph/codec", "graph/view", "ingest"},
-	"ingest/temporary": {"internal/fieldpath", "graph", "graph/codec", "graph/plan", "graph/view", "ingest", "ingest/derive", "ingest/naming", "ingest/task"},
+	"ingest/temporary": {"internal/undo", "internal/fieldpath", "graph", "graph/codec", "graph/plan", "graph/view", "ingest", "ingest/derive", "ingest/naming", "ingest/task"},
 
 	// What a change of SQL affects.
 	"impact":            {"ingest/sql", "ingest/sql/syntax", "internal/columntype"},
@@ -153,6 +153,7 @@ var layout = map[string][]string{
 	"internal/touched":              {"graph", "graph/plan", "internal/call"},
 	"internal/shared":               {"graph/plan", "graph", "internal/call", "internal/doubt"},
 	// Previews and retractions.
+	"internal/arrival":        {"ingest", "internal/undo"},
 	"internal/undo":           {"graph", "internal/call"},
 	"region/internal/journal": {"graph", "graph/codec", "ingest", "internal/undo"},
 
@@ -183,7 +184,7 @@ var layout = map[string][]string{
 	"internal/environment": {"graph"},
 
 	// A region.
-	"region":                    {"internal/touched", "internal/accept", "internal/columntype", "internal/undo", "region/internal/journal", "internal/jobstate", "internal/calendar", "ingest/runs", "region/lifetime", "region/internal/variants", "region/internal/reconcile", "graph", "graph/plan", "graph/view", "ingest", "ingest/declared", "ingest/naming", "ingest/redact", "region/bus", "region/log", "internal/retry", "internal/scrub", "internal/doubt", "internal/mention", "internal/call", "internal/shared", "internal/environment", "internal/wildcard", "internal/dated", "internal/remote"},
+	"region":                    {"internal/arrival", "internal/touched", "internal/accept", "internal/columntype", "internal/undo", "region/internal/journal", "internal/jobstate", "internal/calendar", "ingest/runs", "region/lifetime", "region/internal/variants", "region/internal/reconcile", "graph", "graph/plan", "graph/view", "ingest", "ingest/declared", "ingest/naming", "ingest/redact", "region/bus", "region/log", "internal/retry", "internal/scrub", "internal/doubt", "internal/mention", "internal/call", "internal/shared", "internal/environment", "internal/wildcard", "internal/dated", "internal/remote"},
 	"region/internal/reconcile": {"internal/shared", "internal/skipped", "graph", "graph/plan", "graph/view", "ingest/declared", "internal/doubt", "internal/retry", "internal/calendar", "region/internal/activity", "region/internal/variants", "internal/jobs", "region/lifetime", "region/log", "internal/dated", "region/internal/jobs"},
 	"region/lifetime":           {"graph", "graph/plan", "graph/view"},
 	"internal/jobs":             {"internal/mention", "ingest/application", "internal/skipped", "graph", "graph/plan", "ingest/derive", "ingest/querylog", "internal/calendar", "internal/sqlshape"},

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"headwater/graph"
+	"headwater/internal/arrival"
 	"headwater/internal/tracelink"
 )
 
@@ -97,6 +98,8 @@ type Usage struct {
 	Days []Day `json:"days,omitempty"`
 	// NamesVersion is the version of the rules for names at LastSeen.
 	NamesVersion int `json:"namesVersion,omitempty"`
+	// Senders says whose traces have shown it, so that they can be retracted.
+	Senders []arrival.Span `json:"senders,omitempty"`
 }
 
 // A Day is the usage of one day in UTC.

@@ -10,6 +10,7 @@ import (
 	"headwater/ingest"
 	"headwater/ingest/naming"
 	"headwater/ingest/redact"
+	"headwater/internal/arrival"
 )
 
 const (
@@ -175,12 +176,19 @@ func (a *applier) describe(c *change) {
 func (a *applier) rename(c *change, d *description) bool {
 	from := tableKey(c.from)
 	old, _ := a.description(c.from)
-	if d.From == from && old.Time == 0 {
-		return false // HiveServer2 and the metastore both report it
+	report := func(t int64) {
+		a.retract(c.from, Origin, t)
+		a.emit(c.from, renameOrigin, t, graph.Dataset{Name: c.name, Lifecycle: graph.LifecycleRename, RenamedFrom: c.from})
+	}
+	if d.From == from && old.Time == 0 { // HiveServer2 and the metastore both report it
+		if kind, mark := arrival.In(a.state).Note(d.RenamedBy, Origin, ""); kind != arrival.Repeated && d.Renamed != 0 {
+			d.RenamedBy = mark
+			report(d.Renamed)
+		}
+		return false
 	}
 	t, follows := a.order(c, old)
-	a.retract(c.from, Origin, t)
-	a.emit(c.from, renameOrigin, t, graph.Dataset{Name: c.name, Lifecycle: graph.LifecycleRename, RenamedFrom: c.from})
+	report(t)
 	if !follows {
 		return false
 	}
@@ -194,6 +202,8 @@ func (a *applier) rename(c *change, d *description) bool {
 		return false
 	}
 	old.From, old.Time, old.Input = from, max(d.Time, t-1), d.Input
+	old.Renamed = t
+	_, old.RenamedBy = arrival.In(a.state).Note(nil, Origin, "")
 	*d = *old
 	return true
 }

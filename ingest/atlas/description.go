@@ -33,6 +33,9 @@ type description struct {
 	Input bool
 	// From is the key of the name that the data store had before.
 	From string
+	// Renamed is the time of that rename, and RenamedBy its mark in package arrival.
+	Renamed   int64
+	RenamedBy []byte
 
 	Facts    graph.Facts
 	Location graph.Name

@@ -12,6 +12,7 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"headwater/ingest"
+	"headwater/internal/arrival"
 )
 
 // The keys of split messages, each followed by the hash of the message's ID.
@@ -79,10 +80,13 @@ func (d decoder) part(p part, envelopes int) ingest.Decoded {
 // join stores a part, and decodes its message if that is complete.
 func (d decoder) join(s ingest.State, p part, envelopes int) ingest.Decoded {
 	hash, message := digest(p.id), splitMessage{ID: p.id, Gzip: p.gzip, Sizes: make([]int, p.count)}
-	for _, day := range []time.Time{d.received, d.received.AddDate(0, 0, -1)} {
-		if s.Get(ingest.DayKey(joinedPrefix, day)+hash) != nil {
-			return ingest.Decoded{}
-		}
+	joined := s.Get(ingest.DayKey(joinedPrefix, d.received) + hash)
+	if joined == nil {
+		joined = s.Get(ingest.DayKey(joinedPrefix, d.received.AddDate(0, 0, -1)) + hash)
+	}
+	kind, joined := arrival.In(s).Note(joined, Origin, "")
+	if kind == arrival.Repeated {
+		return ingest.Decoded{}
 	}
 	known := load(s, splitPrefix+hash, &message)
 	if len(message.Sizes) != p.count || message.Gzip != p.gzip {
@@ -118,7 +122,7 @@ func (d decoder) join(s ingest.State, p part, envelopes int) ingest.Decoded {
 		return ingest.Reject("$.message", fmt.Sprintf("the %d parts of the message %q are not valid: %s", p.count, p.id, message.Fault))
 	}
 	forgetParts(s, hash, p.count)
-	s.Set(ingest.DayKey(joinedPrefix, d.received)+hash, []byte{1})
+	s.Set(ingest.DayKey(joinedPrefix, d.received)+hash, joined)
 	return decoded
 }
 

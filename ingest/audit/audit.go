@@ -4,7 +4,7 @@
 //
 //  1. Its values are folded, so that all executions of a statement have one text, and nothing that is stored has a value.
 //  2. The text is analyzed, unless that is cached (statement.go). This needs the graph, but not the state.
-//  3. Within a transaction, a query that has been seen is dropped. Of the others, those that use temporary tables are analyzed
+//  3. Within a transaction, a repeated query is dropped (repeats.go). Of the others, those that use temporary tables are analyzed
 //     again, behind the statements of their session that have made these (session.go).
 //  4. Short names are completed by the best evidence (names.go).
 //  5. What is left is reported and counted (execution.go). Evidence that arrives later corrects the report (correct.go).

@@ -10,6 +10,7 @@ import (
 	"headwater/ingest"
 	"headwater/ingest/redact"
 	"headwater/ingest/usage"
+	"headwater/internal/arrival"
 )
 
 // count records what a query has read: what its statements show, what the database adds, and what is behind views.
@@ -18,6 +19,10 @@ func (t *turn) count(e *execution, reads []read, c *catalog) {
 		if table, ok := t.reportedTable(e, name); ok && !slices.ContainsFunc(reads, func(r read) bool { return r.table.ID() == table.ID() }) {
 			reads = append(reads, read{table: table, partial: true})
 		}
+	}
+	if e.Arrival != arrival.New {
+		t.replayReads(e, reads, c)
+		return
 	}
 	counted := !e.Time.Before(usage.FirstDay(t.now, t.options.Retention.Counts))
 	kept := !e.Time.Before(usage.FirstDay(t.now, t.options.Retention.Reads))
@@ -34,9 +39,7 @@ func (t *turn) count(e *execution, reads []read, c *catalog) {
 	for _, r := range t.resolve(reads, c) {
 		r.Time, r.User = e.Time.Truncate(time.Microsecond), e.User
 		if counted && usage.Record(t.state, &r.Read) && r.needsNode && c.err == nil {
-			// A table that is only read gets a node, too. The time is before all else that may be reported about it.
-			t.result.Deltas = append(t.result.Deltas,
-				graph.Delta{Subject: r.Table, Origin: Origin + "/read", Time: 1, Content: graph.Content{Writes: []graph.Dataset{{Name: r.Table}}}})
+			t.result.Deltas = append(t.result.Deltas, readDelta(r.Table))
 		}
 		if kept && len(r.Tags) > 0 {
 			r.Statement = redact.SQL(e.Statement)

@@ -1,9 +1,7 @@
 package audit
 
 import (
-	"bytes"
 	"cmp"
-	"encoding/binary"
 	"encoding/json"
 	"fmt"
 	"hash/crc32"
@@ -20,7 +18,7 @@ import (
 	"headwater/ingest/redact"
 	"headwater/ingest/task"
 	"headwater/ingest/temporary"
-	"headwater/ingest/usage"
+	"headwater/internal/arrival"
 	"headwater/internal/dated"
 )
 
@@ -30,6 +28,8 @@ type execution struct {
 	Hash uint64
 	// DbtNode is the model that dbt has named in a comment, if any.
 	DbtNode string `json:",omitempty"`
+	// Arrival says whether the query is replayed (repeats.go).
+	Arrival arrival.Kind `json:",omitempty"`
 	// untranslated is the statement of legacy SQL as it is read without knowing its dialect.
 	untranslated string
 }
@@ -70,20 +70,27 @@ func (t *turn) warn(member, reason string) {
 
 // handle ends what was running in the session of a query, and then carries out the query, given its statements.
 func (t *turn) handle(e *execution, statements []*statement) {
-	if len(statements) > 0 && t.seen(e) {
+	e = new(*e) // the transaction may be repeated
+	if len(statements) > 0 {
+		e.Arrival = t.note(e)
+	}
+	if e.Arrival == arrival.Repeated || e.Arrival == arrival.Seconded {
 		t.reread(e, statements)
+	}
+	if e.Arrival == arrival.Repeated {
 		return
 	}
 	if hidesChildJobs(e) {
 		t.warn("statement", "is a script whose statements are jobs of their own; what they write is missing unless the log has these child jobs")
 	}
-	t.updateSession(e, func(s *session) {
+	step := func(s *session) {
 		failed := e
 		if running := s.Running; running != nil && !e.Time.Truncate(time.Millisecond).Before(running.Time.Truncate(time.Millisecond)) {
-			s.Running, s.Since = nil, time.Time{}
+			w := s.waiting
+			s.waiting = waiting{}
 			// The error of a statement that could not even begin is not that of the one before.
 			if e.State != querylog.Failed || e.Statement != "" && redact.SQL(e.Statement) != running.Statement {
-				t.execute(running, t.statements(running.database(), running.Statement), s)
+				t.concludeRunning(w, s)
 			} else {
 				failed = running
 			}
@@ -93,30 +100,24 @@ func (t *turn) handle(e *execution, statements []*statement) {
 			t.fail(failed, e.Error, s)
 		case len(statements) == 0:
 		case e.State == querylog.Started && s.Running == nil:
-			s.Running, s.Since = new(*e), t.now
+			s.waiting = waiting{new(*e), t.now, arrival.In(t.state).Sender}
 			s.Running.Statement = redact.SQL(e.Statement)
 		default:
-			t.execute(e, statements, s)
+			t.conclude(e, statements, s)
 		}
-	})
-}
-
-// seen reports whether a query has been handled before, and records that it has now.
-func (t *turn) seen(e *execution) bool {
-	if e.Time.Before(usage.FirstDay(t.now, max(t.options.Retention.Counts, t.options.Retention.Reads))) {
-		return false // it is not counted, and reporting it again changes nothing
 	}
-	day := ingest.DayKey(seenPrefix, e.Time)
-	millisecond := binary.BigEndian.AppendUint32(nil, uint32(e.Time.UnixMilli()%(24*time.Hour).Milliseconds()))
-	key := day + string(binary.BigEndian.AppendUint64(slices.Clip(millisecond), e.Hash^uint64(crc32.ChecksumIEEE([]byte(e.Namespace)))))
-	// Logs are mostly in order. Not looking for a query that is later than all of its day saves a tenth of the time.
-	if latest := day + "latest " + e.Namespace; bytes.Compare(millisecond, t.state.Get(latest)) > 0 {
-		t.state.Set(latest, millisecond)
-	} else if t.state.Get(key) != nil {
-		return true
+	if e.Arrival != arrival.New {
+		t.updateSession(e, t.replayID(), step)
+		return
 	}
-	t.state.Set(key, []byte{1})
-	return false
+	t.updateSession(e, "", step)
+	if len(statements) == 0 { // errors and the ends of sessions are not remembered, so they may belong to a replay
+		t.updateSession(e, t.replayID(), func(s *session) {
+			if s.encode() != nil {
+				step(s)
+			}
+		})
+	}
 }
 
 // execute reports and counts a query that has succeeded.

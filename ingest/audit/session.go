@@ -12,20 +12,27 @@ import (
 	"headwater/ingest"
 	"headwater/ingest/internal/namescope"
 	"headwater/ingest/internal/pgsession"
+	"headwater/internal/arrival"
+	"headwater/internal/undo"
 )
 
 // A session is what later queries of a connection need to know of the earlier ones.
 type session struct {
-	// Running has started, and has not ended yet.
-	Running *execution `json:",omitempty"`
-	// Since is when it has arrived.
-	Since time.Time `json:",omitzero"`
+	waiting
 	settings
 	pgsession.Transaction[settings]
 	// Prepared has the statements of PREPARE, by their names in lower case.
 	Prepared map[string]string `json:",omitempty"`
 	// overruled are the statements of Context that the record of the current query contradicts.
 	overruled []string
+}
+
+// waiting is the part of a session about the query that has started, and has not ended yet.
+type waiting struct {
+	Running *execution `json:",omitempty"`
+	// Since is when it has arrived.
+	Since  time.Time   `json:",omitzero"`
+	Sender undo.Sender `json:",omitzero"`
 }
 
 // settings are the part of a session that a rollback restores.
@@ -70,13 +77,13 @@ func sessionKey(e *execution, t time.Time) string {
 	return ingest.DayKey(sessionPrefix, t) + e.Namespace + "\x00" + cmp.Or(e.Scope, e.Session, "\x00"+e.User)
 }
 
-// updateSession calls f with the session of a query, and stores what has changed.
-func (t *turn) updateSession(e *execution, f func(*session)) {
+// updateSession calls f with the session of a query, and stores what has changed. replay is empty, or a replayID.
+func (t *turn) updateSession(e *execution, replay string, f func(*session)) {
 	var s session
 	var stored []byte
 	var storedKey string
 	for age := 0; age <= sessionDays && stored == nil; age++ {
-		storedKey = sessionKey(e, t.now.AddDate(0, 0, -age))
+		storedKey = sessionKey(e, t.now.AddDate(0, 0, -age)) + replay
 		stored = t.state.Get(storedKey)
 	}
 	if stored != nil && json.Unmarshal(stored, &s) != nil {
@@ -84,7 +91,7 @@ func (t *turn) updateSession(e *execution, f func(*session)) {
 	}
 	f(&s)
 	next := s.encode()
-	if key := sessionKey(e, t.now); stored != nil && storedKey != key {
+	if key := sessionKey(e, t.now) + replay; stored != nil && storedKey != key {
 		t.state.Set(storedKey, nil)
 		t.state.Set(key, next)
 	} else if string(next) != string(stored) {
@@ -100,15 +107,16 @@ func (t *turn) settle() (events [][]graph.Delta) {
 	due := map[string]session{}
 	t.state.Scan(sessionPrefix, ingest.PrefixEnd(sessionPrefix), func(key string, value []byte) bool {
 		var s session
-		if bytes.HasPrefix(value, []byte(`{"Running"`)) && json.Unmarshal(value, &s) == nil && t.now.Sub(s.Since) > Patience {
+		if bytes.HasPrefix(value, []byte(`{"Running"`)) && json.Unmarshal(value, &s) == nil && t.now.Sub(s.Since) > Patience &&
+			arrival.In(t.state).Adopt(s.Sender) {
 			due[key] = s
 		}
 		return len(due) < maxSettled
 	})
 	for key, s := range due {
-		running := s.Running
-		s.Running, s.Since, t.result = nil, time.Time{}, ingest.Decoded{}
-		t.execute(running, t.statements(running.database(), running.Statement), &s)
+		w := s.waiting
+		s.waiting, t.result = waiting{}, ingest.Decoded{}
+		t.concludeRunning(w, &s)
 		if t.state.Set(key, s.encode()); len(t.result.Deltas) > 0 {
 			events = append(events, t.result.Deltas)
 		}

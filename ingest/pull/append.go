@@ -50,6 +50,19 @@ func (t *Tracker) appendBatch(ctx context.Context, l *eventList, first, end int)
 		tables[i] = l.table(first + i)
 	}
 
+	if l.repeats {
+		var all []int
+		for i, table := range tables {
+			if table != nil {
+				all = append(all, i)
+			}
+		}
+		if err := t.decodeTables(ctx, l.update, tables, all, events); err != nil {
+			return receipt, err
+		}
+		return t.options.Sink.Append(ctx, events)
+	}
+
 	// An event may overwrite a table that was skipped, for example under another spelling of its name. The skipped
 	// tables are therefore compared again until none is appended.
 	for {

@@ -55,6 +55,8 @@ type eventList struct {
 	tables []listedTable
 	// update has the messages of the tables.
 	update *pendingUpdate
+	// repeats is set if the events are appended even if the sink has them.
+	repeats bool
 }
 
 // table returns the table description at an index, or nil.

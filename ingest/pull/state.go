@@ -46,6 +46,9 @@ type state struct {
 	Accepted []accept.Entry `json:",omitempty"`
 	// SearchPaths are those of a catalog. They are replaced as a whole.
 	SearchPaths []ingest.SearchPath `json:",omitempty"`
+	// Client has sent the last listing. MustRepeat is set if that may have been retracted.
+	Client     string `json:",omitempty"`
+	MustRepeat bool   `json:",omitempty"`
 
 	// digests are those of the last full listing. They are not stored, and are replaced as a whole.
 	digests digests

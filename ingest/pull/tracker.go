@@ -161,6 +161,10 @@ func (t *Tracker) apply(ctx context.Context, name string, u pendingUpdate) (resu
 	if err != nil {
 		return result, err
 	}
+
+	// What the store has from another sender is stored again, so that it outlives a retraction of that sender.
+	next.Client, next.MustRepeat = undo.SenderOf(ctx).Client, false
+	l.repeats = len(old.Reports) == 0 || old.MustRepeat || old.Client != "" && old.Client != next.Client
 	result.Accepted, result.Rejected = len(l.events), l.rejected
 	listed, problems := l.listed, slices.Concat(u.Problems, l.warnings, l.rejected)
 	l.removeReplaced()

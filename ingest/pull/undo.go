@@ -77,7 +77,7 @@ func (t lockedTracker) Retracted(reports []undo.Listed, until time.Time, apply b
 		if len(next.Reports) == 0 {
 			next = nil
 		} else {
-			next.Cursor, stale = "", append(stale, name)
+			next.Cursor, next.MustRepeat, stale = "", true, append(stale, name)
 		}
 		if !apply {
 			continue

@@ -175,7 +175,7 @@ func (e *evaluator) begin(spans []span, i int32, now time.Time) {
 		return
 	}
 	e.flows.replaceOperation(o, s)
-	o.stale = o.add(now, s) || o.stale
+	o.count(&o.usage, s, now)
 	if s.detail != nil {
 		o.changed = addMarks(&o.marks, s.detail.marks) || o.changed
 	}
@@ -195,7 +195,9 @@ func (e *evaluator) begin(spans []span, i int32, now time.Time) {
 		o.calledAt(d.access, s.service)
 	}
 	if by := e.operation(spans, e.first[caller]); by != nil && by != o {
-		w := e.flows.use(by, access{store: store}, s, now)
+		call := *s
+		call.from = spans[caller].from // the call is retracted together with its operation
+		w := e.flows.use(by, access{store: store}, &call, now)
 		by.noteAnswer(w, store, now)
 		if e.effects[i] != usesData { // an endpoint that only reads was asked a question
 			by.send(access{store: store})
@@ -221,7 +223,7 @@ func (e *evaluator) fromPage(s *span, endpoint application.Store, now time.Time)
 	}
 	browser := application.Service{Region: s.service.Region, Application: s.service.Application, Name: "browser"}
 	if o := e.flows.operation(browser, application.Operation{Kind: application.KindPage, Name: clean(page.Namespace + page.Name)}); o != nil {
-		o.stale = o.add(now, s) || o.stale
+		o.count(&o.usage, s, now)
 		e.flows.use(o, access{store: endpoint}, s, now)
 	}
 }
@@ -261,7 +263,7 @@ func (e *evaluator) access(spans []span, i int32, now time.Time) {
 		}
 	}
 	if o.operation.Kind == "" {
-		o.stale = o.add(now, s) || o.stale
+		o.count(&o.usage, s, now)
 	}
 	w := e.flows.use(o, *d.access, s, now)
 	e.noteAccess(o, d.access, w, spans, i, now)

@@ -7,6 +7,7 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest/application"
+	"headwater/internal/undo"
 )
 
 // The limits of what is kept. Operations beyond them are added up as otherOperations; everything else beyond them is counted and dropped.
@@ -61,6 +62,8 @@ type operationFlows struct {
 	coarse, needsSchemas bool
 	// changed is set if the store lacks a flow, stale if it only lacks numbers.
 	changed, stale bool
+	// news has the senders that have shown a flow for their first time since the last update.
+	news []undo.Sender
 }
 
 // accessFlows is an access as one operation uses it.
@@ -118,7 +121,7 @@ func (f *flows) use(o *operationFlows, a access, s *span, now time.Time) *access
 		o.changed = true
 		f.accesses++
 	}
-	o.stale = w.add(now, s) || o.stale
+	o.count(&w.usage, s, now)
 	return w
 }
 

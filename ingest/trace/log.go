@@ -2,6 +2,7 @@ package trace
 
 import (
 	"bytes"
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -66,6 +67,10 @@ type LogError struct {
 
 // AddLog accepts the lines of a trace log.
 func (r *Receiver) AddLog(body []byte, now time.Time) LogResponse {
+	return r.addLog(body, newBatch(context.Background(), now), now)
+}
+
+func (r *Receiver) addLog(body []byte, from *batch, now time.Time) LogResponse {
 	var a LogResponse
 	number := 0
 	for line := range bytes.Lines(body) {
@@ -73,7 +78,7 @@ func (r *Receiver) AddLog(body []byte, now time.Time) LogResponse {
 		if line = bytes.TrimSpace(line); len(line) == 0 {
 			continue
 		}
-		if err := r.addLogLine(line, now); err != nil {
+		if err := r.addLogLine(line, from, now); err != nil {
 			if a.Rejected++; len(a.Errors) < 100 {
 				a.Errors = append(a.Errors, LogError{number, err.Error()})
 			}
@@ -84,12 +89,13 @@ func (r *Receiver) AddLog(body []byte, now time.Time) LogResponse {
 	return a
 }
 
-func (r *Receiver) addLogLine(line []byte, now time.Time) error {
+func (r *Receiver) addLogLine(line []byte, from *batch, now time.Time) error {
 	spans, err := parseLogLine(line)
 	if err != nil {
 		return err
 	}
 	r.Stats.Spans.Add(uint64(len(spans)))
+	from.take(spans)
 	r.evaluate([]*pendingTrace{{spans: spans}}, now, true)
 	r.unreported.Store(true)
 	return nil
@@ -97,6 +103,11 @@ func (r *Receiver) addLogLine(line []byte, now time.Time) error {
 
 // AddMessage accepts an OTLP request in JSON or a line of a trace log. It returns false if the message is neither.
 func (r *Receiver) AddMessage(body []byte, now time.Time) (ok bool, err error) {
+	return r.AddMessageContext(context.Background(), body, now)
+}
+
+// AddMessageContext is AddMessage with the context of the request, whose sender is recorded.
+func (r *Receiver) AddMessageContext(ctx context.Context, body []byte, now time.Time) (ok bool, err error) {
 	var members struct {
 		ResourceSpans       json.RawMessage
 		Service             json.RawMessage
@@ -110,13 +121,13 @@ func (r *Receiver) AddMessage(body []byte, now time.Time) (ok bool, err error) {
 		if err != nil {
 			return true, fmt.Errorf("not an OTLP trace request: %w", err)
 		}
-		r.Add(traces, now)
+		r.add(traces, newBatch(ctx, now), now)
 		return true, nil
 	}
 	if members.Service == nil || members.Request == nil && members.View == nil && members.Task == nil {
 		return false, nil
 	}
-	return true, r.addLogLine(body, now)
+	return true, r.addLogLine(body, newBatch(ctx, now), now)
 }
 
 // parseLogLine translates a line to the spans that a tracer would have sent.

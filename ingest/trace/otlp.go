@@ -41,6 +41,7 @@ func (r *Receiver) ServeHTTP(w http.ResponseWriter, req *http.Request, body []by
 		w.WriteHeader(status)
 		_, _ = w.Write(b) // the client may be gone
 	}
+	from := newBatch(req.Context(), time.Now())
 	var traces ptrace.Traces
 	var err error
 	switch contentType {
@@ -49,7 +50,7 @@ func (r *Receiver) ServeHTTP(w http.ResponseWriter, req *http.Request, body []by
 	case contentJSON:
 		traces, err = unmarshalJSON(body)
 	case contentLines:
-		a := r.AddLog(body, time.Now())
+		a := r.addLog(body, from, time.Now())
 		contentType = contentJSON
 		code := http.StatusOK
 		if a.Accepted == 0 && a.Rejected > 0 {
@@ -68,7 +69,7 @@ func (r *Receiver) ServeHTTP(w http.ResponseWriter, req *http.Request, body []by
 		answer(http.StatusBadRequest, status(contentType, "not an OTLP trace request: "+err.Error()))
 		return
 	}
-	answer(http.StatusOK, response(contentType, r.add(traces, time.Now())))
+	answer(http.StatusOK, response(contentType, r.add(traces, from, time.Now())))
 }
 
 // status returns a google.rpc.Status, with which OTLP answers a request that failed.
@@ -105,12 +106,12 @@ func response(contentType string, spans rejectedSpans) []byte {
 
 // GRPC returns the handler of OTLP/gRPC exporters.
 func (r *Receiver) GRPC() http.Handler {
-	return connect.NewUnaryHandler(GRPCPath, func(_ context.Context, req *connect.Request[message]) (*connect.Response[message], error) {
+	return connect.NewUnaryHandler(GRPCPath, func(ctx context.Context, req *connect.Request[message]) (*connect.Response[message], error) {
 		traces, err := unmarshalProto(req.Msg.bytes)
 		if err != nil {
 			return nil, connect.NewError(connect.CodeInvalidArgument, fmt.Errorf("not an OTLP trace request: %w", err))
 		}
-		return connect.NewResponse(&message{response(contentProtobuf, r.add(traces, time.Now()))}), nil
+		return connect.NewResponse(&message{response(contentProtobuf, r.add(traces, newBatch(ctx, time.Now()), time.Now()))}), nil
 	}, connect.WithCodec(codec{}), connect.WithReadMaxBytes(maxMessage))
 }
 

@@ -44,6 +44,15 @@ const maxUpdates = 500
 
 // report brings the graph up to date. If the sink accepts nothing for now, the next report has everything again.
 func (r *Receiver) report(ctx context.Context, now time.Time) error {
+	if err := r.takeTurn(ctx); err != nil {
+		return err
+	}
+	defer r.endTurn()
+	return r.reportFlows(ctx, now)
+}
+
+// reportFlows is report for a caller that has the turn.
+func (r *Receiver) reportFlows(ctx context.Context, now time.Time) error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	since := now.Add(-r.options.Expiry)
@@ -58,11 +67,7 @@ func (r *Receiver) report(ctx context.Context, now time.Time) error {
 	}
 	var last ingest.Receipt
 	for part := range slices.Chunk(updates, maxUpdates) {
-		events := make([][]graph.Delta, len(part))
-		for i := range part {
-			events[i] = part[i].deltas
-		}
-		if last, err = r.options.Sink.Append(ctx, events); err != nil {
+		if last, err = r.appendUpdates(ctx, part); err != nil {
 			return fmt.Errorf("report the flows of applications: %w", err)
 		}
 		for i := range part {
@@ -121,7 +126,7 @@ func (s *serviceFlows) forget(o *operationFlows) {
 // updated records that the store has an update.
 func (f *flows) updated(u *update) {
 	u.operation.changed, u.operation.stale, u.operation.marked = false, false, u.marked
-	u.operation.coarse = u.coarse
+	u.operation.coarse, u.operation.news = u.coarse, nil
 	if u.ended {
 		u.service.forget(u.operation)
 		delete(u.service.operations, u.operation.operation)

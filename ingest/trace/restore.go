@@ -8,6 +8,7 @@ import (
 
 	"headwater/graph/view"
 	"headwater/ingest/application"
+	"headwater/internal/arrival"
 )
 
 // restore reads the flows from the store.
@@ -68,6 +69,9 @@ func (f *flows) restore(s application.Service, t application.Traffic) {
 
 func restoredUsage(u application.Usage) usage {
 	r := usage{Usage: u}
+	if len(u.Senders) == 0 { // an earlier release has not recorded them
+		r.Senders = []arrival.Span{{First: u.FirstSeen.UnixNano(), Last: u.LastSeen.UnixNano()}}
+	}
 	if n := len(u.Days); n > 0 {
 		r.reported = u.Days[n-1].Calls
 		if day, err := time.Parse(time.DateOnly, u.Days[n-1].Date); err == nil {

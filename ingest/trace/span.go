@@ -19,6 +19,7 @@ import (
 type span struct {
 	id, parent spanID
 	service    *service
+	from       *batch
 	name       string
 	// detail is nil for spans that only connect others.
 	detail   *detail

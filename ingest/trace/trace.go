@@ -75,6 +75,8 @@ type Receiver struct {
 	Stats   Stats
 	// restored is closed once the flows have been read from the store. A report before that would remove them there.
 	restored chan struct{}
+	// turn has a value during a report or a retraction.
+	turn chan struct{}
 
 	mu        sync.Mutex // guards the fields below
 	flows     flows
@@ -106,6 +108,7 @@ func NewReceiver(o Options) *Receiver {
 	}
 	r := &Receiver{options: o, restored: make(chan struct{}), pending: pending{maxSpans: o.MaxSpans, traces: map[traceID]*pendingTrace{}}}
 	r.flows.services = map[application.Service]*serviceFlows{}
+	r.turn = make(chan struct{}, 1)
 	r.flows.expiry = o.Expiry
 	r.evaluator = evaluator{flows: &r.flows, byID: map[spanKey]int32{}, libraries: map[siblingStatement]*detail{}}
 	return r
@@ -113,13 +116,13 @@ func NewReceiver(o Options) *Receiver {
 
 // Add accepts the spans of a message. It returns how many it rejects because they belong to no trace.
 func (r *Receiver) Add(t ptrace.Traces, now time.Time) (rejected int) {
-	return r.add(t, now).withoutID
+	return r.add(t, newBatch(context.Background(), now), now).withoutID
 }
 
 // rejectedSpans counts the spans of a message that belong to no trace, and to one that is too long.
 type rejectedSpans struct{ withoutID, overLimit int }
 
-func (r *Receiver) add(t ptrace.Traces, now time.Time) rejectedSpans {
+func (r *Receiver) add(t ptrace.Traces, from *batch, now time.Time) rejectedSpans {
 	rejected := 0
 	n := t.SpanCount()
 	ids, spans := make([]traceID, 0, n), make([]span, 0, n)
@@ -137,7 +140,9 @@ func (r *Receiver) add(t ptrace.Traces, now time.Time) rejectedSpans {
 			}
 		}
 	}
+	from.take(spans)
 	early, dropped := r.pending.add(ids, spans, now)
+	from.waiting.Add(-int64(dropped))
 	r.Stats.Spans.Add(uint64(n))
 	r.Stats.Dropped.Add(uint64(dropped + rejected))
 	for _, t := range early {
@@ -168,8 +173,14 @@ func (r *Receiver) evaluate(traces []*pendingTrace, now time.Time, final bool) {
 		r.flows.upgrade()
 	}
 	for _, t := range traces {
-		if !r.evaluator.evaluate(t.spans, now, final) && !r.pending.wait(t, now) {
+		if !r.evaluator.evaluate(t.spans, now, final) {
+			if r.pending.wait(t, now) {
+				continue
+			}
 			r.evaluator.evaluate(t.spans, now, true)
+		}
+		for i := range t.spans {
+			t.spans[i].from.waiting.Add(-1)
 		}
 	}
 	r.Stats.Traces.Add(uint64(len(traces)))
@@ -212,7 +223,7 @@ func (r *Receiver) Run(ctx context.Context) error {
 // second.
 func (r *Receiver) Tick(ctx context.Context, now time.Time) error {
 	r.evaluate(r.pending.due(now, false), now, false)
-	if now.Sub(r.reported) < r.options.Interval {
+	if now.Sub(r.reported) < r.options.Interval || len(r.turn) > 0 { // evaluating goes on during a retraction
 		return nil
 	}
 	r.reported = now

@@ -63,6 +63,8 @@ type Folder struct {
 	// Remote is set if the graph is in NebulaGraph.
 	Remote bool
 	Logger *slog.Logger
+	// State, unless nil, returns a value of the log's state without its secrets, or nil if it has none.
+	State func(key string, value []byte) ([]byte, error)
 }
 
 var (
@@ -110,11 +112,15 @@ func (f Folder) Copy(ctx context.Context) (copied bool, err error) {
 	if err != nil {
 		return false, err
 	}
+	inState, err := f.stateHasSecrets()
+	if err != nil {
+		return false, err
+	}
 	letters, err := f.lettersWithSecrets()
 	switch {
 	case err != nil:
 		return false, err
-	case !inGraph && len(letters) == 0:
+	case !inGraph && !inState && len(letters) == 0:
 		return false, markClean(f.Log)
 	case lost:
 		return false, errNoLog
@@ -209,6 +215,19 @@ func hasSecrets(d graph.Delta) bool {
 	return !bytes.Equal(graph.AppendDelta(nil, &d), graph.AppendDelta(nil, &clean))
 }
 
+func (f Folder) stateHasSecrets() (found bool, err error) {
+	if f.State == nil {
+		return false, nil
+	}
+	state := f.Log.BeginReading()
+	state.Scan("", "\xff", func(key string, value []byte) bool {
+		value, err = f.State(key, value)
+		found = value != nil
+		return !found && err == nil
+	})
+	return found, errors.Join(err, state.Err())
+}
+
 // lettersWithSecrets returns the dead letters that have secrets, without these.
 func (f Folder) lettersWithSecrets() (cleaned []log.DeadLetter, err error) {
 	for after := ""; ; {
@@ -239,7 +258,7 @@ func (f Folder) copyLog(dir string, applied uint64, letters []log.DeadLetter) er
 		return err
 	}
 	options := log.Options{Log: f.Logger}
-	if err := errors.Join(log.Import(dir, options, dump.Chunks()), dump.Close()); err != nil {
+	if err := errors.Join(log.Import(dir, options, dump.Rewritten(f.State)), dump.Close()); err != nil {
 		return err
 	}
 	l, err := log.Open(dir, options)

@@ -5,6 +5,7 @@ package undo
 import (
 	"cmp"
 	"context"
+	"maps"
 	"slices"
 	"time"
 
@@ -29,7 +30,12 @@ func SenderOf(ctx context.Context) Sender {
 // WithSender returns a context whose sender has the fields of s that are set.
 func WithSender(ctx context.Context, s Sender) context.Context {
 	outer := SenderOf(ctx)
-	return context.WithValue(ctx, senderKey{}, Sender{cmp.Or(s.Client, outer.Client), cmp.Or(s.Source, outer.Source)})
+	return AsSender(ctx, Sender{cmp.Or(s.Client, outer.Client), cmp.Or(s.Source, outer.Source)})
+}
+
+// AsSender returns a context whose sender is s, whichever it had before.
+func AsSender(ctx context.Context, s Sender) context.Context {
+	return context.WithValue(ctx, senderKey{}, s)
 }
 
 // A Retraction selects reports. All of its fields that are set must match.
@@ -46,6 +52,11 @@ type Retraction struct {
 func (r *Retraction) Matches(s Sender, namespace string) bool {
 	return (r.Source == "" || r.Source == s.Source) && (r.Namespace == "" || r.Namespace == namespace) &&
 		(r.Token == "" || r.Token == s.Client || "token "+r.Token == s.Client)
+}
+
+// Covers reports whether a time of arrival is in the span. Until must be set.
+func (r *Retraction) Covers(arrived int64) bool {
+	return r.From.UnixNano() <= arrived && arrived < r.Until.UnixNano()
 }
 
 // A Retirement selects among the dormant and one-off jobs. All of its fields that are set must match.
@@ -73,6 +84,8 @@ type Request struct {
 	// Region, unless empty, is the only one that is asked. Limit is how many changes or jobs are listed.
 	Region string
 	Limit  int
+	// Scopes are those of the preview, by region.
+	Scopes map[string]Scope
 }
 
 // Method carries out a request in a region.
@@ -167,6 +180,11 @@ type Result struct {
 	Jobs              []Job
 	// Times has the event times of the retracted reports. Those of one region are sorted.
 	Times []int64
+	// Writes has them for each contribution that writes tables. Merge leaves them out.
+	Writes []Writes
+	Scopes map[string]Scope
+	// Unfinished has what regions may still have learned from retracted reports, by a key for each retraction.
+	Unfinished map[string][]Writes
 	// Offset is that of the region's log after the change.
 	Offset uint64
 	// Refusal is why the request is invalid. It is only set between a region and a gateway.
@@ -179,9 +197,18 @@ func (r *Result) Merge(o Result) {
 	r.Count, r.Estimated, r.Spared = r.Count+o.Count, r.Estimated+o.Estimated, r.Spared+o.Spared
 	r.Changes, r.Jobs = append(r.Changes, o.Changes...), append(r.Jobs, o.Jobs...)
 	r.Senders, r.Times = append(r.Senders, o.Senders...), append(r.Times, o.Times...)
+	r.Scopes, r.Unfinished = merged(r.Scopes, o.Scopes), merged(r.Unfinished, o.Unfinished)
 	for _, caveat := range o.Caveats {
 		r.Warn(caveat)
 	}
+}
+
+func merged[V any](into, from map[string]V) map[string]V {
+	if into == nil {
+		return maps.Clone(from)
+	}
+	maps.Copy(into, from)
+	return into
 }
 
 // Truncate sorts the changes and the jobs, and keeps the first of each.

@@ -1,6 +1,7 @@
 package log
 
 import (
+	"bytes"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -50,11 +51,20 @@ func (d *Dump) Last() uint64 { return d.last }
 func (d *Dump) Close() error { return d.snapshot.Close() }
 
 // Chunks yields the dump in chunks of a few megabytes, in the format of Pebble's batches.
-func (d *Dump) Chunks() iter.Seq2[[]byte, error] {
+func (d *Dump) Chunks() iter.Seq2[[]byte, error] { return d.Rewritten(nil) }
+
+// Rewritten is Chunks with the values of the state that rewrite returns. Where that is nil or returns nil, they stay.
+func (d *Dump) Rewritten(rewrite func(key string, value []byte) ([]byte, error)) iter.Seq2[[]byte, error] {
 	return func(yield func([]byte, error) bool) {
 		encode := func(edits []graph.KeyEdit, err error) bool {
 			var b pebble.Batch
 			for _, e := range edits {
+				if key, inState := bytes.CutPrefix(e.Key, []byte(statePrefix)); inState && rewrite != nil && err == nil {
+					var value []byte
+					if value, err = rewrite(string(key), e.Value); value != nil {
+						e.Value = value
+					}
+				}
 				_ = b.Set(e.Key, e.Value, nil) // a batch without an index returns no errors
 			}
 			return yield(b.Repr(), err)

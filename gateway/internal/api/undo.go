@@ -63,6 +63,9 @@ func (m *mutation) undo(ctx context.Context, q undo.Request, why string, selecto
 		if _, err := m.options.Catalog.Change(recording, c); err != nil {
 			return result, nil, catalogError(err, "")
 		}
+	}
+	if err == nil && q.Apply && result.Count+len(result.Unfinished) > 0 {
+		q.Scopes = result.Scopes
 		result, gaps, err = m.options.Undo(context.WithoutCancel(ctx), q)
 	}
 	listed := make([]*view.Gap, len(gaps))

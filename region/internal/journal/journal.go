@@ -52,13 +52,26 @@ type Report struct {
 
 	// hashes has that of the content, and then those of the facets of each observation. 0 is for none.
 	hashes []int64
+	// page is only set while the report is being selected.
+	page *page
 }
+
+// An ID identifies a report.
+type ID struct {
+	arrived int64
+	index   int
+}
+
+// ID returns the ID of the report.
+func (r *Report) ID() ID { return ID{r.Arrived, r.Index} }
 
 // A page has the reports of one write.
 type page struct {
 	sender  undo.Sender
 	blobs   []blob
 	reports []Report
+	// byHash indexes the blobs. It is nil until it is needed.
+	byHash map[int64][]byte
 }
 
 type blob struct {
@@ -96,7 +109,12 @@ type Journal struct {
 	began int64
 	keeps func(origin string) bool
 
+	// writing is held for reading from Record until the end of the write.
+	writing sync.RWMutex
+
 	mu sync.Mutex // guards the fields below
+	// sealed is the time before which nothing arrives any more.
+	sealed int64
 	// last is the newest time of arrival. No two writes have the same.
 	last int64
 	// latestEvent is the newest time that a report has had.
@@ -124,6 +142,21 @@ func (j *Journal) Since(s ingest.StateReader) int64 {
 	return j.began
 }
 
+// BeginWrite must precede Record, and EndWrite must follow once its transaction has been committed or has failed.
+func (j *Journal) BeginWrite() { j.writing.RLock() }
+
+// EndWrite ends what BeginWrite has begun.
+func (j *Journal) EndWrite() { j.writing.RUnlock() }
+
+// Seal waits for the writes in flight. Afterwards, no report is added with an arrival before a time.
+func (j *Journal) Seal(t int64) {
+	j.writing.Lock()
+	defer j.writing.Unlock()
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	j.sealed = max(j.sealed, t)
+}
+
 // Record seals events, and adds their reports to a transaction. Call durable if that has been committed.
 func (j *Journal) Record(s ingest.State, from undo.Sender, now int64, events [][]graph.Delta) (durable func()) {
 	p := j.newPage(from, events)
@@ -132,7 +165,7 @@ func (j *Journal) Record(s ingest.State, from undo.Sender, now int64, events [][
 	}
 
 	j.mu.Lock()
-	now = max(now, j.last+1)
+	now = max(now, j.last+1, j.sealed)
 	// Most blobs of earlier weeks never return, even if a replay sends all weeks on one day.
 	latestEvent := max(j.latestEvent, p.reports[0].Time)
 	if now/week != j.last/week || latestEvent/week != j.latestEvent/week || len(j.stored) > maxStored {

@@ -23,11 +23,12 @@ func Read(ctx context.Context, s ingest.StateReader, from, until int64, want fun
 	err := scan(ctx, s, from, until, func(arrived int64, p *page, retracted []byte) {
 		for i := range p.reports {
 			r := &p.reports[i]
-			r.Arrived, r.Index, r.Sender = arrived, i, p.sender
+			r.Arrived, r.Index, r.Sender, r.page = arrived, i, p.sender, p
 			r.Sender.Source = cmp.Or(r.Sender.Source, graph.System(r.Origin))
 			if i < len(retracted) && retracted[i] != 0 || !want(r) {
 				continue
 			}
+			r.page = nil
 			reports = append(reports, new(*r))
 			for _, hash := range r.hashes {
 				blobs[hash] = nil
@@ -64,6 +65,19 @@ func Read(ctx context.Context, s ingest.StateReader, from, until int64, want fun
 		}
 	}
 	return reports, nil
+}
+
+// Facets returns the hash of the facets of observation i, or 0 if it has none. Their text is nil if an earlier write
+// had it too. Only the function that selects for Read may call it.
+func (r *Report) Facets(i int) (hash int64, text []byte) {
+	p := r.page
+	if p.byHash == nil {
+		p.byHash = make(map[int64][]byte, len(p.blobs))
+		for _, b := range p.blobs {
+			p.byHash[b.hash] = b.bytes
+		}
+	}
+	return r.hashes[1+i], p.byHash[r.hashes[1+i]]
 }
 
 // scan calls f with the pages that arrived in [from, until).
