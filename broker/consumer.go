@@ -15,7 +15,7 @@ import (
 	"headwater/internal/retry"
 )
 
-// A Consumer reads a topic as a member of a consumer group. Instance, FromEnd, Resume and Options are optional.
+// A Consumer reads a topic as a member of a consumer group. Instance, FromEnd, Resume, Begin and Options are optional.
 //
 //  1. It waits while the brokers or the topic are missing, and logs that.
 //  2. It reads a topic that was deleted and created again from its start.
@@ -28,11 +28,14 @@ type Consumer struct {
 	Instance string
 	// FromEnd makes a consumer without a valid position start at the end of a partition instead of its start.
 	FromEnd bool
-	// Resume returns the position in a partition that was assigned, or NoOffset. By default it is the group's.
+	// Resume returns the position in a partition that was assigned, NoOffset or FirstOffset. By default it is the group's.
 	Resume func(Partition) int64
+	// Begin is called with the offsets at which partitions are about to be read, unless they follow the last message that
+	// was handled. It returns false if ctx ended.
+	Begin func(ctx context.Context, next map[int32]int64) bool
 	// Handle processes messages, whose offsets are committed afterwards. It returns false if ctx ended before that.
 	Handle func(ctx context.Context, messages []*kgo.Record) bool
-	// Skipped is called with the number of messages that Kafka has deleted before they were read.
+	// Skipped is called with the number of messages that Kafka has deleted or compacted before they were read.
 	Skipped func(messages uint64)
 	Options []kgo.Opt
 	Log     *slog.Logger
@@ -56,6 +59,7 @@ type consumption struct {
 	admin *kadm.Client
 	// unavailable is set if the last lookup failed, and failing if the last poll did.
 	unavailable, failing bool
+	compaction           compaction
 }
 
 var errRecreated = errors.New("the topic was deleted and created again")
@@ -83,7 +87,7 @@ func (c *Consumer) Run(ctx context.Context) error {
 			at, created = nil, true
 		}
 		if at == nil {
-			at = &progress{topic: id, created: created, next: map[int32]int64{}}
+			at = &progress{topic: id, created: created, next: map[int32]int64{}, begun: map[int32]bool{}}
 		}
 		if err := r.session(ctx, at); err != nil {
 			return err
@@ -155,15 +159,16 @@ func (r *consumption) session(ctx context.Context, at *progress) error {
 		}
 	})
 	for {
-		fetches := client.PollRecords(polling, maxPollMessages)
+		fetches := poll(polling, client)
 		messages := fetches.Records()
 		if ctx.Err() != nil || len(messages) > 0 && !r.Handle(ctx, messages) {
 			break
 		}
-		at.handled(messages)
+		r.reportGaps(polling, messages, at.handled(messages))
 		client.MarkCommitRecords(messages...)
+		r.commitStarts(leaving, client, at)
 		client.AllowRebalance()
-		if polling.Err() != nil || !r.canContinue(fetches) {
+		if polling.Err() != nil || len(fetches) > 0 && !r.canContinue(fetches) {
 			break
 		}
 	}
@@ -172,6 +177,8 @@ func (r *consumption) session(ctx context.Context, at *progress) error {
 	client.AllowRebalance()
 	if recreated {
 		client.PurgeTopicsFromConsuming(r.Topic) // its offsets must not be committed for the new topic
+	} else {
+		r.commitStarts(leaving, client, at)
 	}
 	_ = client.CommitMarkedOffsets(leaving) // without it, some messages may be read again
 	client.Close()
@@ -180,6 +187,17 @@ func (r *consumption) session(ctx context.Context, at *progress) error {
 		_, _ = r.admin.LeaveGroup(leaving, kadm.LeaveGroup(r.Group).Reason("the consumer has stopped").InstanceIDs(r.Instance))
 	}
 	return nil
+}
+
+// poll returns the next messages or errors, or nothing if the topic is quiet.
+func poll(ctx context.Context, client *kgo.Client) kgo.Fetches {
+	ctx, cancel := context.WithTimeout(ctx, lookupEvery)
+	defer cancel()
+	fetches := client.PollRecords(ctx, maxPollMessages)
+	if ctx.Err() != nil && errors.Is(fetches.Err0(), ctx.Err()) && fetches.NumRecords() == 0 {
+		return nil
+	}
+	return fetches
 }
 
 // canContinue logs the errors of a poll, and reports whether the client recovers from them by itself.

@@ -11,6 +11,9 @@ import (
 // NoOffset is an offset that is not known.
 const NoOffset = -1
 
+// FirstOffset stands for the oldest message that a partition has.
+const FirstOffset = -2
+
 // A Partition is one that has been assigned to a Consumer.
 type Partition struct {
 	// A topic that was deleted and created again has another TopicID.
@@ -19,6 +22,8 @@ type Partition struct {
 	// Committed is the offset of the group, or NoOffset. Reset is true if a tool has set it, not a consumer.
 	Committed int64
 	Reset     bool
+	// GroupHasOffsets is set if the group has an offset in any partition of the topic.
+	GroupHasOffsets bool
 }
 
 // offsets are by topic and partition.
@@ -30,15 +35,41 @@ type progress struct {
 	// created is set if the topic is newer than the consumer.
 	created bool
 
-	mu   sync.Mutex // guards next
+	mu   sync.Mutex // guards the fields below
 	next map[int32]int64
+	// begun has the partitions that have not been committed since they were assigned.
+	begun map[int32]bool
 }
 
-func (p *progress) handled(messages []*kgo.Record) {
+// handled moves past some messages, and returns how many offsets before them had no message.
+func (p *progress) handled(messages []*kgo.Record) (missing int64) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, m := range messages {
+		if next, ok := p.next[m.Partition]; ok {
+			missing += max(0, m.Offset-next)
+		}
 		p.next[m.Partition] = m.Offset + 1
+	}
+	return missing
+}
+
+// commitStarts commits the offsets of partitions that have just been assigned. The client would wait for a message, and
+// until then an offset that a tool has reset would apply again at every start, also after a restore.
+func (r *consumption) commitStarts(ctx context.Context, client *kgo.Client, at *progress) {
+	at.mu.Lock()
+	var last []*kgo.Record
+	for number := range at.begun {
+		last = append(last, &kgo.Record{Topic: r.Topic, Partition: number, LeaderEpoch: -1, Offset: at.next[number] - 1})
+	}
+	at.mu.Unlock()
+	if len(last) == 0 || client.CommitRecords(ctx, last...) != nil {
+		return // the next poll tries again
+	}
+	at.mu.Lock()
+	defer at.mu.Unlock()
+	for _, m := range last {
+		delete(at.begun, m.Partition)
 	}
 }
 
@@ -59,7 +90,7 @@ func (r *consumption) startOffsets(ctx context.Context, at *progress, assigned o
 	}
 	at.mu.Lock()
 	defer at.mu.Unlock()
-	adjusted := map[int32]kgo.Offset{}
+	adjusted, moved := map[int32]kgo.Offset{}, map[int32]int64{}
 	fromEnd := r.FromEnd && !at.created
 	for number := range assigned[r.Topic] {
 		next := r.position(at, group, number)
@@ -69,18 +100,32 @@ func (r *consumption) startOffsets(ctx context.Context, at *progress, assigned o
 			next = r.withinRange(number, next, start.Offset, end.Offset, fromEnd)
 		}
 		switch {
-		case next != NoOffset:
-			at.next[number], adjusted[number] = next, kgo.NewOffset().At(next)
-		case fromEnd:
+		case next >= 0:
+			adjusted[number] = kgo.NewOffset().At(next)
+			if read, ok := at.next[number]; !ok || read != next {
+				moved[number] = next
+			}
+		case fromEnd && next == NoOffset:
 			adjusted[number] = kgo.NewOffset().AtEnd()
 		default:
 			adjusted[number] = kgo.NewOffset().AtStart()
 		}
 	}
+	if r.Begin != nil {
+		at.mu.Unlock() // it may wait for long
+		ok := r.Begin(ctx, moved)
+		at.mu.Lock()
+		if !ok {
+			return nil, ctx.Err()
+		}
+	}
+	for number, next := range moved {
+		at.next[number], at.begun[number] = next, true
+	}
 	return offsets{r.Topic: adjusted}, nil
 }
 
-// position returns the offset of the next message to read in a partition, or NoOffset. at.mu is held.
+// position returns the offset of the next message to read in a partition, NoOffset or FirstOffset. at.mu is held.
 func (r *consumption) position(at *progress, group kadm.OffsetResponses, number int32) int64 {
 	p := Partition{ClusterID: at.topic.cluster, TopicID: at.topic.topic, Number: number, Committed: NoOffset}
 	read, hasRead := at.next[number]
@@ -88,6 +133,9 @@ func (r *consumption) position(at *progress, group kadm.OffsetResponses, number 
 	if committed, ok := group.Lookup(r.Topic, number); ok && committed.At >= 0 && !at.created {
 		// Clients commit with metadata, and tools that reset offsets without.
 		p.Committed, p.Reset = committed.At, committed.Metadata == ""
+	}
+	for _, committed := range group[r.Topic] {
+		p.GroupHasOffsets = p.GroupHasOffsets || committed.At >= 0
 	}
 	next := p.Committed
 	if r.Resume != nil {
@@ -109,6 +157,8 @@ func (r *consumption) withinRange(partition int32, next, start, end int64, fromE
 	switch {
 	case next == NoOffset:
 		return initial
+	case next == FirstOffset:
+		return start
 	case next < start:
 		r.log.Error("Kafka has deleted messages before they were read; have them sent again, and increase the topic's retention",
 			"partition", partition, "messages", start-next, "from", next, "continuing", start)

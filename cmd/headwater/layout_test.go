@@ -47,8 +47,8 @@ var layout = map[string][]string{
 	"ingest/naming":      {"internal/dated", "graph", "ingest/redact"},
 	"ingest/redact":      {"graph"},
 	"ingest/dbt":         {"internal/dbttarget", "internal/sqlshape", "graph", "ingest/internal/jinja", "ingest/internal/models", "ingest/sql/syntax", "ingest/openlineage", "ingest/dashboard", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/task/parser/config", "internal/usertext", "internal/budget"},
-	"ingest/source":      {"ingest/internal/packed", "internal/accept", "internal/undo", "ingest/internal/otlp", "access", "broker", "graph", "ingest", "ingest/querylog", "ingest/redact", "internal/usertext", "internal/retry", "internal/budget", "ingest/internal/footprint"},
-	"ingest/trace":       {"internal/arrival", "internal/undo", "ingest/internal/pgsession", "ingest/internal/scanned", "internal/mention", "internal/fieldpath", "internal/remote", "internal/tracelink", "internal/call", "ingest/internal/otlp", "broker", "graph", "graph/view", "ingest", "ingest/application", "ingest/derive", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "internal/retry", "internal/budget"},
+	"ingest/source":      {"ingest/internal/offsets", "ingest/internal/packed", "internal/accept", "internal/undo", "ingest/internal/otlp", "access", "broker", "graph", "ingest", "ingest/querylog", "ingest/redact", "internal/usertext", "internal/retry", "internal/budget", "ingest/internal/footprint"},
+	"ingest/trace":       {"ingest/internal/offsets", "internal/arrival", "internal/undo", "ingest/internal/pgsession", "ingest/internal/scanned", "internal/mention", "internal/fieldpath", "internal/remote", "internal/tracelink", "internal/call", "ingest/internal/otlp", "broker", "graph", "graph/view", "ingest", "ingest/application", "ingest/derive", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "internal/retry", "internal/budget"},
 	"ingest/sql/syntax":  {"internal/budget"},
 	"ingest/sql":         {"ingest/internal/namescope", "ingest/internal/pgsession", "ingest/internal/jump", "internal/fieldpath", "ingest/internal/connector", "ingest/naming", "ingest/sql/syntax", "internal/usertext", "internal/budget", "internal/columntype"},
 	"ingest/derive":      {"ingest/internal/scanned", "internal/fieldpath", "internal/dated", "graph", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "internal/mention", "internal/runuse"},
@@ -217,7 +217,9 @@ var layout = map[string][]string{
 	"member": {},
 	// Connections to Kafka.
 	"broker": {"internal/retry"},
-	"access": {"graph", "internal/usertext"},
+
+	"ingest/internal/offsets": {"broker", "ingest", "internal/retry"},
+	"access":                  {"graph", "internal/usertext"},
 
 	// Gateways over regions.
 	"gateway":              {"internal/columntype", "gateway/internal/crossaliases", "gateway/internal/crossjobs", "internal/undo", "internal/dated", "ingest/naming", "analysis/health", "broker", "gateway/api", "gateway/border", "gateway/catalog", "gateway/federation", "gateway/feed", "graph", "graph/view", "ingest/declared", "ingest/redact", "ingest/usage", "member", "region/bus", "region/bus/embedded", "region/bus/kafka", "region/cdc", "region/rpc", "region/term", "internal/retry", "internal/doubt", "internal/call", "internal/shared", "internal/remote", "internal/tracelink"},

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -16,6 +15,7 @@ import (
 	"headwater/broker"
 	"headwater/ingest"
 	"headwater/ingest/internal/footprint"
+	"headwater/ingest/internal/offsets"
 	"headwater/ingest/redact"
 	"headwater/internal/budget"
 	"headwater/internal/retry"
@@ -40,7 +40,7 @@ type KafkaOptions struct {
 //     together with them, and a Kafka continues from there, whatever happened.
 //  2. A message that can't be decoded becomes a dead letter.
 //  3. The consumer group's offset is committed after the messages before it are durable. It is for tools that watch
-//     consumers. A Kafka only starts from it if the sink has no position, or if somebody has reset it.
+//     consumers. A Kafka only starts from it if somebody has reset it.
 type Kafka struct {
 	options KafkaOptions
 	// Read counts messages. Lag is how many messages of the topic have not been read, or -1 if that is not known.
@@ -51,9 +51,7 @@ type Kafka struct {
 	// warned is the second in which an ignored part was last logged.
 	warned atomic.Int64
 
-	mu sync.Mutex // guards names
-	// names has the names under which the sink stores the positions of partitions.
-	names map[int32]string
+	offsets offsets.Topic
 }
 
 // NewKafka returns a Kafka. Call Run to read.
@@ -61,7 +59,7 @@ func NewKafka(o KafkaOptions) *Kafka {
 	if o.Log == nil {
 		o.Log = slog.Default()
 	}
-	k := &Kafka{options: o, names: map[int32]string{}}
+	k := &Kafka{options: o, offsets: offsets.Topic{Prefix: "kafka", Name: o.Topic, Sink: o.Sink}}
 	k.Lag.Store(-1)
 	return k
 }
@@ -84,7 +82,7 @@ func (k *Kafka) Run(ctx context.Context) error {
 	watching.Go(func() { k.watchLag(ctx, lookup) })
 	consumer := broker.Consumer{
 		Cluster: o.Cluster, Topic: o.Topic, Group: o.Group, Instance: o.Group + "-" + o.Topic, Log: o.Log,
-		Resume: k.resume, Handle: k.append, Skipped: func(n uint64) { k.Skipped.Add(n) },
+		Resume: k.offsets.Resume, Begin: k.offsets.Begin, Handle: k.append, Skipped: func(n uint64) { k.Skipped.Add(n) },
 		// The marker that ends a transaction has an offset, too, which the position must pass.
 		Options: []kgo.Opt{kgo.FetchMaxBytes(maxFetchBytes), kgo.FetchIsolationLevel(kgo.ReadCommitted()), kgo.KeepControlRecords()},
 	}
@@ -104,7 +102,7 @@ func (k *Kafka) append(ctx context.Context, messages []*kgo.Record) bool {
 		var held footprint.Batch
 		end := first
 		for ; end < len(messages) && held.Err(budget.Growth) == nil; end++ {
-			if messages[end].Attrs.IsControl() {
+			if isEmpty(messages[end]) {
 				decoded = append(decoded, ingest.Decoded{})
 				continue
 			}
@@ -123,7 +121,7 @@ func (k *Kafka) append(ctx context.Context, messages []*kgo.Record) bool {
 
 // appendDecoded is append for messages that have been decoded.
 func (k *Kafka) appendDecoded(ctx context.Context, messages []*kgo.Record, decoded []ingest.Decoded) bool {
-	ctx = undo.WithSender(ctx, undo.Sender{Source: "kafka:" + k.options.Topic})
+	ctx = undo.WithSender(ctx, undo.Sender{Source: undo.KafkaSource + k.options.Topic})
 	for waiting := false; ; waiting = true {
 		var err error
 		if sink, ok := k.options.Sink.(ingest.StateSink); ok && needState(decoded) {
@@ -136,7 +134,7 @@ func (k *Kafka) appendDecoded(ctx context.Context, messages []*kgo.Record, decod
 		switch {
 		case err == nil:
 			for _, m := range messages {
-				if !m.Attrs.IsControl() {
+				if !isEmpty(m) {
 					k.Read.Add(1)
 				}
 			}
@@ -156,8 +154,8 @@ func (k *Kafka) appendDecoded(ctx context.Context, messages []*kgo.Record, decod
 func (k *Kafka) delivery(messages []*kgo.Record, decoded []ingest.Decoded) ingest.Delivery {
 	d := ingest.Delivery{Undecoded: map[int]ingest.Undecoded{}, Positions: map[string]int64{}}
 	for i, m := range messages {
-		d.Positions[k.positionName(m.Partition)] = m.Offset + 1
-		if m.Attrs.IsControl() {
+		d.Positions[k.offsets.Key(m.Partition)] = m.Offset + 1
+		if isEmpty(m) {
 			continue
 		}
 		d.Events = append(d.Events, decoded[i].Deltas)
@@ -174,34 +172,8 @@ func (k *Kafka) delivery(messages []*kgo.Record, decoded []ingest.Decoded) inges
 	return d
 }
 
-func (k *Kafka) positionName(partition int32) string {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	return k.names[partition]
-}
-
-// resume returns where to continue in a partition: where the sink is, or where the group is if the sink has never read
-// the topic, or somebody has reset the group's offset.
-func (k *Kafka) resume(p broker.Partition) int64 {
-	anyID := fmt.Sprintf("kafka/%s/%s/", p.ClusterID, k.options.Topic)
-	name := fmt.Sprintf("%s%s/%d", anyID, p.TopicID, p.Number)
-	k.mu.Lock()
-	k.names[p.Number] = name
-	k.mu.Unlock()
-	if p.Reset {
-		return p.Committed
-	}
-	positions := k.options.Sink.Positions()
-	if next, ok := positions[name]; ok {
-		return next
-	}
-	for other := range positions {
-		if strings.HasPrefix(other, anyID) && !strings.HasPrefix(other, anyID+p.TopicID) {
-			return broker.NoOffset // the group's offset may be one of the earlier topic with this name
-		}
-	}
-	return p.Committed
-}
+// isEmpty reports whether a record has no message: it ends a transaction, or is a tombstone.
+func isEmpty(m *kgo.Record) bool { return m.Attrs.IsControl() || m.Value == nil }
 
 // lagInterval is how often the end of the topic is looked up.
 const lagInterval = 2 * time.Second
@@ -238,7 +210,7 @@ func (k *Kafka) lag(ctx context.Context, client *kgo.Client) (lag int64, err err
 	ends.Each(func(end kadm.ListedOffset) {
 		start, _ := starts.Lookup(end.Topic, end.Partition)
 		err = errors.Join(err, end.Err, start.Err)
-		lag += max(0, end.Offset-max(start.Offset, read[k.positionName(end.Partition)]))
+		lag += max(0, end.Offset-max(start.Offset, read[k.offsets.Key(end.Partition)]))
 	})
 	return lag, err
 }

@@ -30,7 +30,7 @@ type queueSink struct {
 func (s *queueSink) AppendDelivery(_ context.Context, d ingest.Delivery) (ingest.Receipt, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.refuse > 0 {
+	if s.refuse > 0 && len(d.Events) > 0 {
 		s.refuse--
 		return ingest.Receipt{}, ingest.ErrOverloaded
 	}
@@ -234,7 +234,7 @@ func TestKafkaPassesTheMarkersOfTransactions(t *testing.T) {
 		}
 	}
 	f.read(2)
-	if got := slices.Collect(maps.Values(f.sink.Positions())); !slices.Equal(got, []int64{6}) || len(f.sink.undecoded) != 2 {
+	if got := slices.Sorted(maps.Values(f.sink.Positions())); !slices.Equal(got, []int64{0, 6}) || len(f.sink.undecoded) != 2 {
 		t.Errorf("at %v with %d messages, want the end of the partition and 2", got, len(f.sink.undecoded))
 	}
 }

@@ -48,10 +48,10 @@ func (r *Receiver) report(ctx context.Context, now time.Time) error {
 		return err
 	}
 	defer r.endTurn()
-	return r.reportFlows(ctx, now)
+	return r.reportAndCheckpoint(ctx, now)
 }
 
-// reportFlows is report for a caller that has the turn.
+// reportFlows appends what the store lacks. The caller has the turn.
 func (r *Receiver) reportFlows(ctx context.Context, now time.Time) error {
 	r.mu.Lock()
 	defer r.mu.Unlock()

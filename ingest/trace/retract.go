@@ -197,7 +197,7 @@ func (r *Receiver) forget(ctx context.Context, q *undo.Retraction, outcome *undo
 		}
 	}
 	r.mu.Unlock()
-	return r.reportFlows(ctx, time.Now())
+	return r.reportAndCheckpoint(ctx, time.Now())
 }
 
 // retract counts the traces with selected spans, and removes these spans if apply is set.

@@ -15,7 +15,7 @@
 //
 // The store has everything that the flows have: as contributions, one for each operation, and as facets with the numbers
 // ([application.Traffic]). After a restart the flows are read from there. What is lost in a crash are the traces of the
-// last seconds; the next ones show the same.
+// last seconds, unless they came from Kafka (checkpoint.go); the next ones show the same.
 package trace
 
 import (
@@ -76,7 +76,8 @@ type Receiver struct {
 	// restored is closed once the flows have been read from the store. A report before that would remove them there.
 	restored chan struct{}
 	// turn has a value during a report or a retraction.
-	turn chan struct{}
+	turn        chan struct{}
+	checkpoints checkpoints
 
 	mu        sync.Mutex // guards the fields below
 	flows     flows

@@ -132,6 +132,7 @@ func (b *Broker) configure(lib string) error {
 		"transaction.state.log.replication.factor": "1",
 		"transaction.state.log.min.isr":            "1",
 		"group.initial.rebalance.delay.ms":         "0",
+		"log.cleaner.backoff.ms":                   "500",
 		"log.cleaner.dedupe.buffer.size":           "10485760",
 		// A broker that was killed is not accepted again before its session has ended.
 		"broker.session.timeout.ms":    "1000",
