@@ -282,15 +282,21 @@ type historyEditor interface {
 	Edit(s ingest.State, edit func(*runs.Recorder)) (committed func())
 }
 
-// tasksPerWrite is how many contributions are changed at once. Events that arrive meanwhile wait for no more.
+// tasksPerWrite is how many contributions one entry of the log changes.
 const tasksPerWrite = 100
 
 // retractRuns takes the reports out of their contributions, and out of the history.
+//
+// Events that arrive meanwhile wait for one round. After each round, the remaining readers of a table whose schema has
+// lost a report are derived again. Rounds of a fixed size would make that quadratic, so they take a fixed share.
 func (x *retraction) retractRuns(ctx context.Context) error {
-	for targets := range slices.Chunk(x.sortedTargets(), tasksPerWrite) {
-		if err := x.retractFrom(ctx, targets); err != nil {
+	const leastTargets, share = 2000, 2
+	for targets := x.sortedTargets(); len(targets) > 0; {
+		n := min(len(targets), max(leastTargets, len(targets)/share))
+		if err := x.retractFrom(ctx, targets[:n]); err != nil {
 			return err
 		}
+		targets = targets[n:]
 	}
 	return nil
 }
@@ -316,7 +322,7 @@ func (x *retraction) retractFrom(ctx context.Context, targets []*target) error {
 		defer history.Edit(own, func(h *runs.Recorder) { t.editHistory(h, definitions) })()
 		state.Include(own)
 	}
-	return x.appendTasks(ctx, state, tasks)
+	return x.appendTasks(ctx, state, slices.Collect(slices.Chunk(tasks, tasksPerWrite))...)
 }
 
 // editHistory removes the lost reports, and records those again that may have shared a key with them.

@@ -97,3 +97,19 @@ func TestSecretsLeaveTheJournal(t *testing.T) {
 		}
 	}
 }
+
+func TestRetractionRestoresOnlyTheEndsOfEqualRuns(t *testing.T) {
+	var runs [][]*journal.Report
+	for hour := range 1000 {
+		r := &journal.Report{Delta: runWithFacets(hour, "{}")}
+		r.Content.SQL = fmt.Sprint("select ", hour/500)
+		runs = append(runs, []*journal.Report{r})
+	}
+	var got []string
+	for _, run := range withoutRepeats(runs) {
+		got = append(got, run[0].Run)
+	}
+	if older := fmt.Sprint(got[:len(got)-2*displacedRuns]); older != "[0 1 498 499 500 501]" {
+		t.Errorf("before the latest runs, it restores %s", older)
+	}
+}

@@ -211,6 +211,7 @@ func (x *retraction) task(t *target) graph.Delta {
 	}
 
 	isLost := func(k graph.RunKey) bool { return lost[k] != nil }
+	var restored [][]*journal.Report
 	for i, k := range order {
 		near := order[max(i-displacedRuns, 0):min(i+displacedRuns, len(order))]
 		switch {
@@ -221,13 +222,32 @@ func (x *retraction) task(t *target) graph.Delta {
 		case reportsStarts && kept[k][0].State != graph.Started && kept[k][0].Arrived < x.since+calendar.DayLength:
 			continue // the journal begins in the middle of this run
 		}
-		for _, r := range kept[k] {
+		if kept[k] != nil {
+			restored = append(restored, kept[k])
+		}
+	}
+	for _, run := range withoutRepeats(restored) {
+		for _, r := range run {
 			report := r.Delta
 			report.Observed = nil
 			d.Retraction.Kept = append(d.Retraction.Kept, report)
 		}
 	}
 	return d
+}
+
+// withoutRepeats returns the reports of some runs, without the older runs in the middle of a series of equal ones. A
+// record would prune these at once, and adding each of them takes time in proportion to all.
+func withoutRepeats(runs [][]*journal.Report) (rest [][]*journal.Report) {
+	const margin = 2 // the runs that begin and end a series
+	isSame := func(a, b *journal.Report) bool { return a.State == b.State && a.Content.Equal(&b.Content) }
+	for i, run := range runs {
+		differs := func(other []*journal.Report) bool { return !slices.EqualFunc(run, other, isSame) }
+		if i < margin || i >= len(runs)-2*displacedRuns || slices.ContainsFunc(runs[i-margin:i+margin+1], differs) {
+			rest = append(rest, run)
+		}
+	}
+	return rest
 }
 
 // emptiedDays returns the starts of the days on which a target has no run but those that it loses.
