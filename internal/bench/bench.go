@@ -20,8 +20,10 @@ type Options struct {
 	Server string
 	// Tasks is the size of the generated platform. Default: 100,000.
 	Tasks int
-	// Sizes are the sizes of the platforms that growth and open compare. Default: 10,000 and 100,000.
+	// Sizes are the sizes of the platforms that locality and open compare. Default: 10,000 and 100,000.
 	Sizes []int
+	// Dimensions are those that growth measures. Default: all.
+	Dimensions []string
 	// Regions is the number of regions that the platform is split into. Default: 3.
 	Regions int
 	// Hub is the number of readers of the hub. Default: 1,000,000.
@@ -95,7 +97,8 @@ var benchmarks = []benchmark{
 	{"search", "searches by name, by words and with typing errors", (*suite).search},
 	{"browse", "the first browse after a start, and the folders below it", (*suite).browse},
 	{"open", "time to open a store, with and without the checkpoint of its flows", (*suite).open},
-	{"growth", "latency of equally large answers as the platform grows", (*suite).growth},
+	{"locality", "latency of equally large answers as the platform grows", (*suite).locality},
+	{"growth", "CPU time for ten times the runs of a job, its variants and more (see -dimensions)", (*suite).growth},
 	{"hub", "lineage of a data store with very many readers", (*suite).hub},
 	{"writers", "query latency during heavy writes, compared with an idle server", (*suite).writers},
 	{"regions", "a platform in several regions, compared with a single one", (*suite).regions},
@@ -124,7 +127,7 @@ var optional = []string{"frontend", "year", "doubts", "sizing", "sources", "hist
 var external = []string{
 	"gateway", "sizing", "browse",
 	"queries", "ingest", "sources",
-	"catalog",
+	"catalog", "growth",
 }
 
 // ErrMissed is returned if a result does not meet its requirement.

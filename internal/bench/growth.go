@@ -11,9 +11,9 @@ import (
 	"headwater/graph/walk"
 )
 
-// growth measures queries for three hops in platforms of several sizes, with answers of equal size: the number of flows
+// locality measures queries for three hops in platforms of several sizes, with answers of equal size: the number of flows
 // and rows read must not grow, and the time only a little.
-func (r *suite) growth(ctx context.Context) error {
+func (r *suite) locality(ctx context.Context) error {
 	type taken struct {
 		tasks        int
 		µs           float64

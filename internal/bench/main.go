@@ -29,7 +29,9 @@ func main() {
 	flag.CommandLine = flag.NewFlagSet("bench", flag.ExitOnError) // without the flags of package rapid
 	flag.IntVar(&o.Tasks, "tasks", 100_000, "number of `tasks` in the generated platform")
 	sizes := flag.String("sizes", "10000,100000",
-		"numbers of `tasks` for growth and open, separated by commas; 1000000 takes 10 GB of disk and some minutes to build")
+		"numbers of `tasks` for locality and open, separated by commas; 1000000 takes 10 GB of disk and some minutes to build")
+	chosen := flag.String("dimensions", "",
+		"what growth measures, as `names` separated by commas; by default all: "+strings.Join(dimensionNames(), ", "))
 	flag.IntVar(&o.Regions, "regions", 3, "number of `regions` that share the tasks in regions, gateway, sizing, cache and replay")
 	flag.IntVar(&o.Hub, "hub", 1_000_000, "number of `flows` of the hub")
 	flag.IntVar(&o.Jobs, "jobs", 300, "number of `jobs` in aging, which also measures a tenth of them")
@@ -62,6 +64,7 @@ func main() {
 		}
 	}
 	flag.Parse()
+	o.Dimensions = strings.Fields(strings.ReplaceAll(*chosen, ",", " "))
 	for s := range strings.SplitSeq(*sizes, ",") {
 		n, err := strconv.Atoi(strings.TrimSpace(s))
 		if err != nil || n < 1 {
