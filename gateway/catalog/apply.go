@@ -85,7 +85,7 @@ func (s *State) ApplyEncoded(b []byte) (*State, Result, error) {
 	next.seq++
 	if d.changed {
 		next.version++
-		entry := AuditEntry{Version: next.version, At: c.At, Who: c.Who, What: c.Change.kind(), Of: d.subject,
+		entry := &AuditEntry{Version: next.version, At: c.At, Who: c.Who, What: c.Change.kind(), Of: d.subject,
 			Before: auditText(d.before), After: auditText(d.after)}
 		next.audit = append(slices.Clip(lastN(next.audit, maxAuditEntries-1)), entry)
 	}

@@ -38,11 +38,11 @@ func (e AuditEntry) isDecision() bool {
 
 // unused reports whether the catalog has never had a decision.
 func (s *State) unused() bool {
-	return s.version == uint64(len(s.audit)) && !slices.ContainsFunc(s.audit, AuditEntry.isDecision)
+	return s.version == uint64(len(s.audit)) && !slices.ContainsFunc(s.audit, (*AuditEntry).isDecision)
 }
 
 // lastChange returns the newest entry of the audit trail. The version must not be 0.
-func (s *State) lastChange() AuditEntry { return s.audit[len(s.audit)-1] }
+func (s *State) lastChange() AuditEntry { return *s.audit[len(s.audit)-1] }
 
 // formerFile returns the name of the file with the catalog of a cluster that has given way.
 func (r *Replica) formerFile(cluster string) string {
@@ -79,7 +79,7 @@ func (r *Replica) formerChanges() (*State, []formerChange, error) {
 	}
 	var changes []formerChange
 	for _, e := range state.audit {
-		changes = append(changes, formerChange{Effect: e})
+		changes = append(changes, formerChange{Effect: *e})
 	}
 	for _, command := range commands {
 		before := state.version

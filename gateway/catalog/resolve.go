@@ -135,6 +135,11 @@ func (s *State) checkAliases() error {
 func (s *State) checkNamingCycles() error {
 	const unvisited, onPath, done = 0, 1, 2
 	state := make([]int, len(s.naming))
+	inNamespace := map[string][]int{}
+	for i := range s.naming {
+		namespace := foldNamespace(s.naming[i].value.Namespace)
+		inNamespace[namespace] = append(inNamespace[namespace], i)
+	}
 	var path []string
 	var visit func(i int) error
 	visit = func(i int) error {
@@ -151,10 +156,8 @@ func (s *State) checkNamingCycles() error {
 			return nil
 		}
 		state[i] = onPath
-		toNS, toPrefix := NamingRule{Namespace: r.ToNamespace, Prefix: r.ToPrefix}.folded()
-		for j, next := range s.naming {
-			ns, prefix := next.value.folded()
-			if ns == toNS && (strings.HasPrefix(prefix, toPrefix) || strings.HasPrefix(toPrefix, prefix)) {
+		for _, j := range inNamespace[foldNamespace(r.ToNamespace)] {
+			if r.mayLeadTo(&s.naming[j].value) {
 				if err := visit(j); err != nil {
 					return err
 				}

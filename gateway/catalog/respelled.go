@@ -17,7 +17,7 @@ func (s *State) Resolver() *Resolver {
 	for a := range s.Aliases() {
 		a.From, a.To = nameOf(naming.Typed(a.From.Graph())), nameOf(naming.Typed(a.To.Graph()))
 		if a.From.key() != a.To.key() {
-			rules.aliases = append(rules.aliases, row[Alias]{a.From.key(), a})
+			rules.aliases = append(rules.aliases, row[*Alias]{a.From.key(), &a})
 		}
 	}
 	sortRows(rules.aliases)

@@ -5,7 +5,7 @@ import "testing"
 func TestRulesInOtherSpellings(t *testing.T) {
 	s := New()
 	s.namespaces = withRow(s.namespaces, "a", NamespaceRule{Namespace: "postgresql://u:pw@db/lib", Region: "us"})
-	s.aliases = withRow(s.aliases, "a", Alias{From: Name{"eu", "s3a://b", "/t"}, To: Name{"us", "mariadb://m", "d.t"}})
+	s.aliases = withRow(s.aliases, "a", &Alias{From: Name{"eu", "s3a://b", "/t"}, To: Name{"us", "mariadb://m", "d.t"}})
 	s.naming = withRow(withRow(s.naming, "a", NamingRule{Namespace: "snowflake://o-a", Prefix: "lib.", ToNamespace: "sqlserver://s", ToPrefix: "L."}),
 		"b", NamingRule{Namespace: "mariadb://m", ToNamespace: "mysql://m:3306", ToPrefix: "d."})
 	for from, want := range map[Name]Name{

@@ -115,8 +115,10 @@ func (c SetNamingRule) apply(d *draft) error {
 	}
 	d.naming = withRow(d.naming, c.key(), c.NamingRule)
 	d.recordSet(c.NamingRule.String(), old, ok, c.NamingRule)
-	if err := d.checkNamingCycles(); err != nil {
-		return err
+	if d.isChained(c.NamingRule) {
+		if err := d.checkNamingCycles(); err != nil {
+			return err
+		}
 	}
 	return d.recheckRules()
 }
@@ -153,11 +155,11 @@ func (c SetAlias) apply(d *draft) error {
 		return refused("%s cannot be an alias of itself", c.From)
 	}
 	old, ok := getRow(d.aliases, c.From.key())
-	if ok && old == c.Alias {
+	if ok && *old == c.Alias {
 		return nil
 	}
 	before := d.resolvedKey(c.From)
-	d.aliases = withRow(d.aliases, c.From.key(), c.Alias)
+	d.aliases = withRow(d.aliases, c.From.key(), &c.Alias)
 	d.recordSet(c.From.String(), old, ok, c.Alias)
 	return d.recheckAlias(c.From, before)
 }
@@ -175,14 +177,14 @@ func (c RemoveAlias) apply(d *draft) error {
 
 // recheckAlias is recheckRules after a change of the alias of from, which
 // resolved to the key before. Only one member can have resolved to that key, so
-// only that one may have to move. All aliases are checked, because others may
-// lead to from.
+// only that one may have to move. The aliases that lead to from are checked
+// too.
 func (d *draft) recheckAlias(from Name, before string) error {
 	if err := d.checkChain(from); err != nil {
 		return err
 	}
-	if err := d.checkAliases(); err != nil {
-		return err
+	if !d.chainsEnd(from) {
+		return d.checkAliases() // it names the first alias whose chain is too long
 	}
 	o, ok := getRow(d.memberships, before)
 	if !ok {

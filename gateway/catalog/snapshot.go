@@ -2,6 +2,7 @@ package catalog
 
 import (
 	"bufio"
+	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
@@ -192,7 +193,7 @@ func (s *State) addRow(l snapshotRow) error {
 	case "namespace":
 		return readRow(l.Value, &s.namespaces, func(r NamespaceRule) string { return foldNamespace(r.Namespace) })
 	case "alias":
-		return readRow(l.Value, &s.aliases, func(a Alias) string { return a.From.key() })
+		return readRow(l.Value, &s.aliases, func(a *Alias) string { return cmp.Or(a, &Alias{}).From.key() })
 	case "naming":
 		return readRow(l.Value, &s.naming, NamingRule.key)
 	case "table":
@@ -233,7 +234,7 @@ func (s *State) addRow(l snapshotRow) error {
 		return readRow(l.Value, &s.ledger.entries, func(e LedgerEntry) string { return e.Key })
 	case "audit":
 		e, err := decodeStrictly[AuditEntry](l.Value)
-		s.audit = append(s.audit, e)
+		s.audit = append(s.audit, &e)
 		return err
 	case "receipt":
 		r, err := decodeStrictly[*receipt](l.Value)

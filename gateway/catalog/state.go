@@ -68,7 +68,7 @@ type State struct {
 	regions     list[Region]
 	gateways    list[Gateway]
 	namespaces  list[NamespaceRule]
-	aliases     list[Alias]
+	aliases     list[*Alias] // each change copies the list, so its rows are kept small
 	naming      list[NamingRule]
 	tables      list[Table]
 	filters     list[Filter]
@@ -98,7 +98,7 @@ type State struct {
 	// of the name that the member resolves to.
 	memberships list[*membership]
 
-	audit []AuditEntry // oldest first
+	audit []*AuditEntry // oldest first
 	// receipts has the results of the last commands by id; receiptOrder has the
 	// ids, oldest first.
 	receipts     list[*receipt]
@@ -153,7 +153,11 @@ func (s *State) Gateways() iter.Seq[Gateway] { return allRows(s.gateways) }
 func (s *State) NamespaceRules() iter.Seq[NamespaceRule] { return allRows(s.namespaces) }
 
 // Aliases returns all aliases, sorted by the name that they replace.
-func (s *State) Aliases() iter.Seq[Alias] { return allRows(s.aliases) }
+func (s *State) Aliases() iter.Seq[Alias] {
+	return func(yield func(Alias) bool) {
+		allRows(s.aliases)(func(a *Alias) bool { return yield(*a) })
+	}
+}
 
 // NamingRules returns all naming rules, sorted by region, namespace and prefix.
 func (s *State) NamingRules() iter.Seq[NamingRule] { return allRows(s.naming) }
@@ -175,7 +179,7 @@ func (s *State) Generations() iter.Seq[Generation] { return allRows(s.generation
 func (s *State) Audit() iter.Seq[AuditEntry] {
 	return func(yield func(AuditEntry) bool) {
 		for _, e := range slices.Backward(s.audit) {
-			if !yield(e) {
+			if !yield(*e) {
 				return
 			}
 		}
