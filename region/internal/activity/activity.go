@@ -88,5 +88,28 @@ func (r *Report) longestPause() (days, reported int) {
 	if len(lengths) > recentDays/4 {
 		longest--
 	}
+	if days, reported := r.seasonalPause(all, lengths[longest]); days > 0 {
+		return days, max(reported, counts[longest])
+	}
 	return lengths[longest], counts[longest]
+}
+
+// seasonalPause returns the longest pause above a length that recurs in the whole calendar, or 0. A job that runs on
+// the first 20 days of each quarter has one. It no longer counts once the job has run through the time it was due.
+func (r *Report) seasonalPause(all []calendar.Day, above int) (days, reported int) {
+	for i := len(all) - 1; i > 0; i-- {
+		length := int(all[i] - all[i-1])
+		for j := i - 1; j > 0 && length > max(above, days); j-- {
+			earlier := int(all[j] - all[j-1])
+			isAlike := 4*min(length, earlier) >= 3*max(length, earlier)
+			if !isAlike {
+				continue
+			}
+			if all[len(all)-1]-all[i] <= all[i]-all[j] {
+				days, reported = length, r.Reporter.Count(all[i-1], all[i])
+			}
+			break
+		}
+	}
+	return days, reported
 }

@@ -17,6 +17,14 @@ func days(from, through, step int) (set calendar.Days) {
 	return set
 }
 
+// seasons returns the first days of each of some periods.
+func seasons(count, length, period int) (set calendar.Days) {
+	for i := range count {
+		set = set.Union(days(i*period, i*period+length-1, 1))
+	}
+	return set
+}
+
 func TestJudge(t *testing.T) {
 	const year = 366 * 24 * time.Hour
 	nightly, once := days(0, 50, 1), days(50, 50, 1)
@@ -34,6 +42,12 @@ func TestJudge(t *testing.T) {
 		"yearly":             {Report{Days: days(0, 365, 365), Reporter: days(0, 729, 1)}, graph.Active, 0},
 		"ends_of_months": {
 			Report{Days: days(0, 4, 1).Union(days(30, 34, 1)), Reporter: days(0, 59, 1)}, graph.Active, 0},
+		"between_seasons": {Report{Days: seasons(8, 20, 91), Reporter: days(0, 727, 1)}, graph.Active, 0},
+		"long_seasons":    {Report{Days: seasons(3, 120, 182), Reporter: days(0, 545, 1)}, graph.Active, 0},
+		"seasons_stopped": {Report{Days: seasons(4, 20, 91), Reporter: days(0, 600, 1)}, graph.Dormant, 509},
+		"no_longer_seasonal": {
+			Report{Days: seasons(4, 20, 91).Union(days(280, 500, 1)), Reporter: days(0, 520, 1)}, graph.Dormant, 507},
+		"paused_once": {Report{Days: seasons(2, 40, 91), Reporter: days(0, 150, 1)}, graph.Dormant, 137},
 		"first_month": {Report{Days: once, Once: true, Reporter: days(0, 81, 1)}, graph.Active, 0},
 		"once":        {Report{Days: once, Once: true, Reporter: days(0, 99, 1)}, graph.OneOff, 85},
 		"casual":      {Report{Days: once, Once: true, Casual: true, Reporter: days(0, 99, 1)}, graph.OneOff, 53},
