@@ -90,7 +90,10 @@ var causeRules = []causeRule{
 				"otherwise, connect the query log."),
 	},
 	{
-		kind: "RUNTIME_VALUE", signs: []string{"at run time", "${?} has no value"},
+		kind: "RUNTIME_VALUE",
+		signs: []string{
+			"at run time", "${?} has no value", "is only known when", "when the query runs", "when the action runs",
+		},
 		summary: phrase.New("BUILT_AT_RUN_TIME", "some SQL, table names or paths are only known at run time"),
 		remedy: phrase.New("OBSERVE_RUNS",
 			"Connect the query log or send OpenLineage events, which show what the job does when it runs."),

@@ -43,3 +43,17 @@ func TestNamesInReasonsDoNotSplitACause(t *testing.T) {
 		}
 	}
 }
+
+func TestDynamicSQLIsARunTimeValue(t *testing.T) {
+	for _, reason := range []string{
+		"line 3: EXECUTE: the statement is only known when the script runs",
+		"a part of a statement is only known when it runs",
+		"the name of the table is only known when the statement runs",
+		"the SQL is built only when the action runs",
+		"the name of a source is computed when the query runs",
+	} {
+		if got := CauseOf(Unread, reason).Kind; got != "RUNTIME_VALUE" {
+			t.Errorf("%q has the cause %s", reason, got)
+		}
+	}
+}
