@@ -15,6 +15,7 @@ import (
 
 	"headwater/gateway/feed"
 	"headwater/graph"
+	"headwater/internal/mediatype"
 	"headwater/member"
 	"headwater/region/rpc"
 	"headwater/server/internal/switchboard"
@@ -47,7 +48,8 @@ func requestKind(r *http.Request) switchboard.Kind {
 	switch path := r.URL.Path; {
 	case strings.HasPrefix(path, memberPaths), path == "/healthz", path == "/readyz", path == "/metrics":
 		return switchboard.Local
-	case isEndless(r) && path != mcpResource: // clients of MCP always accept a stream, but get one answer
+	case path == mcpResource: // its clients always accept a stream, but get one answer
+	case path == feed.ChangesPath, isEndless(r) && mediatype.Choose(r.Header.Get("Accept")) == mediatype.EventStream:
 		return switchboard.Stream
 	}
 	return switchboard.Client

@@ -237,7 +237,8 @@ var layout = map[string][]string{
 	"gateway/internal/parquetfile": {},
 	// GraphQL without a knowledge of the schema.
 	"gateway/internal/executor":  {},
-	"gateway/internal/transport": {},
+	"gateway/internal/transport": {"internal/mediatype"},
+	"internal/mediatype":         {},
 	// It generates a part of gateway/internal/api.
 	"gateway/internal/writergen": {},
 

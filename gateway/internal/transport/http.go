@@ -4,23 +4,23 @@ import (
 	"bytes"
 	"encoding/json"
 	"io"
-	"mime"
 	"net/http"
 	"net/url"
-	"strings"
 
 	"github.com/99designs/gqlgen/graphql"
 	"github.com/99designs/gqlgen/graphql/errcode"
 	standard "github.com/99designs/gqlgen/graphql/handler/transport"
 	"github.com/vektah/gqlparser/v2/ast"
 	"github.com/vektah/gqlparser/v2/gqlerror"
+
+	"headwater/internal/mediatype"
 )
 
 // The media types of responses. Clients get the newer one only if they ask for it.
 const (
-	plainJSON   = "application/json"
-	graphqlJSON = "application/graphql-response+json"
-	eventStream = "text/event-stream"
+	plainJSON   = mediatype.JSON
+	graphqlJSON = mediatype.GraphQL
+	eventStream = mediatype.EventStream
 )
 
 // postTransport serves POST requests as gqlgen's transport does and with the same responses, but from the response
@@ -98,22 +98,7 @@ func decodeJSON(b []byte, v any) error {
 }
 
 // responseType returns the first media type in the Accept header that the server can send.
-func responseType(r *http.Request) string {
-	accept := r.Header.Get("Accept")
-	if accept == "" {
-		return plainJSON
-	}
-	for part := range strings.SplitSeq(accept, ",") {
-		switch mediaType, _, err := mime.ParseMediaType(strings.TrimSpace(part)); {
-		case err != nil:
-		case mediaType == "*/*" || mediaType == "application/*" || mediaType == plainJSON:
-			return plainJSON
-		case mediaType == graphqlJSON || mediaType == eventStream:
-			return mediaType
-		}
-	}
-	return graphqlJSON
-}
+func responseType(r *http.Request) string { return mediatype.Choose(r.Header.Get("Accept")) }
 
 // execute validates an operation, has the session execute it, and writes the response.
 func execute(w http.ResponseWriter, r *http.Request, exec graphql.GraphExecutor, params *graphql.RawParams, s Session,

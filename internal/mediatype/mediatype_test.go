@@ -1,0 +1,16 @@
+package mediatype
+
+import "testing"
+
+func TestFirstKnownTypeWins(t *testing.T) {
+	for accept, want := range map[string]string{
+		"":                           JSON,
+		"text/html, */*;q=0.8":       JSON,
+		GraphQL + ", " + EventStream: GraphQL,
+		"Text/Event-Stream, " + JSON: EventStream,
+	} {
+		if got := Choose(accept); got != want {
+			t.Errorf("%q: got %s, want %s", accept, got, want)
+		}
+	}
+}
