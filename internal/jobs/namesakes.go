@@ -166,11 +166,13 @@ func areApart(p, q *process) bool {
 	return isService || p.dismisses(q) || q.dismisses(p) || areDeployments(p, q)
 }
 
-// areDeployments reports whether processes of two regions use tables of the same name that are not the same table.
+// areDeployments reports whether processes of two regions each use their own copies of some tables.
 func areDeployments(p, q *process) bool {
-	if p.name.Region == q.name.Region {
-		return false
-	}
+	return p.name.Region != q.name.Region && useCounterparts(p, q)
+}
+
+// useCounterparts reports whether two processes use tables of the same name that are not the same table.
+func useCounterparts(p, q *process) bool {
 	own := map[string]bool{}
 	for table, name := range p.used {
 		own[name] = own[name] || q.used[table] == ""

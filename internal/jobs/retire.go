@@ -56,13 +56,15 @@ func (x *Examination) overtaken(p *process, r *report, table graph.ID) (at int64
 		for _, other := range q.reports {
 			switch {
 			case other == r || other.deleted != 0 || other.outputs[table] == nil || len(other.runs) == 0:
+			case q.class != statementClass && !same:
+				// One server must decide like several regions, so it does not matter where the two report.
+				isDeployment := p.name.Name == q.name.Name && useCounterparts(p, q)
+				if p.class != statementClass && !isDeployment {
+					consider(x.takenOver(p, r, q, other, table))
+				}
 			case areDeployments(p, q):
 			case q == p && other.records[0].Origin == r.records[0].Origin: // it now reports to another region
 				consider(x.takenOver(p, r, q, other, table))
-			case q.class != statementClass && !same:
-				if p.class != statementClass {
-					consider(x.takenOver(p, r, q, other, table))
-				}
 			case q.class != statementClass:
 				if other.history.changed > r.last+tolerance {
 					consider(other.history.changed)

@@ -98,3 +98,31 @@ func TestTangledSymlinksResolveAsOnOneServer(t *testing.T) {
 	}
 	differences("", want, got, func(path string, want, got any) { t.Errorf("%s: got %v, want %v", path, got, want) })
 }
+
+// A job stops, and one in another region begins to fill its table from a like-named table of another database.
+func TestSuccessionDoesNotDependOnRegions(t *testing.T) {
+	t.Parallel()
+	east, west := newPlatform("east"), newPlatform("west")
+	s := newSpread(t, 1, east.namespace, west.namespace)
+	for day := range 8 {
+		region, source, name := 0, east, "old"
+		if day < 5 { // days ago
+			region, source, name = 1, west, "new"
+		}
+		deployed := ran("collect", day, source.tables("app.trips"), east.tables("all.trips"))
+		deployed["job"].(object)["namespace"] = name
+		events := batch(deployed, ran(name, day, source.tables("app.rates"), east.tables("all.fares")))
+		s.alone.send(events)
+		s.regions[region].send(events)
+	}
+	s.settle()
+	s.alone.settle()
+	for table, want := range map[string]int{"all.fares": 1, "all.trips": 2} {
+		query := fmt.Sprintf(`{ node(of: {name: "ferry.%s"}) { ... on DataStore { producers { name } } } }`, table)
+		for who, url := range map[string]string{"one server": s.alone.url, "the gateway": s.url} {
+			if got := encode(newRespondent(t, url).answer(query)); strings.Count(got, `"name"`) != want {
+				t.Errorf("%s, at %s: got %s, want %d producers", table, who, got, want)
+			}
+		}
+	}
+}
