@@ -10,27 +10,30 @@ import (
 func Sum(runs ...*Content) *Content {
 	var whole Content
 	var ids IDCache
-	var statements []string // without their literals
-	outputs := map[ID]Dataset{}
+	var script []string
+	statements := map[string]bool{} // without their literals
+	var inputCount, outputCount int
+	for _, run := range runs {
+		inputCount, outputCount = inputCount+len(run.Reads), outputCount+len(run.Writes)
+	}
+	reads, writes := make([]Dataset, 0, inputCount), make([]Dataset, 0, outputCount)
+	outputs := map[ID]int{} // the last index in writes
 	for _, run := range runs {
 		next := *run
 		next.Processes = append(slices.Clip(whole.Processes), run.Processes...)
 		next.SQL = ""
-		if s := WithoutLiterals(run.SQL); s != "" && !slices.Contains(statements, s) {
-			statements = append(statements, s)
-			next.SQL = run.SQL
-			if whole.SQL != "" {
-				next.SQL = terminated(whole.SQL) + run.SQL
-			}
+		if s := WithoutLiterals(run.SQL); s != "" && !statements[s] {
+			statements[s], script, next.SQL = true, append(script, run.SQL), run.SQL
 		}
-		next.Writes = slices.Clone(run.Writes)
-		for i := range next.Writes {
-			w := &next.Writes[i]
+		reads, writes = append(reads, run.Reads...), append(writes, run.Writes...)
+		for i := len(writes) - len(run.Writes); i < len(writes); i++ {
+			w := &writes[i]
 			id := ids.ID(w.Name)
 			if w.Lifecycle != LifecycleDrop {
 				w.Lineage = run.InputsOf(w)
 			}
-			if before, ok := outputs[id]; ok {
+			if at, ok := outputs[id]; ok {
+				before := &writes[at]
 				w.Lineage, w.Overruled = before.Lineage.plus(w.Lineage), before.Overruled.plus(w.Overruled)
 				if w.Lifecycle == LifecycleKept {
 					w.Lifecycle, w.RenamedFrom = before.Lifecycle, before.RenamedFrom
@@ -38,13 +41,21 @@ func Sum(runs ...*Content) *Content {
 					w.Lifecycle = before.Lifecycle
 				}
 			}
-			outputs[id] = *w
+			outputs[id] = i
 		}
+		next.Reads, next.Writes = nil, nil
 		whole.add(&ids, &next)
 	}
+
+	// The lists and the script are put together once, which keeps the cost linear in the number of runs.
+	whole.Reads, whole.Writes = addDatasets(&ids, nil, reads), addDatasets(&ids, nil, writes)
+	for i := range len(script) - 1 {
+		script[i] = terminated(script[i])
+	}
+	whole.SQL = strings.Join(script, "")
 	for i := range whole.Writes {
 		w := &whole.Writes[i]
-		w.Lifecycle = outputs[ids.ID(w.Name)].Lifecycle
+		w.Lifecycle = writes[outputs[ids.ID(w.Name)]].Lifecycle
 	}
 	whole.normalize()
 	return &whole

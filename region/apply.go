@@ -150,7 +150,7 @@ func (n *Node) planNext(ctx context.Context, w *pendingWrite, entries []log.Entr
 		if err := n.derivations.batchesWritten(); err != nil {
 			return err
 		}
-		w.state, w.batches = plan.NewState(), 0
+		w.state, w.batches = plan.NewBatchState(), 0
 	}
 	b, err := n.planBatch(ctx, w, entries)
 	if err == nil {
@@ -317,6 +317,9 @@ func (n *Node) planBatch(ctx context.Context, w *pendingWrite, entries []log.Ent
 			b.Stream = append(b.Stream, kept)
 			b.cursor = entry.Cursor()
 		}
+	}
+	if err := w.state.Finish(&b.Batch); err != nil {
+		return b, err
 	}
 	b.LogEdits, err = n.log.Edits(w.mark.Position+1, b.Mark.Position)
 	b.unchanged = planned - len(b.Changes)

@@ -37,6 +37,9 @@ func (n *Node) plan(ctx context.Context, s *plan.State, d *graph.Delta) (p plan.
 		return p, err
 	}
 	if p, err = n.options.Plan(s, d); err != nil {
+		if _, ofStore := errors.AsType[*plan.ReadError](err); ofStore {
+			return p, err
+		}
 		return p, deltaError{err}
 	}
 	for _, seen := range d.Observed {

@@ -53,9 +53,10 @@ type derivations struct {
 	schemas *plannedSchemas
 	// ahead analyzes the SQL of the batch that is being planned. It may be nil.
 	ahead *lookahead
-	// histories caches past schemas, written the contributions that they were read from, and ids the IDs of the names in these.
+	// histories caches past schemas, written what the contributions have reported that they were read from, and ids
+	// the IDs of the names in these.
 	histories map[graph.ID][]pastSchema
-	written   *plan.State
+	written   map[graph.Key]*writerHistory
 	ids       graph.IDCache
 	clock     schemaClock
 }
@@ -140,6 +141,9 @@ func (n *Node) derive(ctx context.Context, s *plan.State, d *graph.Delta, p plan
 	if _, is := graph.SourceOrigin(d.Origin); is || !p.Change.History || d.Task == graph.SetActivity {
 		return nil
 	}
+	if d.Task == graph.SetVariants && d.Time != 0 {
+		return n.deriveVariants(ctx, s, d, planned)
+	}
 	if d.Task == graph.Retire {
 		if err := n.retireDerived(ctx, s, d, planned); err != nil {
 			return err
@@ -182,6 +186,11 @@ func (n *Node) planDerived(ctx context.Context, s *plan.State, d *graph.Delta, p
 // loadWhole loads a contribution with all its parts, so that its current content is known.
 func (n *Node) loadWhole(ctx context.Context, s *plan.State, subject graph.Name, origin string) error {
 	return plan.LoadContribution(ctx, n.store, s, graph.Key{Subject: subject.ID(), Origin: origin})
+}
+
+// loadSince loads enough of a delta's contribution to know what it has reported from a time on.
+func (n *Node) loadSince(ctx context.Context, s *plan.State, d *graph.Delta, at int64) error {
+	return plan.LoadSince(ctx, n.store, s, d.Key(), at)
 }
 
 // deriveContent calls the deriver with the schemas of a moment, and records which data stores the result depends on.

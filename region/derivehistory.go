@@ -3,7 +3,6 @@ package region
 import (
 	"cmp"
 	"context"
-	"slices"
 	"strconv"
 	"time"
 
@@ -27,6 +26,11 @@ type moment struct {
 	from, at int64
 	// until is when the SQL or one of the schemas that have been read changes next.
 	until int64
+
+	// analyses has what earlier steps have derived from each variant, and sum what the last has derived from all runs.
+	analyses map[*graph.Content]*analysis
+	pieces   *piecewiseSum
+	sum      derivedSum
 }
 
 // seenAt returns the time of a view that shows all that was reported at the moment.
@@ -48,23 +52,26 @@ func changedSince(s *plan.State, d *graph.Delta) (from int64, late bool) {
 // only replaces what is derived now.
 func (n *Node) deriveFrom(ctx context.Context, s *plan.State, d *graph.Delta, planned func(plan.Planned)) error {
 	from, late := changedSince(s, d)
-	if late {
-		if err := n.loadWhole(ctx, s, d.Subject, d.Origin); err != nil {
-			return err
-		}
-	}
 	if from == 0 {
 		var err error
 		if from, err = n.lastChange(ctx, s, d); err != nil {
 			return err
 		}
 	}
+	if c := s.Contribution(d.Key()); late || c != nil && c.Record.IsHead() {
+		if err := n.loadSince(ctx, s, d, from); err != nil {
+			return err
+		}
+	}
 	source := s.Contribution(d.Key())
+	var reported plan.Period
 	periods := 0 // of the source, that have been derived
 	for m := (moment{from: from, at: from}); m.at != plan.Forever; m.at = m.until {
-		reported, err := source.PeriodAt(m.seenAt())
-		if err != nil {
-			return err
+		if m.at == from || m.seenAt() >= reported.To {
+			var err error
+			if reported, err = source.OutlineAt(m.seenAt()); err != nil {
+				return err
+			}
 		}
 		m.until = reported.To
 		if err := n.deriveMoment(ctx, s, d, &reported, &m, planned); err != nil {
@@ -93,7 +100,7 @@ func (n *Node) lastChange(ctx context.Context, s *plan.State, d *graph.Delta) (i
 		return reported, err
 	}
 	k := graph.Key{Subject: d.Subject.ID(), Origin: graph.DerivedOrigin(d.Origin)}
-	if err := plan.LoadContribution(ctx, n.store, s, k); err != nil {
+	if err := plan.LoadSince(ctx, n.store, s, k, plan.Forever); err != nil {
 		return 0, err
 	}
 	derived, err := s.Contribution(k).LastChange()
@@ -108,44 +115,41 @@ func (n *Node) deriveMoment(ctx context.Context, s *plan.State, d *graph.Delta, 
 			return err
 		}
 	}
-	var derived *graph.Content
-	if reported.Content != nil {
-		var err error
-		if derived, err = n.deriveRuns(ctx, s, d, reported, m); err != nil {
-			return err
-		}
+	if err := n.deriveSum(ctx, s, d, reported, m); err != nil {
+		return err
 	}
-	if derived == nil && !n.derivations.active {
+	if m.sum.isEmpty() && !n.derivations.active {
 		return nil // nothing was derived before
 	}
 	next := graph.Delta{Subject: d.Subject, Origin: graph.DerivedOrigin(d.Origin), Time: reported.From}
-	if err := n.loadWhole(ctx, s, next.Subject, next.Origin); err != nil {
+	if err := n.loadSince(ctx, s, &next, m.at); err != nil {
 		return err
 	}
 	stored := s.Contribution(next.Key())
-	before, err := stored.PeriodAt(m.seenAt())
+	before, err := stored.OutlineAt(m.seenAt())
 	if err != nil {
 		return err
 	}
 	m.until = min(m.until, stored.NextRun(m.seenAt()))
 
 	switch {
-	case derived == nil && before.Content == nil:
+	case m.sum.isEmpty() && before.Content == nil:
 		return nil
 	case n.outlivesSchemas(s.Contribution(d.Key()), reported, &before, m.from):
 		return nil
-	case derived == nil:
+	case m.sum.isEmpty():
 		next.State, next.Time = graph.Deleting, cmp.Or(reported.From, m.at)
-	case before.Content != nil && before.Provisional == reported.Provisional && sameDerived(derived, before.Content):
+	case before.Content != nil && before.Provisional == reported.Provisional && m.sum.equals(&before):
 		return nil
 	case reported.Provisional:
-		next.Content, next.Run, next.State = *derived, reported.RunID, graph.Started
+		next.Run, next.State = reported.RunID, graph.Started
 	case reported.RunID != "":
-		next.Content, next.Run, next.State = *derived, reported.RunID, graph.Completed
-	default:
-		next.Content = *derived
+		next.Run, next.State = reported.RunID, graph.Completed
 	}
-	place(&next, stored, m)
+	if err := place(&next, stored, m); err != nil {
+		return err
+	}
+	hash := m.sum.fill(s, &next)
 	p, err := n.plan(ctx, s, &next)
 	if err != nil {
 		return err
@@ -159,7 +163,8 @@ func (n *Node) deriveMoment(ctx context.Context, s *plan.State, d *graph.Delta, 
 	}
 
 	// Tables that are copies of each other could pass their schemas around for ever.
-	result := graph.Delta{Subject: next.Subject, Origin: next.Origin, Content: next.Content, Time: m.at / instant}
+	result := graph.Delta{Subject: next.Subject, Origin: next.Origin, Time: m.at / instant}
+	result.Run = strconv.FormatUint(hash, 36) // stands in for the content
 	if d.Task == graph.Rederive && n.reconciler.IsRepeated(n.derivations.cause, result) {
 		return nil
 	}
@@ -167,7 +172,7 @@ func (n *Node) deriveMoment(ctx context.Context, s *plan.State, d *graph.Delta, 
 }
 
 // place moves a delta after all that was derived for the time up to a moment, so that it replaces that from the moment on.
-func place(d *graph.Delta, stored *plan.Contribution, m *moment) {
+func place(d *graph.Delta, stored *plan.Contribution, m *moment) error {
 	var runs []plan.Run
 	if stored != nil {
 		runs = stored.Record.Runs
@@ -180,7 +185,9 @@ func place(d *graph.Delta, stored *plan.Contribution, m *moment) {
 	if m.at > d.Time {
 		d.Since = m.at
 	}
-	if d.Run != "" && slices.ContainsFunc(runs, func(r plan.Run) bool { return r.ID == d.Run }) {
+	isTaken, err := stored.HasRun(d.Run)
+	if isTaken {
 		d.Run += "@" + strconv.FormatInt(d.Time, 36)
 	}
+	return err
 }

@@ -16,7 +16,7 @@ func (n *Node) deriveRerun(ctx context.Context, s *plan.State, d *graph.Delta, p
 		return nil
 	}
 	next := graph.Delta{Subject: d.Subject, Origin: graph.DerivedOrigin(d.Origin), Run: d.Run, State: graph.Completed}
-	if err := n.loadWhole(ctx, s, next.Subject, next.Origin); err != nil {
+	if err := n.loadSince(ctx, s, &next, d.Time); err != nil {
 		return err
 	}
 	stored := s.Contribution(next.Key())
@@ -32,7 +32,7 @@ func (n *Node) deriveRerun(ctx context.Context, s *plan.State, d *graph.Delta, p
 	}
 
 	// The period may have begun with a run of another variant.
-	if err := n.loadWhole(ctx, s, d.Subject, d.Origin); err != nil {
+	if err := n.loadSince(ctx, s, d, plan.Forever); err != nil {
 		return err
 	}
 	reported, err := s.Contribution(d.Key()).PeriodAt(plan.Forever)
@@ -47,7 +47,7 @@ func (n *Node) deriveRerun(ctx context.Context, s *plan.State, d *graph.Delta, p
 	if derived == nil || err != nil {
 		return err
 	}
-	next.Content, next.Time = *derived, began
+	next.Content, next.Time = *sumOf(derived), began
 	return n.planDerived(ctx, s, &next, planned)
 }
 

@@ -11,14 +11,18 @@ import (
 	"headwater/internal/doubt"
 )
 
-// deriveRuns returns what is derived at a moment from the SQL of all runs that add up to a period of d's subject.
+// deriveRuns returns what is derived at a moment from the SQL of each run that adds up to a period of d's subject.
+// The contents must not be modified.
 func (n *Node) deriveRuns(
 	ctx context.Context, s *plan.State, d *graph.Delta, reported *plan.Period, m *moment,
-) (*graph.Content, error) {
+) ([]*graph.Content, error) {
 	runs, newest, varies := reported.Runs, reported.Newest, reported.Without != nil
 	var all []*graph.Content
 	var unresolved [][]string
 	seen := map[string]bool{graph.WithoutLiterals(runs[newest].SQL): true}
+	if varies && (m.analyses == nil || len(m.analyses) > 2*len(runs)) {
+		m.analyses = make(map[*graph.Content]*analysis, len(runs))
+	}
 	for i, content := range runs {
 		if i != newest && !varies {
 			statement := graph.WithoutLiterals(content.SQL)
@@ -28,23 +32,27 @@ func (n *Node) deriveRuns(
 			}
 			seen[statement] = true
 		}
-		record := &s.Contribution(d.Key()).Record
-		derived, missing, err := n.deriveContent(ctx, d, content, record.Bindings, m)
-		if at := frozenAt(record, content); at != 0 && at < m.at && derived != nil && !definesView(derived) {
-			derived, missing, err = n.deriveContent(ctx, d, content, record.Bindings, &moment{from: m.from, at: at})
+		a := m.analyses[content]
+		if a == nil || m.seenAt() >= a.until {
+			var err error
+			if a, err = n.analyze(ctx, &s.Contribution(d.Key()).Record, d, content, m); err != nil {
+				return nil, err
+			}
+			if varies {
+				m.analyses[content] = a
+			}
 		}
-		if err != nil {
-			return nil, err
-		}
-		unresolved = append(unresolved, missing...)
+		derived := a.derived
+		m.until, unresolved = min(m.until, a.until), append(unresolved, a.unresolved...)
 
 		// What an earlier run has dropped was recorded when it was the newest, and may exist again.
 		switch {
 		case derived == nil:
 			continue
 		case varies && (i != newest || reported.NoRun):
-			derived = asKept(derived).Without(reported.Without[i])
+			derived = a.keptWithout(reported.Without[i])
 		case i != newest:
+			derived = a.copy()
 			derived.Writes = slices.DeleteFunc(derived.Writes, func(w graph.Dataset) bool { return w.Drops() })
 		}
 		all = append(all, derived)
@@ -52,15 +60,20 @@ func (n *Node) deriveRuns(
 	if reported.To == plan.Forever {
 		n.waiting.set(reportKey{d.Subject, d.Origin}, unresolved)
 	}
+	return all, nil
+}
+
+// sumOf adds up the results of deriveRuns. It returns nil if there are none.
+func sumOf(all []*graph.Content) *graph.Content {
 	if len(all) == 0 {
-		return nil, nil
+		return nil
 	}
-	sum := all[0]
+	sum := new(*all[0])
 	if len(all) > 1 {
 		sum = graph.Sum(all...)
 	}
 	doubt.TagStars(sum)
-	return sum, nil
+	return sum
 }
 
 // asKept changes what is derived from an earlier run, so that it keeps its lineage but does nothing to any table.

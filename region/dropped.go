@@ -25,7 +25,7 @@ func (n *Node) keepDroppedTags(ctx context.Context, s *plan.State, d *graph.Delt
 			continue
 		}
 		// The delta may be the end of a run whose earlier events have named the data store.
-		if err := n.loadWhole(ctx, s, d.Subject, d.Origin); err != nil {
+		if err := n.loadSince(ctx, s, d, plan.Forever); err != nil {
 			return err
 		}
 		content, _, _, err := s.Current(d.Key())

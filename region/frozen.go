@@ -59,11 +59,18 @@ func (n *Node) scheduleFreezing(d *graph.Delta, p plan.Planned) {
 // outlivesSchemas reports whether a period is frozen so long before a time that the schemas of its last run may have
 // expired. What was derived from them must then stay, if it has any columns.
 func (n *Node) outlivesSchemas(c *plan.Contribution, reported, derived *plan.Period, at int64) bool {
-	if reported.Content == nil || derived.Content == nil || n.options.Retention < 0 || definesView(derived.Content) {
+	if reported.Content == nil || derived.Content == nil || n.options.Retention < 0 {
+		return false
+	}
+	star := slices.IndexFunc(reported.Runs, func(run *graph.Content) bool { return strings.Contains(run.SQL, "*") })
+	if star < 0 {
+		return false
+	}
+	if frozen := frozenAt(&c.Record, reported.Runs[star]); frozen == 0 || at-frozen <= int64(n.options.Retention) {
 		return false
 	}
 	hasColumns := func(w graph.Dataset) bool { return w.Lineage != nil && len(w.Lineage.Columns) > 0 }
-	frozen := frozenAt(&c.Record, reported.Content)
-	return frozen != 0 && at-frozen > int64(n.options.Retention) &&
-		slices.ContainsFunc(derived.Content.Writes, hasColumns)
+	contents := append(piecesBeyond(derived.Pieces, nil), derived.Content)
+	return !slices.ContainsFunc(contents, definesView) &&
+		slices.ContainsFunc(contents, func(c *graph.Content) bool { return slices.ContainsFunc(c.Writes, hasColumns) })
 }

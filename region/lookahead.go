@@ -105,7 +105,7 @@ func (n *Node) startLookahead(ctx context.Context, s *plan.State, entries []log.
 
 // contentToDerive returns the content with SQL that planning a delta will probably analyze, or nil.
 func (n *Node) contentToDerive(ctx context.Context, s *plan.State, d *graph.Delta) *graph.Content {
-	if d.Task == graph.Rederive && n.loadWhole(ctx, s, d.Subject, d.Origin) == nil {
+	if d.Task == graph.Rederive && n.loadSince(ctx, s, d, plan.Forever) == nil {
 		if now, err := s.Contribution(d.Key()).PeriodAt(plan.Forever); err == nil && now.Content != nil {
 			return now.Runs[now.Newest]
 		}

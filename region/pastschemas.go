@@ -8,7 +8,6 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
-	"headwater/internal/columntype"
 )
 
 // A pastSchema has the columns of a data store from some time on, or none if they were not known.
@@ -80,89 +79,44 @@ func (n *Node) schemaHistory(ctx context.Context, id graph.ID) (history []pastSc
 	}); err != nil {
 		return nil, err
 	}
-	if x.written == nil {
-		x.written = plan.NewState()
-	}
-	if err := n.store.Load(ctx, plan.Need{Writers: names}, x.written); err != nil {
+	state := plan.NewState()
+	if err := n.store.Load(ctx, plan.Need{Writers: names}, state); err != nil {
 		return nil, err
 	}
 	var writers []graph.Key
 	for _, name := range names {
-		writers = slices.AppendSeq(writers, x.written.Writers(name))
+		writers = slices.AppendSeq(writers, state.Writers(name))
 	}
 	if len(writers) > maxSchemaWriters {
 		return nil, nil
 	}
+	if x.written == nil {
+		x.written = map[graph.Key]*writerHistory{}
+	}
+	var outputs []*outputHistory
 	for _, k := range writers {
-		if err := plan.LoadContribution(ctx, n.store, x.written, k); err != nil {
-			return nil, err
+		if x.written[k] == nil {
+			if err := plan.LoadContribution(ctx, n.store, state, k); err != nil {
+				return nil, err
+			}
+			if x.written[k], err = historyOfWriter(state.Contribution(k), &x.ids); err != nil {
+				return nil, err
+			}
+		}
+		for _, name := range names {
+			if o := x.written[k].outputs[name]; o != nil {
+				outputs = append(outputs, o)
+			}
 		}
 	}
 
-	// A job whose SQL has a date changes with each run, and most such jobs report no schema.
-	writers = slices.DeleteFunc(writers, func(k graph.Key) bool { return !mayReportColumns(x.written.Contribution(k)) })
-
 	// Go from one change of any writer to the next.
 	for at := int64(0); at != plan.Forever; {
-		columns, until, err := x.writtenColumns(names, writers, at)
-		if err != nil {
-			return nil, err
-		}
+		columns, until := writtenColumns(outputs, at)
 		if last := len(history) - 1; last < 0 && columns != nil || last >= 0 && !slices.Equal(history[last].columns, columns) {
 			history = append(history, pastSchema{at, columns})
 		}
 		at = until
 	}
 	return history, nil
-}
-
-// mayReportColumns reports whether any version of a contribution, which may be nil, affects the schema of an output.
-func mayReportColumns(c *plan.Contribution) bool {
-	if c == nil {
-		return false
-	}
-	affects := func(w graph.Dataset) bool { return len(w.Facts.Columns)+len(w.Facts.Deleted) > 0 }
-	contents, err := c.Contents()
-	return err != nil || slices.ContainsFunc(contents, func(c *graph.Content) bool {
-		return c.Streaming || slices.ContainsFunc(c.Writes, affects)
-	})
-}
-
-// writtenColumns merges the columns that writers reported for some names at a time. until is when one of them next changes.
-func (x *derivations) writtenColumns(names []graph.ID, writers []graph.Key, at int64) (columns []string, until int64, err error) {
-	until = plan.Forever
-	var pieces []view.ReportedFacts
-	for _, k := range writers {
-		c := x.written.Contribution(k)
-		if c == nil {
-			continue
-		}
-		period, err := c.PeriodAt(at)
-		if err != nil {
-			return nil, 0, err
-		}
-		version, err := c.At(at)
-		if err != nil {
-			return nil, 0, err
-		}
-		until = min(until, period.To)
-		if version.Content == nil {
-			continue
-		}
-		for i := range version.Content.Writes {
-			w := &version.Content.Writes[i]
-			id := x.ids.ID(w.Name)
-			if w.Lifecycle == graph.LifecycleDrop || !slices.Contains(names, id) {
-				continue
-			}
-			piece := view.ReportedFacts{Rank: plan.RankWriter, From: c.Record.FactsFrom(id, version.From, at), Contribution: k, Facts: w.Facts}
-			if id == k.Subject {
-				piece.Rank = plan.RankSelf
-			}
-			pieces = append(pieces, piece)
-		}
-	}
-	facts, _ := view.MergeFacts(pieces)
-	columns = columntype.Paths(facts.Columns)
-	return columns, until, nil
 }

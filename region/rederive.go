@@ -115,19 +115,18 @@ func (n *Node) describedAround(ctx context.Context, s *plan.State, d *graph.Delt
 	if !n.derivations.active {
 		return nil, nil
 	}
-	if err := n.loadWhole(ctx, s, d.Subject, d.Origin); err != nil {
+	if err := n.loadSince(ctx, s, d, at-instant); err != nil {
 		return nil, err
 	}
-	for _, at := range [...]int64{at - instant, at} {
-		period, err := s.Contribution(d.Key()).PeriodAt(at)
-		if err != nil {
-			return nil, err
-		}
-		if period.Content == nil {
-			continue
-		}
-		for i := range period.Content.Writes {
-			if w := &period.Content.Writes[i]; len(w.Facts.Columns) > 0 {
+	before, err := s.Contribution(d.Key()).OutlineAt(at - instant)
+	after, err2 := s.Contribution(d.Key()).OutlineAt(at)
+	if err = cmp.Or(err, err2); err != nil {
+		return nil, err
+	}
+	changed := slices.Concat(piecesBeyond(before.Pieces, after.Pieces), piecesBeyond(after.Pieces, before.Pieces))
+	for _, c := range slices.Concat(changed, before.Runs, after.Runs) {
+		for i := range c.Writes {
+			if w := &c.Writes[i]; len(w.Facts.Columns) > 0 {
 				ids = append(ids, w.Name.ID())
 			}
 		}
@@ -225,6 +224,9 @@ func (n *Node) scheduleUsers(ctx context.Context, id graph.ID, from int64) error
 	if err != nil {
 		return err
 	}
+	if id.Kind() == graph.ProcessKind {
+		return errors.Join(n.scheduleJob(ctx, v, id, from), v.Close())
+	}
 	keys, err := n.dependents(ctx, v, id, 0)
 	if err == nil {
 		err = n.scheduleRederive(ctx, v, keys, from)
@@ -237,7 +239,7 @@ func (n *Node) rederive(ctx context.Context, s *plan.State, d *graph.Delta, plan
 	if n.options.Derive == nil {
 		return nil
 	}
-	if err := n.loadWhole(ctx, s, d.Subject, d.Origin); err != nil {
+	if err := n.loadSince(ctx, s, d, plan.Forever); err != nil {
 		return err
 	}
 	return n.deriveFrom(ctx, s, d, planned)

@@ -55,11 +55,7 @@ func leadOfCut(id graph.ID, cut *plan.Contribution, all []*plan.Contribution) (d
 		if c != cut && c.Record.Origin != graph.DerivedOrigin(cut.Record.Origin) {
 			continue
 		}
-		contents, err := c.Contents()
-		if err != nil {
-			return lead, err
-		}
-		for _, content := range contents {
+		if err := c.EachContent(func(content *graph.Content) {
 			for i := range content.Writes {
 				if w := &content.Writes[i]; !shown[w.Name.ID()] {
 					lead.Writes = append(lead.Writes, w.Name.ID())
@@ -68,6 +64,8 @@ func leadOfCut(id graph.ID, cut *plan.Contribution, all []*plan.Contribution) (d
 					})
 				}
 			}
+		}); err != nil {
+			return lead, err
 		}
 	}
 	lead.Reads, lead.Writes = graph.SortedSet(lead.Reads), graph.SortedSet(lead.Writes)

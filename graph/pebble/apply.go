@@ -59,8 +59,14 @@ func (s *Store) apply(ctx context.Context, b plan.Batch, extra func(*applier) er
 			a.set(a.newKey(spaceChange).u64(revision), entry.encode()...)
 		}
 	}
-	for i := range b.Refreshes {
-		if err := a.refresh(&b.Refreshes[i]); err != nil {
+	a.archives(b.Archives)
+	written := make(map[*plan.Record]bool, len(b.Refreshes)) // the refreshes of a long record share it
+	for i, t := range b.Refreshes {
+		if written[t.Record] {
+			t.Record = nil
+		}
+		written[t.Record] = true
+		if err := a.refresh(&t); err != nil {
 			return fmt.Errorf("apply touch of %s by %s: %w", b.Refreshes[i].Key.Subject, b.Refreshes[i].Key.Origin, err)
 		}
 	}

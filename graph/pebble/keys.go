@@ -12,6 +12,7 @@ import (
 //
 //	M name                                    metadata: format, region, mark
 //	c subject origin                        → record of a contribution
+//	C subject origin 00 row                 → row of the archive of a long record
 //	b subject origin 00 hash                → content of a part
 //	f layer dir node subject origin         → targets
 //	p name rank facts-hash ^from subject origin → facts
@@ -34,6 +35,7 @@ import (
 const (
 	spaceMeta         = 'M'
 	spaceRecord       = 'c'
+	spaceArchive      = 'C'
 	spacePart         = 'b'
 	spaceFlow         = 'f'
 	spaceFacts        = 'p'

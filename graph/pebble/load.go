@@ -16,12 +16,16 @@ func (s *Store) Load(ctx context.Context, n plan.Need, st *plan.State) error {
 	if s.opts.Remote != nil {
 		return s.loadRemote(ctx, n, st)
 	}
+	takesHeads := st.UseArchives(archiveReader{s.db})
 	for _, k := range n.Contributions {
 		if !s.exists.hasName(k.Subject) {
 			st.PutRecord(k, nil)
 			continue
 		}
 		r, err := readRecord(s.db, k)
+		if err == nil && r != nil && r.IsHead() && !takesHeads {
+			r, err = s.readWhole(k)
+		}
 		if err != nil {
 			return fmt.Errorf("load contribution %s of %s: %w", k.Subject, k.Origin, err)
 		}

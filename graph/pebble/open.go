@@ -179,7 +179,7 @@ func (s *Store) claimDir(dir string) error {
 		}
 		return s.flush()
 	}
-	if v := string(format); v != strconv.Itoa(graph.FormatVersion) {
+	if v := string(format); v != strconv.Itoa(graph.FormatVersion) && v != archiveFormat {
 		return fmt.Errorf("graph store in %s has format version %s; this headwater reads version %d", dir, v,
 			graph.FormatVersion)
 	}

@@ -207,6 +207,9 @@ func (r *rows) Facts(ctx context.Context, names []graph.ID, emit func(graph.ID, 
 			if p.Rank == plan.RankSelf { // these are few, and their authorities may differ
 				return it.Next(), ctx.Err()
 			}
+			if r.cursors == nil { // a step would pass the deleted row of each earlier run
+				return it.SeekGE(next), ctx.Err()
+			}
 			return skipTo(it, next), ctx.Err()
 		})
 		if err != nil {
@@ -290,7 +293,7 @@ func (r *rows) Contributions(ctx context.Context, keys []graph.Key, emit func(*p
 			if want.Origin != "" && len(rest) > 0 {
 				return false, nil
 			}
-			record, err := plan.DecodeRecord(v)
+			record, err := decodeWhole(r.snap, v)
 			if err != nil {
 				return false, err
 			}
@@ -313,15 +316,31 @@ func (r *rows) Contributions(ctx context.Context, keys []graph.Key, emit func(*p
 
 // Records implements view.RowReader.
 func (r *rows) Records(ctx context.Context, subject graph.ID, emit func(*plan.Record) error) error {
+	return r.records(ctx, subject, func(v []byte) (plan.Record, error) { return decodeWhole(r.snap, v) }, emit)
+}
+
+// Heads is Records without the archived runs of long records.
+func (r *rows) Heads(ctx context.Context, subject graph.ID, emit func(*plan.Record) error) error {
+	return r.records(ctx, subject, plan.DecodeRecord, emit)
+}
+
+func (r *rows) records(ctx context.Context, subject graph.ID, decode func([]byte) (plan.Record, error),
+	emit func(*plan.Record) error) error {
 	if r.remote != nil {
 		return r.remoteRecords(ctx, []graph.Key{{Subject: subject}}, emit)
 	}
-	return r.scan(inSpace(spaceRecord).id(subject), func(_, v []byte) (bool, error) {
-		record, err := plan.DecodeRecord(v)
+	return r.seek(inSpace(spaceRecord).id(subject), nil, func(it *pebble.Iterator) (bool, error) {
+		v, err := it.ValueAndErr()
 		if err != nil {
 			return false, err
 		}
-		return true, errors.Join(ctx.Err(), emit(&record))
+		record, err := decode(v)
+		if err != nil {
+			return false, err
+		}
+		// Next would pass each version of the record that is still in memory.
+		err = errors.Join(ctx.Err(), emit(&record))
+		return it.NextPrefix(), err
 	})
 }
 

@@ -29,7 +29,7 @@ func (s *Store) remoteContributions(ctx context.Context, after graph.Key) iter.S
 			for i := range keys {
 				refs[i] = RecordRef{cutContribution(keys[i]), binary.BigEndian.Uint64(values[i])}
 			}
-			records, err := r.fetchRecords(ctx, refs)
+			records, err := r.intactRecords(ctx, refs)
 			if err != nil {
 				return err
 			}
@@ -44,6 +44,22 @@ func (s *Store) remoteContributions(ctx context.Context, after graph.Key) iter.S
 			yield(plan.Record{}, err)
 		}
 	}
+}
+
+// intactRecords is fetchRecords without the damaged ones.
+func (r *rows) intactRecords(ctx context.Context, refs []RecordRef) ([]*plan.Record, error) {
+	records, err := r.fetchRecords(ctx, refs)
+	if !errors.Is(err, graph.ErrFormat) {
+		return records, err
+	}
+	for i := range refs {
+		one, err := r.fetchRecords(ctx, refs[i:i+1])
+		if err != nil && !r.store.skipsDamaged(refs[i].Key, err) {
+			return nil, err
+		}
+		records = append(records, one...)
+	}
+	return records, nil
 }
 
 // remoteNames implements Store.Names.

@@ -13,6 +13,7 @@
 //	merge.go        merge operator for observed facets and partitions
 //	existence.go    in-memory filter for lookups of new names
 //	load.go         what planning reads
+//	archive.go      the older runs of long records
 //	state.go        the state after a batch, which views share
 //	read.go         the rows of a state (view.RowReader)
 //	search.go       searching names by prefix, word and substring
@@ -251,7 +252,17 @@ func (s *Store) View(_ context.Context, at view.At) (view.View, error) {
 	return view.NewView(&stateView{state: st}, when), nil
 }
 
-// Contributions implements view.Store.
+// skipsDamaged reports whether an error shows that a record is damaged, and logs that.
+func (s *Store) skipsDamaged(k graph.Key, err error) bool {
+	if !errors.Is(err, graph.ErrFormat) {
+		return false
+	}
+	s.opts.Log.Error("skipping a damaged record; restore the region from a backup to repair it",
+		"region", s.opts.Region, "subject", k.Subject.String(), "origin", k.Origin, "err", err)
+	return true
+}
+
+// Contributions implements view.Store. It logs and skips damaged records, so that one does not hide all that follow.
 func (s *Store) Contributions(ctx context.Context, after graph.Key) iter.Seq2[plan.Record, error] {
 	if s.opts.Remote != nil {
 		return s.remoteContributions(ctx, after)
@@ -261,14 +272,19 @@ func (s *Store) Contributions(ctx context.Context, after graph.Key) iter.Seq2[pl
 		if after != (graph.Key{}) {
 			from = from.contribution(after).byte(0) // the least key that is greater
 		}
-		err := scanFrom(s.db, inSpace(spaceRecord), from, func(_, v []byte) (bool, error) {
-			r, err := plan.DecodeRecord(v)
+		snap, more := s.db.NewSnapshot(), true
+		err := scanFrom(snap, inSpace(spaceRecord), from, func(k, v []byte) (bool, error) {
+			r, err := decodeWhole(snap, v)
+			if s.skipsDamaged(cutContribution(k), err) {
+				return true, ctx.Err()
+			}
 			if err != nil {
 				return false, err
 			}
-			return yield(r, nil), ctx.Err()
+			more = yield(r, nil)
+			return more, ctx.Err()
 		})
-		if err != nil {
+		if err = errors.Join(err, snap.Close()); err != nil && more {
 			yield(plan.Record{}, err)
 		}
 	}

@@ -3,6 +3,7 @@ package plan
 import (
 	"context"
 	"fmt"
+	"math"
 	"slices"
 
 	"headwater/graph"
@@ -54,17 +55,9 @@ func LoadFor(ctx context.Context, from Loader, s *State, deltas ...*graph.Delta)
 	}
 }
 
-// LoadContribution loads a contribution with all its parts.
+// LoadContribution loads a contribution with all its runs and parts.
 func LoadContribution(ctx context.Context, from Loader, s *State, k graph.Key) error {
-	if _, ok := s.contributions[k]; !ok {
-		if err := from.Load(ctx, Need{Contributions: []graph.Key{k}}, s); err != nil {
-			return err
-		}
-	}
-	if c := s.contributions[k]; c != nil && c.loaded < allParts {
-		return from.Load(ctx, Need{Parts: []graph.Key{k}}, s)
-	}
-	return nil
+	return LoadSince(ctx, from, s, k, math.MinInt64)
 }
 
 // Add adds the effect of one delta to the batch, and increments the revision if readers can see it.
@@ -88,6 +81,8 @@ type Batch struct {
 	Region    string
 	Changes   []Change
 	Refreshes []Refresh
+	// Archives are only set for a store that has called State.UseArchives. Later edits replace earlier ones.
+	Archives []ArchiveEdit `json:",omitempty"`
 	// Expired is removed from the store.
 	Expired Expired
 	// Stream has the entries of the region's change stream that describe the changes, for stores that keep the stream.

@@ -21,6 +21,8 @@ type Refresh struct {
 	// Time is the delta's time. Of two observations of the same facet, the newest wins.
 	Time     int64
 	Observed []graph.Observation
+	// SameVariants is set if the delta is known to have no bearing on which earlier runs of the job count.
+	SameVariants bool `json:"-"`
 }
 
 // A Change is the difference that a delta makes to the graph, independent of how engines store it. Applying it again

@@ -21,6 +21,25 @@ type Contribution struct {
 	loaded    loadedParts
 	// history caches the segments.
 	history cachedSegments
+	// sums caches the latest sums of variants, the newest first.
+	sums [2]cachedSum
+	// decoded is the size of the binary forms of the parts that have been decoded.
+	decoded int
+	// archive is nil unless the record is long, and in a state that NewBatchState has made.
+	archive *archive
+}
+
+// successor returns a copy of the contribution that a plan can change. The copies of a long one share its parts, of
+// which none is removed.
+func (c *Contribution) successor() *Contribution {
+	next := *c
+	if c.archive == nil {
+		next.parts, next.foldCache = maps.Clone(c.parts), maps.Clone(c.foldCache)
+	}
+	if next.parts == nil {
+		next.parts = map[uint64]*storedPart{}
+	}
+	return &next
 }
 
 // loadedParts says which parts of a contribution have been loaded.
@@ -93,13 +112,32 @@ type storedPart struct {
 	isFolded bool
 }
 
-// set caches the decoded content.
-func (p *storedPart) set(c *graph.Content, ids *graph.IDCache) {
-	p.content, p.isFolded = c, c.IsFolded(ids)
+// maxDecoded limits Contribution.decoded. A decoded part takes about five times as much memory as its binary form.
+const maxDecoded = 4 << 20
+
+// setContent caches the decoded content of a part.
+func (c *Contribution) setContent(p *storedPart, content *graph.Content) {
+	if c.decoded > max(maxDecoded, 4*len(p.bytes)) {
+		for _, other := range c.parts {
+			other.content = nil
+		}
+		c.decoded = 0
+	}
+	p.content, p.isFolded = content, content.IsFolded(&c.memory.IDCache)
+	c.decoded += len(p.bytes)
 }
 
 // part returns the decoded content of a part.
 func (c *Contribution) part(hash uint64) (*graph.Content, error) {
+	if c.parts[hash] == nil && c.archive != nil && c.archive.store != nil {
+		b, err := c.archive.store.Part(c.archive.key, hash)
+		if err != nil {
+			return nil, err
+		}
+		if b != nil {
+			c.parts[hash] = &storedPart{bytes: b}
+		}
+	}
 	p, ok := c.parts[hash]
 	if !ok {
 		return nil, &MissingPartError{Key: c.Record.Key(), Hash: hash}
@@ -109,7 +147,7 @@ func (c *Contribution) part(hash uint64) (*graph.Content, error) {
 		if err != nil {
 			return nil, err
 		}
-		p.set(&v, &c.memory.IDCache)
+		c.setContent(p, &v)
 	}
 	return p.content, nil
 }
@@ -165,11 +203,20 @@ func (c *Contribution) segments() ([]Segment, error) {
 		return c.history.segments, nil
 	}
 	segs, err := c.runSegments()
-	segs = c.Record.withVariants(segs)
-	if err == nil {
-		c.history = cachedSegments{c.Record.Runs, c.Record.Variation, segs}
+	if err != nil {
+		return nil, err
 	}
-	return segs, err
+	return c.setSegments(segs), nil
+}
+
+// setSegments caches and returns the history of the contribution, given the segments of its runs alone.
+func (c *Contribution) setSegments(alone []Segment) []Segment {
+	r := &c.Record
+	c.history = cachedSegments{runs: r.Runs, variation: r.Variation, segments: r.fromCut(r.withVariants(alone))}
+	for i := range r.Runs {
+		c.history.revised = max(c.history.revised, r.Runs[i].Since)
+	}
+	return c.history.segments
 }
 
 // runSegments returns [Record.Segments], comparing contents where necessary.
@@ -254,8 +301,9 @@ type droppedName struct {
 }
 
 // versions returns the parts of every content that the contribution ever reported: by its effective runs, or, without
-// any, provisionally. It includes runs that another run hides because both began at the same time.
-func (c *Contribution) versions() [][]uint64 {
+// any, provisionally. It includes runs that another run hides because both began at the same time. With
+// byPiece, each piece of a run counts as a version of its own.
+func (c *Contribution) versions(byPiece bool) [][]uint64 {
 	var all [][]uint64
 	seen := make(map[versionKey]bool, len(c.Record.Runs))
 	add := func(hashes []uint64) {
@@ -264,7 +312,13 @@ func (c *Contribution) versions() [][]uint64 {
 		}
 	}
 	for i := range c.Record.Runs {
-		if run := &c.Record.Runs[i]; run.effective() {
+		switch run := &c.Record.Runs[i]; {
+		case !run.effective():
+		case byPiece && run.isInPieces():
+			for piece := range slices.Chunk(run.hashes(Forever), 1) {
+				add(piece)
+			}
+		default:
 			add(run.hashes(Forever))
 		}
 	}
@@ -279,7 +333,7 @@ func (c *Contribution) versions() [][]uint64 {
 // Contents returns every content that the contribution ever reported.
 func (c *Contribution) Contents() ([]*graph.Content, error) {
 	var contents []*graph.Content
-	for _, hashes := range c.versions() {
+	for _, hashes := range c.versions(false) {
 		whole, err := c.fold(hashes)
 		if err != nil {
 			return nil, err
@@ -287,6 +341,31 @@ func (c *Contribution) Contents() ([]*graph.Content, error) {
 		contents = append(contents, whole)
 	}
 	return contents, nil
+}
+
+// EachContent calls f with what [Contribution.Contents] returns, without holding all of it in memory. A content that
+// is stored in pieces is passed piece by piece, and each piece only once.
+func (c *Contribution) EachContent(f func(*graph.Content)) error {
+	for _, hashes := range c.versions(true) {
+		whole, err := c.fold(hashes)
+		if err != nil {
+			return err
+		}
+		f(whole)
+	}
+	return nil
+}
+
+// LastContent returns the content of the newest run that has taken effect and is no deletion. If no run has taken
+// effect, it returns the provisional content, or nil.
+func (c *Contribution) LastContent() (*graph.Content, error) {
+	for _, run := range slices.Backward(c.Record.Runs) {
+		if run.effective() && !run.Deletes {
+			return c.fold(run.hashes(Forever))
+		}
+	}
+	v, err := c.At(Forever)
+	return v.Content, err
 }
 
 // StoredParts returns the binary form of the parts, by hash.

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"headwater/graph"
+	"headwater/internal/calendar"
 )
 
 // Deletions are the periods during which a data store did not exist, in order: it had been dropped or renamed, and
@@ -112,4 +113,17 @@ func (r *Record) repeatsDefinition(i int) bool {
 	}
 	before := r.effectiveBefore(i)
 	return before != nil && !before.Deletes && before.ContentHash == r.Runs[i].ContentHash
+}
+
+// followsRevival reports whether a data store was last brought back long before a delta of a long record, which then
+// leaves its deletions as they are. The first run of each day still recomputes them, so that expired drops are
+// forgotten.
+func (r *Record) followsRevival(d *graph.Delta, l Deletions) bool {
+	n, revived := len(r.Runs), l[len(l)-1].Revived
+	if n < headRuns && !r.IsHead() || revived == 0 {
+		return false
+	}
+	run, before := &r.Runs[n-1], &r.Runs[n-2]
+	return run.ID == d.Run && run.End == d.Time && revived < r.Runs[n-maxRuns-1].Start &&
+		calendar.DayOf(run.Start) == calendar.DayOf(before.Start)
 }

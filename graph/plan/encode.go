@@ -51,11 +51,7 @@ const (
 func codeRecord(c *codec.Coder, r *Record) {
 	graph.CodeName(c, &r.Subject)
 	c.String(&r.Origin)
-	before := &Run{}
-	codec.List(c, &r.Runs, 1, func(c *codec.Coder, r *Run) {
-		codeRun(c, r, before)
-		before = r
-	})
+	codePage(c, &r.Runs)
 
 	// A record ends after the last of these sections that is not empty.
 	continues := func(section int) bool { return r.sections() >= section || c.Decoding() && len(c.Buffer()) > 0 }
@@ -76,6 +72,15 @@ func codeRecord(c *codec.Coder, r *Record) {
 		graph.CodeExplanations(c, &r.Explanations)
 		coded++
 	}
+	if continues(4) {
+		a := &r.Archived
+		c.Int(&a.Pages)
+		c.Int64(&a.Cut)
+		c.Near(&a.Until, a.Cut)
+		c.Near(&a.From, a.Cut)
+		c.Near(&a.Began, a.From)
+		coded++
+	}
 	if coded != r.sections() {
 		c.Fail()
 	}
@@ -84,6 +89,8 @@ func codeRecord(c *codec.Coder, r *Record) {
 // sections returns how many of the optional sections the binary form of the record has.
 func (r *Record) sections() int {
 	switch {
+	case r.IsHead():
+		return 4
 	case !r.Days.IsZero() || r.Variation != nil || r.Activity != graph.Active || len(r.Explanations) > 0:
 		return 3
 	case len(r.Removals) > 0:

@@ -102,7 +102,7 @@ func versionSet(versions [][]uint64) map[versionKey]bool {
 // indexAll sets the nodes that the contribution newly mentions or no longer mentions, in any version that is kept, and
 // the names that are new.
 func (c *Change) indexAll(old, next *Contribution) error {
-	was, is := old.versions(), next.versions()
+	was, is := old.versions(true), next.versions(true)
 	wasSet, isSet := versionSet(was), versionSet(is)
 	gone := slices.ContainsFunc(was, func(v []uint64) bool { return !isSet[keyOfVersion(v)] }) ||
 		len(next.Record.Runs) == 0 && len(old.Record.Runs) > 0
@@ -180,6 +180,9 @@ func (c *Change) indexNewest(old, next *Contribution) error {
 	if !run.effective() || run.ContentHash == before.ContentHash {
 		return nil
 	}
+	if len(old.Record.spans()) > 0 && old.Record.hasContent(run.ContentHash) {
+		return nil // a variant has returned
+	}
 	m := next.memory.nameSet()
 	known := append(old.Record.siblingParts(before), before.hashes(Forever))
 	old.Record.eachCarried(before.Start, func(i int) { known = append(known, old.Record.Runs[i].hashes(Forever)) })
@@ -193,4 +196,29 @@ func (c *Change) indexNewest(old, next *Contribution) error {
 	}
 	c.sortIndex()
 	return nil
+}
+
+// indexLate is indexAll for a delta that takes no version away (see Record.onlyGains), given its run. It only compares
+// with the newest version, and may therefore put entries that another has put already.
+func (c *Change) indexLate(old, next *Contribution, run *Run) error {
+	if !run.effective() || old.Record.hasContent(run.ContentHash) || !next.Record.hasContent(run.ContentHash) {
+		return nil
+	}
+	m := next.memory.nameSet()
+	if err := m.add(old, old.Record.effectiveBefore(len(old.Record.Runs)).hashes(Forever), nil); err != nil {
+		return err
+	}
+	err := m.add(next, run.hashes(Forever), c)
+	c.sortIndex()
+	return err
+}
+
+// hasContent reports whether an effective run has a content hash.
+func (r *Record) hasContent(hash uint64) bool {
+	for i := range r.Runs {
+		if r.Runs[i].ContentHash == hash && r.Runs[i].effective() {
+			return true
+		}
+	}
+	return false
 }

@@ -2,7 +2,6 @@ package plan
 
 import (
 	"fmt"
-	"maps"
 	"math"
 	"slices"
 
@@ -21,7 +20,18 @@ func (e *MissingPartError) Error() string {
 
 // Plan computes the difference that d makes to the store as s shows it, and adds that difference to s. Missing must
 // have returned nothing for d. If Plan returns an error, s is unchanged.
-func Plan(s *State, d *graph.Delta) (Planned, error) {
+func Plan(s *State, d *graph.Delta) (p Planned, err error) {
+	if k := s.info(d).key; s.archives[k] != nil {
+		p, err = s.planLong(k, d)
+	} else {
+		p, err = s.plan(d)
+	}
+	delete(s.deltas, d) // it refers to the contribution as it was
+	return s.share(p), err
+}
+
+// plan plans a delta with the runs that the state has of its record.
+func (s *State) plan(d *graph.Delta) (Planned, error) {
 	old := s.contributions[s.info(d).key]
 	if d.Task == graph.Rebind || d.Task == graph.SetRemovals || d.Task == graph.Explain {
 		return s.planRebind(old, d)
@@ -52,11 +62,9 @@ func (s *State) planFull(old *Contribution, d *graph.Delta) (Planned, error) {
 	if old.loaded == noParts || old.loaded == newestParts && !appends {
 		return Planned{}, fmt.Errorf("plan %s of origin %s: its parts have not been loaded", d.Subject, d.Origin)
 	}
-	next := &Contribution{Record: old.Record, parts: maps.Clone(old.parts), foldCache: maps.Clone(old.foldCache), memory: &s.memory, loaded: old.loaded}
-	if next.parts == nil {
-		next.parts = map[uint64]*storedPart{}
-	}
+	next := old.successor()
 	horizon := int64(math.MinInt64)
+	var added Run
 	switch d.Task {
 	case graph.Expire:
 		horizon = d.Time
@@ -69,13 +77,17 @@ func (s *State) planFull(old *Contribution, d *graph.Delta) (Planned, error) {
 		}
 		next.Record.Runs, next.Record.Variation = runs, d.Variation
 	default:
+		if info.pieces != nil {
+			added = *next.addPieces(d, info)
+			break
+		}
 		part := info.hash
 		if part != 0 {
 			if _, ok := next.parts[part]; !ok {
 				next.parts[part] = &storedPart{bytes: info.encoded}
 			}
 			if p := next.parts[part]; p.content == nil {
-				p.set(&info.content, &s.memory.IDCache) // equals what decoding would return
+				next.setContent(p, new(info.content)) // equals what decoding would return
 			}
 		}
 		run := next.Record.add(d, part)
@@ -86,6 +98,7 @@ func (s *State) planFull(old *Contribution, d *graph.Delta) (Planned, error) {
 		if run.Shape, err = next.shape(run); err != nil {
 			return Planned{}, err
 		}
+		added = *run
 	}
 	was, err := old.segments()
 	if err != nil {
@@ -104,34 +117,43 @@ func (s *State) planFull(old *Contribution, d *graph.Delta) (Planned, error) {
 			return Planned{}, err
 		}
 	}
-	is = next.Record.withVariants(is)
-	next.history = cachedSegments{next.Record.Runs, next.Record.Variation, is}
+	is = next.setSegments(is)
 	p := Planned{Refresh: Refresh{Key: k, Time: d.Time, Observed: d.Observed}}
 	if !next.Record.equal(&old.Record) || len(old.Record.Runs) == 0 {
 		p.Refresh.Record = &next.Record
 	}
 	ch := &Change{Key: k}
 	ch.diffParts(&old.Record, &next.Record, info.hash, info.encoded)
-	for _, h := range ch.DropParts {
-		delete(next.parts, h)
+	for i := 0; i < len(ch.DropParts) && next.archive == nil; i++ {
+		delete(next.parts, ch.DropParts[i])
 	}
 	deletions, err := s.deletionEdits(k, next, d)
 	if err != nil {
 		return Planned{}, err
 	}
 	ch.Deletions = deletions
-	index := ch.indexAll
-	if appends {
-		index = ch.indexNewest
+	switch {
+	case info.pieces != nil:
+		err = ch.putPieces(old, next, &added)
+	case appends:
+		err = ch.indexNewest(old, next)
+	case old.archive != nil && old.Record.onlyGains(d) && len(ch.DropParts) == 0:
+		err = ch.indexLate(old, next, &added)
+	default:
+		err = ch.indexAll(old, next)
 	}
-	if err := index(old, next); err != nil {
+	if err == nil && old.Record.IsHead() {
+		err = ch.checkHead(old, next, added.ContentHash)
+	}
+	if err != nil {
 		return Planned{}, err
 	}
 	// A run that repeats a revision may show it from an earlier time on.
 	ch.History = !sameSegments(was, is) || p.Refresh.Record != nil && d.Task == graph.Report && old.Record.isRevised(max(d.Time, d.Since))
-	ch.History = ch.History || !showsSameVariants(old.Record.Variation, next.Record.Variation) ||
-		old.Record.currentSumKey(was) != next.Record.currentSumKey(is)
-	if ch.History {
+	sameSum := old.currentSumKey(was) == next.currentSumKey(is)
+	ch.History = ch.History || !showsSameVariants(old.Record.Variation, next.Record.Variation) || !sameSum
+	samePresent := sameSum && sameSegments(was[max(len(was)-1, 0):], is[max(len(is)-1, 0):])
+	if ch.History && (!samePresent || len(next.Record.Bindings) > 0) {
 		if err := ch.diffRows(old, was, next, is); err != nil {
 			return Planned{}, err
 		}
@@ -176,12 +198,7 @@ func (s *State) planRepeat(old *Contribution, d *graph.Delta) Planned {
 // diffParts sets the parts to add and to drop: those that only one of the two records refers to. part and stored are
 // the hash and the binary form of the delta's content.
 func (c *Change) diffParts(old, next *Record, part uint64, stored []byte) {
-	refers := func(r *Record, hash uint64) bool {
-		return slices.ContainsFunc(r.Runs, func(run Run) bool {
-			return slices.ContainsFunc(run.Parts, func(p Part) bool { return p.Hash == hash })
-		})
-	}
-	if part != 0 && refers(next, part) && !refers(old, part) {
+	if part != 0 && next.hasPart(part) && !old.hasPart(part) {
 		c.PutParts = map[uint64][]byte{part: stored}
 	}
 	at := 0 // the runs that remain are in the same order
@@ -194,12 +211,18 @@ func (c *Change) diffParts(old, next *Record, part uint64, stored []byte) {
 			continue // true for most runs
 		}
 		for _, p := range was.Parts {
-			if !refers(next, p.Hash) && !slices.Contains(c.DropParts, p.Hash) {
-				c.DropParts = append(c.DropParts, p.Hash)
-			}
+			c.DropParts = append(c.DropParts, p.Hash)
 		}
 	}
 	slices.Sort(c.DropParts)
+	isUsed := next.hasPart
+	if len(c.DropParts) > maxRuns {
+		used := next.partSet()
+		isUsed = func(hash uint64) bool { return used[hash] }
+	}
+	if c.DropParts = slices.DeleteFunc(slices.Compact(c.DropParts), isUsed); len(c.DropParts) == 0 {
+		c.DropParts = nil
+	}
 }
 
 func sameSegments(a, b []Segment) bool {
@@ -326,8 +349,17 @@ func (s *State) deletionEdits(k graph.Key, next *Contribution, d *graph.Delta) (
 		if len(was) == 0 && !drops {
 			continue
 		}
+		if !drops && next.Record.followsRevival(d, was) {
+			continue
+		}
+		if next.Record.IsHead() {
+			return nil, errNeedsWhole
+		}
 		writers := []*Contribution{next}
 		for w := range s.writers[node] {
+			if err := s.makeWhole(w); err != nil {
+				return nil, err
+			}
 			if c := s.contributions[w]; c != nil && w != k {
 				writers = append(writers, c)
 			}

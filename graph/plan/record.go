@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"sort"
 
 	"headwater/graph"
 	"headwater/internal/calendar"
@@ -31,6 +32,8 @@ type Record struct {
 	Variation     *graph.Variation `json:",omitempty"`
 	Activity      graph.Activity   `json:",omitzero"`
 	InactiveSince int64            `json:",omitzero"`
+	// Archived is set if this is only the head of a long record (see head.go). Views return whole records.
+	Archived Archived `json:"-"`
 }
 
 const (
@@ -133,12 +136,14 @@ func (r *Record) add(d *graph.Delta, part uint64) *Run {
 	if d.Run != "" && !deletes && r.HasOwnRuns() {
 		r.Days = r.RunDays().With(calendar.DayOf(d.Time))
 	}
-	is := func(run Run) bool {
+	is := func(run *Run) bool {
 		return run.ID == d.Run && run.Deletes == deletes && (d.Run != "" || run.Start == d.Time)
 	}
-	i := slices.IndexFunc(r.Runs, is)
-	if i < 0 {
-		i = len(r.Runs)
+	i := 0
+	for i < len(r.Runs) && !is(&r.Runs[i]) {
+		i++
+	}
+	if i == len(r.Runs) {
 		r.Runs = append(r.Runs, Run{ID: d.Run, Start: d.Time, End: d.Time, Deletes: deletes, Scope: scopeOf(d), Since: d.Since})
 	}
 	run := &r.Runs[i]
@@ -159,9 +164,41 @@ func (r *Record) add(d *graph.Delta, part uint64) *Run {
 	if part != 0 {
 		run.addPart(part, d.Time)
 	}
-	slices.SortFunc(r.Runs, compareRuns)
+
+	// A run's start can only have moved back.
+	moved := *run
+	at := sort.Search(i, func(j int) bool { return compareRuns(r.Runs[j], moved) > 0 })
+	copy(r.Runs[at+1:], r.Runs[at:i])
+	r.Runs[at] = moved
 	r.mute()
-	return &r.Runs[slices.IndexFunc(r.Runs, is)]
+	return &r.Runs[at]
+}
+
+// runWith returns the run with an ID, or nil.
+func (r *Record) runWith(id string) *Run {
+	for i := range r.Runs {
+		if r.Runs[i].ID == id {
+			return &r.Runs[i]
+		}
+	}
+	return nil
+}
+
+// ignores reports whether a delta certainly leaves the record as it is: the record has it already, or it starts a run
+// that is too old to be kept before it completes. part is the hash of its content.
+func (r *Record) ignores(d *graph.Delta, part uint64) bool {
+	if d.Task != graph.Report || d.Run == "" || !r.Days.Has(calendar.DayOf(d.Time)) {
+		return false
+	}
+	i := r.firstFrom(d.Time+1) - 1
+	if i < 0 || r.Runs[i].ID != d.Run || r.Runs[i].Shape == 0 {
+		isOldStart := d.State == graph.Started && !d.Content.Streaming && i < len(r.Runs)-headRuns
+		return isOldStart && r.runWith(d.Run) == nil && !r.isRevised(d.Since) && d.Since == 0
+	}
+	one := Record{Subject: r.Subject, Origin: r.Origin, Runs: r.Runs[i : i+1], Days: r.Days}
+	next := one
+	next.add(d, part)
+	return next.equal(&one)
 }
 
 func compareRuns(a, b Run) int { return cmp.Or(cmp.Compare(a.Start, b.Start), cmp.Compare(a.ID, b.ID)) }
@@ -226,7 +263,9 @@ func (r *Record) prune(segs []Segment, horizon int64) {
 	for _, s := range segs {
 		if s.To > horizon {
 			begins[s.run] = true
-			parents[r.Runs[s.run].Parent] = true
+			if parent := r.Runs[s.run].Parent; parent != 0 {
+				parents[parent] = true
+			}
 			if s.To != Forever && r.Runs[s.newest].Shape != 0 { // it shows when a variant was last seen
 				begins[s.newest] = true
 			}
@@ -247,6 +286,9 @@ func (r *Record) prune(segs []Segment, horizon int64) {
 	r.thinVariants(kept)
 	r.keepMuting(kept)
 	r.keepRevised(kept, horizon)
+	for i := 0; i < len(kept) && r.isFixed(&r.Runs[i]); i++ {
+		kept[i] = true
+	}
 	if !slices.Contains(kept, false) {
 		return
 	}
@@ -273,7 +315,11 @@ func (r *Record) LastRun() *Run {
 
 // equal reports whether two records have the same runs and variants.
 func (r *Record) equal(o *Record) bool {
-	return r.Days == o.Days && r.Variation.Equal(o.Variation) && slices.EqualFunc(r.Runs, o.Runs, func(a, b Run) bool {
+	return r.Days == o.Days && r.Variation.Equal(o.Variation) && sameRuns(r.Runs, o.Runs)
+}
+
+func sameRuns(a, b []Run) bool {
+	return slices.EqualFunc(a, b, func(a, b Run) bool {
 		return a.ID == b.ID && a.Start == b.Start && a.End == b.End && a.Complete == b.Complete && a.Failed == b.Failed &&
 			a.FailState == b.FailState && a.Streaming == b.Streaming && a.Parent == b.Parent && a.Deletes == b.Deletes && a.ContentHash == b.ContentHash &&
 			a.Shape == b.Shape && a.Scope == b.Scope && a.Muted == b.Muted && a.Since == b.Since && slices.Equal(a.Parts, b.Parts)

@@ -36,15 +36,19 @@ func Retract(ctx context.Context, from Loader, s *State, k graph.Key, r *graph.R
 
 	ch := &Change{Key: k, History: true, PutParts: map[uint64][]byte{}}
 	before, after := old.Record.partSet(), next.Record.partSet()
-	for _, hash := range slices.Sorted(maps.Keys(next.parts)) {
-		switch {
-		case after[hash] && !before[hash]:
+	for hash := range after {
+		if !before[hash] {
 			ch.PutParts[hash] = next.parts[hash].bytes
-		case before[hash] && !after[hash]:
+		}
+	}
+	for _, hash := range slices.Sorted(maps.Keys(before)) {
+		if !after[hash] {
 			ch.DropParts = append(ch.DropParts, hash)
 		}
 	}
-	maps.DeleteFunc(next.parts, func(hash uint64, _ *storedPart) bool { return !after[hash] })
+	if next.archive == nil {
+		maps.DeleteFunc(next.parts, func(hash uint64, _ *storedPart) bool { return !after[hash] })
+	}
 
 	if ch.Deletions, err = s.deletionsAfter(ctx, from, old, next); err != nil {
 		return Planned{}, err
@@ -65,7 +69,18 @@ func Retract(ctx context.Context, from Loader, s *State, k graph.Key, r *graph.R
 	}
 	s.commit(k, next, ch)
 	last, _ := old.Record.LastEvents()
-	return Planned{Change: ch, Refresh: Refresh{Key: k, Record: &next.Record, Time: last}}, nil
+	return s.share(Planned{Change: ch, Refresh: Refresh{Key: k, Record: &next.Record, Time: last}}), nil
+}
+
+func (r *Record) hasPart(hash uint64) bool {
+	for i := len(r.Runs) - 1; i >= 0; i-- {
+		for _, p := range r.Runs[i].Parts {
+			if p.Hash == hash {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 func (r *Record) partSet() map[uint64]bool {
@@ -80,8 +95,7 @@ func (r *Record) partSet() map[uint64]bool {
 
 // without returns the contribution after a retraction. It still has all parts.
 func (c *Contribution) without(r *graph.Retraction) (_ *Contribution, err error) {
-	next := &Contribution{Record: c.Record, parts: map[uint64]*storedPart{}, memory: c.memory, loaded: allParts}
-	maps.Copy(next.parts, c.parts)
+	next := c.successor()
 	record, gone := &next.Record, map[graph.RunKey]bool{}
 	for _, k := range r.Runs {
 		gone[k] = true
@@ -151,14 +165,12 @@ func (s *State) deletionsAfter(ctx context.Context, from Loader, old, next *Cont
 	probe := &graph.Delta{Subject: old.Record.Subject, Origin: old.Record.Origin}
 	info := s.info(probe)
 	for _, c := range [...]*Contribution{old, next} {
-		contents, err := c.Contents()
-		if err != nil {
-			return nil, err
-		}
-		for _, content := range contents {
+		if err := c.EachContent(func(content *graph.Content) {
 			var drops bool
 			info.affected, drops = s.appendAffected(info.affected, content)
 			info.drops = info.drops || drops
+		}); err != nil {
+			return nil, err
 		}
 	}
 	if err := LoadFor(ctx, from, s, probe); err != nil {

@@ -12,12 +12,17 @@ import (
 
 // isRevised reports whether a run of the record is hidden from views of a time.
 func (r *Record) isRevised(at int64) bool {
-	return slices.ContainsFunc(r.Runs, func(run Run) bool { return run.Since > at })
+	for i := range r.Runs {
+		if r.Runs[i].Since > at {
+			return true
+		}
+	}
+	return false
 }
 
 // knownAt returns the contribution without the runs that are hidden from views of a time. It shares its parts with c.
 func (c *Contribution) knownAt(at int64) *Contribution {
-	if !c.Record.isRevised(at) {
+	if c.history.areOf(&c.Record) && c.history.revised <= at || !c.Record.isRevised(at) {
 		return c
 	}
 	known := *c
@@ -51,21 +56,31 @@ type Period struct {
 	RunID string
 	// Provisional is set if no run has completed yet.
 	Provisional bool
+	// Written is Version.From. It is before From if the period is a revision.
+	Written int64
+	// Pieces are only set by OutlineAt, in place of Runs.
+	Pieces []Piece
 }
 
 // PeriodAt returns the period that has a time, [Forever] being now. Its parts must have been loaded. A nil contribution has
 // never reported anything.
-func (c *Contribution) PeriodAt(at int64) (p Period, err error) {
+func (c *Contribution) PeriodAt(at int64) (p Period, err error) { return c.periodAt(at, true) }
+
+// OutlineAt is PeriodAt without the cost of adding up variants or pieces. Content is then only one of them.
+func (c *Contribution) OutlineAt(at int64) (Period, error) { return c.periodAt(at, false) }
+
+func (c *Contribution) periodAt(at int64, addsUp bool) (p Period, err error) {
 	p.To = Forever
 	if c == nil {
 		return p, nil
 	}
-	for i := range c.Record.Runs {
+	known := c.knownAt(at)
+	for i := 0; known != c && i < len(c.Record.Runs); i++ {
 		if since := c.Record.Runs[i].Since; since > at {
 			p.To = min(p.To, since)
 		}
 	}
-	c = c.knownAt(at)
+	c = known
 	segs, err := c.segments()
 	if err != nil || len(segs) == 0 {
 		return p, err
@@ -80,8 +95,17 @@ func (c *Contribution) PeriodAt(at int64) (p Period, err error) {
 	if s.Deletes {
 		return p, nil
 	}
-	p.RunID, p.Provisional = run.ID, s.Provisional
-	p.Content, err = c.content(s)
+	p.RunID, p.Provisional, p.Written = run.ID, s.Provisional, s.From
+	if !addsUp && run.isInPieces() {
+		p.Pieces, err = c.piecesOf(run)
+		p.Content = p.Pieces[0].Content
+		return p, err
+	}
+	if !addsUp && s.varies {
+		p.Content, err = c.fold(s.newestParts)
+	} else {
+		p.Content, err = c.content(s)
+	}
 	switch {
 	case err != nil:
 	case s.varies:
@@ -111,6 +135,9 @@ func (c *Contribution) LastChange() (last int64, err error) {
 	for i := range c.Record.Runs {
 		last = max(last, c.Record.Runs[i].Since)
 	}
+	if a := c.Record.Archived; a.Until > a.Cut {
+		last = max(last, a.Until)
+	}
 	return last, err
 }
 
@@ -120,7 +147,11 @@ func (c *Contribution) NextRun(at int64) int64 {
 	if c == nil {
 		return next
 	}
-	for i := range c.Record.Runs {
+	first := 0
+	if c.history.areOf(&c.Record) && c.history.revised <= at {
+		first = c.Record.firstFrom(at)
+	}
+	for i := first; i < len(c.Record.Runs) && c.Record.Runs[i].Start < next; i++ {
 		if from := max(c.Record.Runs[i].Start, c.Record.Runs[i].Since); from > at {
 			next = min(next, from)
 		}

@@ -2,6 +2,7 @@ package plan
 
 import (
 	"slices"
+	"sort"
 
 	"headwater/graph"
 )
@@ -34,6 +35,10 @@ type cachedSegments struct {
 	runs      []Run
 	variation *graph.Variation
 	segments  []Segment
+	// revised is the latest Run.Since.
+	revised int64
+	// index is built when the members of a sum are first needed.
+	index *runIndex
 }
 
 func (c *cachedSegments) areOf(r *Record) bool {
@@ -45,8 +50,10 @@ func (c *cachedSegments) areOf(r *Record) bool {
 // decide it.
 func (r *Record) Segments(same func(a, b []uint64) bool) []Segment {
 	effective, contents := make([]int, 0, len(r.Runs)), 0
+	parts := 0
 	for i := range r.Runs {
 		if r.Runs[i].effective() {
+			parts += len(r.Runs[i].Parts)
 			if i == 0 || r.Runs[i].ContentHash != r.Runs[i-1].ContentHash {
 				contents++
 			}
@@ -57,7 +64,7 @@ func (r *Record) Segments(same func(a, b []uint64) bool) []Segment {
 		return r.provisional()
 	}
 	segs := make([]Segment, 0, contents)
-	hashes := make([]uint64, 0, len(effective)) // the parts of all runs share it
+	hashes := make([]uint64, 0, parts) // the parts of all runs share it
 	add := func(s Segment) {
 		if n := len(segs); n > 0 {
 			last := &segs[n-1]
@@ -132,10 +139,9 @@ func Current(segs []Segment) *Segment {
 
 // SegmentAt returns the segment that is valid at a time, or nil.
 func SegmentAt(segs []Segment, at int64) *Segment {
-	for i := range segs {
-		if segs[i].From <= at && at < segs[i].To {
-			return &segs[i]
-		}
+	i := sort.Search(len(segs), func(i int) bool { return at < segs[i].To })
+	if i < len(segs) && segs[i].From <= at {
+		return &segs[i]
 	}
 	return nil
 }

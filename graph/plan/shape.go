@@ -27,18 +27,47 @@ func (r *Record) MayVary() bool {
 	if r.Variation != nil {
 		return true
 	}
+	_, other := r.differingRuns()
+	return other > 0 && r.HasOwnRuns()
+}
+
+// differingRuns returns the indexes of the first run that counts, and of the first that may have another shape, or 0.
+func (r *Record) differingRuns() (one, other int) {
 	var first *Run
 	for i := range r.Runs {
 		run := &r.Runs[i]
 		switch {
 		case run.ID == "" || run.Deletes || !run.effective():
 		case first == nil:
-			first = run
+			first, one = run, i
 		case run.ContentHash != first.ContentHash && (run.Shape != first.Shape || run.Shape == 0):
-			return r.HasOwnRuns()
+			return one, i
 		}
 	}
-	return false
+	return one, 0
+}
+
+// keepsVariants returns Refresh.SameVariants for a delta that has turned one record into the next.
+func keepsVariants(old, next *Record, d *graph.Delta) bool {
+	v := next.Variation
+	if !old.appends(d) || v != nil && old.Days != next.Days {
+		return false
+	}
+	n := len(next.Runs) - 1
+	run, before := &next.Runs[n], next.effectiveBefore(n)
+	if !run.effective() {
+		return true
+	}
+
+	// A run like the last one only matters while something waits for its end.
+	if before == nil || run.Shape == 0 || run.Shape != before.Shape {
+		return false
+	}
+	isOpen := func(s graph.VariantSpan) bool { return s.To > before.Start }
+	if v != nil && (v.Cut || len(v.Lapsed) > 0 || slices.ContainsFunc(v.Spans, isOpen)) {
+		return false
+	}
+	return next.isAlone(run.ID, run.Parent) && next.isAlone(before.ID, before.Parent)
 }
 
 // Shapes returns the runs that count, and the newest content of each of their shapes. A run without a shape replaces

@@ -121,3 +121,20 @@ func (r *Record) NewestParts() []uint64 {
 	slices.Sort(hashes)
 	return slices.Compact(hashes)
 }
+
+// onlyGains reports whether the record keeps all its versions when d is added: d's run does not count yet, and cannot
+// mute or hide another.
+func (r *Record) onlyGains(d *graph.Delta) bool {
+	if d.Task != graph.Report || d.Run == "" || d.State == graph.Deleting {
+		return false
+	}
+	counts := false
+	for i := range r.Runs {
+		run := &r.Runs[i]
+		if run.ready() && (run.ID == d.Run || run.Scope == ScopeSilent || run.Start == d.Time) {
+			return false
+		}
+		counts = counts || run.effective()
+	}
+	return counts
+}

@@ -76,7 +76,10 @@ func (r *Record) siblings(newest int) []int {
 
 // siblingParts returns the parts of each sibling of an effective run of the record.
 func (r *Record) siblingParts(run *Run) (parts [][]uint64) {
-	at := slices.IndexFunc(r.Runs, func(o Run) bool { return o.ID == run.ID && o.Start == run.Start && o.Deletes == run.Deletes })
+	at := r.firstFrom(run.Start)
+	for r.Runs[at].ID != run.ID || r.Runs[at].Deletes != run.Deletes {
+		at++
+	}
 	for _, i := range r.siblings(at) {
 		parts = append(parts, r.Runs[i].hashes(Forever))
 	}

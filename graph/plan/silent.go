@@ -46,7 +46,10 @@ func (r *Record) mute() {
 	before := ScopeUnknown
 	for i := range r.Runs {
 		run := &r.Runs[i]
-		if run.Muted = run.ready() && run.Scope == ScopeSilent && before == ScopeLineage; run.effective() {
+		if !r.isFixed(run) {
+			run.Muted = run.ready() && run.Scope == ScopeSilent && before == ScopeLineage
+		}
+		if run.effective() {
 			before = run.Scope
 		}
 	}

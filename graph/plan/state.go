@@ -34,6 +34,10 @@ type State struct {
 	// loaded only afterwards.
 	writerChanges map[graph.ID][]writerChange
 
+	// archives has those of the long records. It is nil unless NewBatchState has made the state.
+	archives map[graph.Key]*archive
+	store    ArchiveReader
+
 	memory planMemory
 	// deltas caches what was computed about each delta, since Missing is called repeatedly.
 	deltas map[*graph.Delta]*deltaInfo
@@ -52,6 +56,8 @@ type deltaInfo struct {
 	content graph.Content
 	encoded []byte
 	hash    uint64
+	// pieces, unless nil, take the place of the content.
+	pieces []Piece
 	// affected and drops are the results of State.appendAffected for the delta's content.
 	affected []graph.ID
 	drops    bool
@@ -83,7 +89,7 @@ func (s *State) PutRecord(k graph.Key, r *Record) {
 		s.contributions[k] = nil
 		return
 	}
-	s.contributions[k] = &Contribution{Record: *r, memory: &s.memory}
+	s.set(k, &Contribution{Record: *r, memory: &s.memory})
 }
 
 // PutParts adds all parts of a contribution whose record has been added before.
@@ -151,11 +157,14 @@ func (s *State) info(d *graph.Delta) *deltaInfo {
 // d must not change in between.
 func (s *State) Missing(d *graph.Delta) (Need, error) {
 	k := s.info(d)
+	if err := s.reach(k.key, d); err != nil {
+		return Need{}, err
+	}
 	c, ok := s.contributions[k.key]
 	if !ok {
 		return Need{Contributions: []graph.Key{k.key}}, nil
 	}
-	if d.Task == graph.SetActivity {
+	if d.Task == graph.SetActivity || c != nil && c.archive != nil && c.Record.ignores(d, k.hash) {
 		return Need{}, nil
 	}
 	if c != nil && c.loaded < allParts {
@@ -163,7 +172,7 @@ func (s *State) Missing(d *graph.Delta) (Need, error) {
 			return n, nil
 		}
 		switch {
-		case !c.Record.appends(d):
+		case !c.Record.appends(d), c.archive != nil && c.archive.streak >= minStreak:
 			return Need{Parts: []graph.Key{k.key}}, nil
 		case c.loaded == noParts:
 			return Need{NewestParts: []graph.Key{k.key}}, nil
@@ -265,7 +274,7 @@ func (s *State) appendAffected(affected []graph.ID, content *graph.Content) (_ [
 
 // commit adds a planned change to the state.
 func (s *State) commit(k graph.Key, next *Contribution, c *Change) {
-	s.contributions[k] = next
+	s.set(k, next)
 	if c == nil {
 		return
 	}

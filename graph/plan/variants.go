@@ -68,6 +68,9 @@ type spanEdge struct {
 func (r *Record) spanEdges() (edges []spanEdge) {
 	for i := range r.spans() {
 		s := &r.Variation.Spans[i]
+		if r.IsHead() && s.To <= r.Archived.Cut {
+			continue
+		}
 		edges = append(edges, spanEdge{s.From, s.Shape, s}, spanEdge{s.To, s.Shape, nil})
 	}
 	slices.SortStableFunc(edges, func(a, b spanEdge) int { return cmp.Compare(a.at, b.at) })
@@ -136,42 +139,69 @@ func (r *Record) withVariants(alone []Segment) (segs []Segment) {
 type member struct {
 	run     *Run
 	without graph.Stores
+	// appeared is the index of the first run with its content.
+	appeared int
 }
 
 // members returns the runs that add up in a segment that varies. They are in the order in which their contents first
 // appeared, so the newest schema of a table wins, and a variant that returns changes nothing.
-func (r *Record) members(s *Segment) (members []member) {
-	wanted := map[uint64]graph.Stores{}
-	for _, span := range r.spans() {
-		if span.From < s.To && s.To <= span.To {
-			wanted[span.Shape] = span.Without
-		}
+func (c *Contribution) members(s *Segment) (members []member) {
+	r, index := &c.Record, c.runIndex()
+	members = make([]member, 0, len(r.Variants())+1)
+	add := func(i int, without graph.Stores) {
+		members = append(members, member{&r.Runs[i], without, index.appeared[r.Runs[i].ContentHash]})
 	}
 	own := r.siblings(s.newest)
 	if len(own) == 0 {
 		own = []int{s.newest}
 	}
 	for _, i := range own {
-		members = append(members, member{run: &r.Runs[i]})
-		delete(wanted, r.Runs[i].Shape)
+		add(i, graph.Stores{})
 	}
-
-	appeared := map[uint64]int{}
-	for i := s.newest; i >= 0; i-- {
-		run := &r.Runs[i]
-		if !run.effective() {
+	for i := range r.spans() {
+		span := &r.Variation.Spans[i]
+		isOwn := func(i int) bool { return r.Runs[i].Shape == span.Shape }
+		if s.To <= span.From || span.To < s.To || slices.ContainsFunc(own, isOwn) {
 			continue
 		}
-		appeared[run.ContentHash] = i
-		if without, ok := wanted[run.Shape]; ok {
-			members = append(members, member{run, without})
-			delete(wanted, run.Shape)
+		runs := index.ofShape[span.Shape]
+		if n, _ := slices.BinarySearch(runs, s.newest+1); n > 0 {
+			add(runs[n-1], span.Without)
 		}
 	}
-	slices.SortFunc(members, func(a, b member) int {
-		return cmp.Compare(appeared[a.run.ContentHash], appeared[b.run.ContentHash])
-	})
+	slices.SortFunc(members, func(a, b member) int { return cmp.Compare(a.appeared, b.appeared) })
 	return members
+}
+
+// A runIndex has the indexes of the effective runs of a record: the first of each content, and all of each shape.
+type runIndex struct {
+	appeared map[uint64]int
+	ofShape  map[uint64][]int
+}
+
+// runIndex returns that of the record, whose segments must have been computed.
+func (c *Contribution) runIndex() *runIndex {
+	if c.history.index != nil {
+		return c.history.index
+	}
+	shapes := len(c.Record.Variants())
+	x := &runIndex{appeared: make(map[uint64]int, shapes), ofShape: make(map[uint64][]int, shapes)}
+	for i := range c.Record.Runs {
+		if run := &c.Record.Runs[i]; run.effective() {
+			if _, known := x.appeared[run.ContentHash]; !known {
+				x.appeared[run.ContentHash] = i
+			}
+			x.ofShape[run.Shape] = append(x.ofShape[run.Shape], i)
+		}
+	}
+	c.history.index = x
+	return x
+}
+
+// A cachedSum is the content that some members add up to.
+type cachedSum struct {
+	key     string
+	content *graph.Content
 }
 
 // sumKey identifies the sum of some members.
@@ -184,22 +214,24 @@ func sumKey(members []member) string {
 }
 
 // currentSumKey returns the key of the sum in the last of some segments, or "" if that does not vary.
-func (r *Record) currentSumKey(segs []Segment) string {
+func (c *Contribution) currentSumKey(segs []Segment) string {
 	if s := Current(segs); s != nil && s.varies {
-		return sumKey(r.members(s))
+		return sumKey(c.members(s))
 	}
 	return ""
 }
 
 // sumOfVariants is Contribution.content for a segment that varies.
 func (c *Contribution) sumOfVariants(s *Segment) (*graph.Content, error) {
-	members := c.Record.members(s)
+	members := c.members(s)
 	if len(members) == 1 {
 		return c.fold(members[0].run.hashes(Forever))
 	}
 	key := sumKey(members)
-	if whole := c.foldCache[key]; whole != nil {
-		return whole, nil
+	for _, cached := range c.sums {
+		if cached.key == key {
+			return cached.content, nil
+		}
 	}
 	var contents []*graph.Content
 	texts := map[*Run]*graph.Content{}
@@ -219,10 +251,7 @@ func (c *Contribution) sumOfVariants(s *Segment) (*graph.Content, error) {
 	}
 	whole.SQL = graph.Sum(contents...).SQL
 
-	if c.foldCache == nil {
-		c.foldCache = map[string]*graph.Content{}
-	}
-	c.foldCache[key] = whole
+	c.sums = [...]cachedSum{{key, whole}, c.sums[0]}
 	return whole, nil
 }
 
@@ -261,7 +290,9 @@ func withoutBlur(contents []*graph.Content) []*graph.Content {
 // addVariants sets the runs of the period of a segment that varies.
 func (c *Contribution) addVariants(p *Period, s *Segment) error {
 	began := &c.Record.Runs[s.run]
-	for i, m := range c.Record.members(s) {
+	members := c.members(s)
+	p.Runs, p.Without = make([]*graph.Content, 0, len(members)), make([]graph.Stores, 0, len(members))
+	for i, m := range members {
 		content, err := c.fold(m.run.hashes(Forever))
 		if err != nil {
 			return err
@@ -277,7 +308,7 @@ func (c *Contribution) addVariants(p *Period, s *Segment) error {
 
 // eachCarried calls f with the latest run, up to a time, of each shape that has a span after that time.
 func (r *Record) eachCarried(at int64, f func(i int)) {
-	if len(r.spans()) == 0 {
+	if len(r.spans()) == 0 || len(r.Runs) == 0 || at < r.Runs[0].Start {
 		return
 	}
 	wanted := map[uint64]bool{}

@@ -92,6 +92,27 @@ func StoredRecords(ctx context.Context, v View, subject graph.ID, emit func(*pla
 	return own.rows.Records(ctx, subject, emit)
 }
 
+// StoredHeads is like StoredRecords, but may leave out the older runs of long records; see plan.Record.IsHead.
+func StoredHeads(ctx context.Context, v View, subject graph.ID, emit func(*plan.Record) error) error {
+	own, ok := v.(*rowView)
+	if !ok {
+		return ErrNoHistory
+	}
+	return heads(ctx, own.rows, subject, emit)
+}
+
+// A headReader is a RowReader that can read records without their archived runs.
+type headReader interface {
+	Heads(ctx context.Context, subject graph.ID, emit func(*plan.Record) error) error
+}
+
+func heads(ctx context.Context, rows RowReader, subject graph.ID, emit func(*plan.Record) error) error {
+	if quick, ok := rows.(headReader); ok {
+		return quick.Heads(ctx, subject, emit)
+	}
+	return rows.Records(ctx, subject, emit)
+}
+
 // StoredDeletions returns the deletions of one name, whichever node that resolves to.
 func StoredDeletions(v View, name graph.ID) (plan.Deletions, error) {
 	own, ok := v.(*rowView)

@@ -27,7 +27,7 @@ func (v *rowView) lifeOf(ctx context.Context, engine RowReader, base graph.ID, n
 	}
 
 	for _, name := range names {
-		err := engine.Records(ctx, name, func(r *plan.Record) error {
+		err := heads(ctx, engine, name, func(r *plan.Record) error {
 			if graph.IsDeclaration(r.Origin) || r.Origin == graph.JoinOrigin { // an owner keeps no process alive
 				return nil
 			}

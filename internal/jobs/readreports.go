@@ -118,12 +118,11 @@ func (p *process) readRuns(r *report, record *plan.Record) {
 // readDerived adds a contribution that the region has made from a report. current says whether it still is a part
 // of the report.
 func (x *Examination) readDerived(p *process, r *report, c *plan.Contribution, current bool) {
-	versions := x.versions(c)
-	for i, v := range versions {
-		for _, content := range v.contents {
-			x.addOutputs(p, r, content, current && i == len(versions)-1)
-		}
+	last, err := c.LastContent()
+	if last != nil {
+		x.addOutputs(p, r, last, current)
 	}
+	x.Err = cmp.Or(x.Err, err, c.EachContent(func(content *graph.Content) { x.addOutputs(p, r, content, false) }))
 }
 
 // addOutputs adds the tables that a content writes. They become outputs of the report if the content is current.

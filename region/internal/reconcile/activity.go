@@ -73,7 +73,7 @@ func (a *activities) examine(ctx context.Context, b *batch) error {
 	yield := r.pace()
 	if !a.filled.Load() {
 		for record, err := range r.options.Store.Contributions(ctx, graph.Key{}) {
-			if err != nil && !IsDamaged(err) {
+			if err != nil {
 				return err
 			}
 			a.agenda.Load(&record, record.Activity != graph.Active && r.options.RetireAfter == 0)

@@ -141,7 +141,12 @@ type jobGraph struct {
 	nodes   map[graph.Name]graph.ID
 }
 
-func (g *jobGraph) fail(err error) { g.err = cmp.Or(g.err, err) }
+// fail records an error of the store. Damaged data count as missing instead, since trying again would not help.
+func (g *jobGraph) fail(err error) {
+	if err != nil && !IsDamaged(err) {
+		g.err = cmp.Or(g.err, err)
+	}
+}
 
 // worthComparing returns the nodes whose writers must be compared because of a pending name. For a data store, these
 // include its readers: whether two jobs have the same inputs depends on the names of those.
@@ -192,7 +197,7 @@ func (g *jobGraph) isHarmless(process graph.ID, why reason) bool {
 
 // hasHistory reports whether a process has done something else before, or an editor has decided about it.
 func (g *jobGraph) hasHistory(process graph.ID, why reason) (has bool) {
-	g.fail(view.StoredRecords(g.ctx, g.view, process, func(r *plan.Record) error {
+	g.fail(view.StoredHeads(g.ctx, g.view, process, func(r *plan.Record) error {
 		has = has || graph.IsDeclaration(r.Origin) || r.RetiredAt() != 0 || len(r.Explanations) > 0 ||
 			why != sameFlows && hasSeveralContents(r)
 		return nil
@@ -242,9 +247,7 @@ func (g *jobGraph) Namesakes(graph.ID) []graph.Name { return nil }
 
 func (g *jobGraph) Contributions(subject graph.ID) []*plan.Contribution {
 	all, err := view.StoredContributions(g.ctx, g.view, subject)
-	if !IsDamaged(err) {
-		g.fail(err)
-	}
+	g.fail(err)
 	return all
 }
 

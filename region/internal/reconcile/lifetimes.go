@@ -264,7 +264,7 @@ func (l *lifetimes) namesOf(ctx context.Context, v view.View, it item) (names []
 
 	// What was concluded before it was joined with others may no longer hold.
 	hasChanged := false
-	if err := view.StoredRecords(ctx, v, process, func(r *plan.Record) error {
+	if err := view.StoredHeads(ctx, v, process, func(r *plan.Record) error {
 		for _, binding := range r.Bindings {
 			reasons[binding.Name.ID()] = reused
 		}

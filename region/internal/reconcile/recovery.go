@@ -104,15 +104,9 @@ func asReported(ctx context.Context, v view.View, subject graph.ID) ([]plan.Chan
 	var refreshes []plan.Refresh
 	contributions, failed := view.StoredContributions(ctx, v, subject)
 	for _, c := range contributions {
-		contents, err := c.Contents()
-		if err != nil {
-			failed = errors.Join(failed, err)
-			continue
-		}
-
 		change := plan.Change{Key: c.Record.Key(), History: true}
 		writes := map[graph.ID]bool{}
-		for _, content := range contents {
+		err := c.EachContent(func(content *graph.Content) {
 			change.Aliases = appendAliases(change.Aliases, subject, content)
 			content.EachName(c.Record.Subject, func(name graph.Name, isWritten bool) {
 				if name.Kind == graph.DataStoreKind && name.Column == "" {
@@ -120,6 +114,10 @@ func asReported(ctx context.Context, v view.View, subject graph.ID) ([]plan.Chan
 					writes[id] = writes[id] || isWritten
 				}
 			})
+		})
+		if err != nil {
+			failed = errors.Join(failed, err)
+			continue
 		}
 		for name, isWritten := range writes {
 			change.Index = append(change.Index, plan.IndexEdit{Node: name, Writes: isWritten, Put: true})

@@ -167,6 +167,23 @@ func (r *Reconciler) pause(ctx context.Context, d time.Duration) {
 	}
 }
 
+// awaitLull waits a few seconds at most while events pour in and nobody waits for the reconciler, and then until they
+// have been applied. It returns false if ctx has ended.
+func (b *batch) awaitLull(ctx context.Context) bool {
+	const step, steps = 500 * time.Millisecond, 10
+	r, began := b.reconciler, time.Now()
+	for range steps {
+		before := r.eventCount()
+		r.pause(ctx, step)
+		if r.eventCount() < before+busyIntake {
+			break
+		}
+	}
+	err := r.waitApplied(ctx, r.logEnd())
+	b.waited += time.Since(began)
+	return err == nil
+}
+
 // pace returns the function that long work calls between its steps. What is left from before the start can wait, unless
 // somebody has asked for it: after an upgrade that is every stored job, and few of them change.
 func (r *Reconciler) pace() func(context.Context) {

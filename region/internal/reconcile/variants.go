@@ -13,7 +13,7 @@ import (
 // dirtyVariants implements stage.dirty. A job whose runs are all alike is never pending.
 func dirtyVariants(changes []plan.Change, refreshes []plan.Refresh, mark func(graph.ID, reason)) {
 	for i := range refreshes {
-		if r := &refreshes[i]; r.Record != nil && r.Record.MayVary() {
+		if r := &refreshes[i]; r.Record != nil && !r.SameVariants && r.Record.MayVary() {
 			mark(r.Key.Subject, 0)
 		}
 	}
@@ -51,8 +51,23 @@ func isDefinition(origin string) bool {
 
 // examineVariants concludes which earlier runs count, for the pending jobs and for those that use pending data stores.
 func (r *Reconciler) examineVariants(ctx context.Context, b *batch) error {
-	var deltas []graph.Delta
-	err := r.read(ctx, func(v view.View) error {
+	deltas, isCostly, err := r.variantsOf(ctx, b)
+	if err == nil && isCostly && b.awaitLull(ctx) {
+		deltas, _, err = r.variantsOf(ctx, b)
+	}
+	if err != nil {
+		return err
+	}
+	return b.conclude(ctx, b.withoutRepeats(deltas), nil)
+}
+
+// manyVariants is how many new variants of a job suggest that its history is being loaded. Its next runs would each
+// change a large sum, and soon overturn the conclusion.
+const manyVariants = 16
+
+// variantsOf returns the conclusions for a batch, and whether any of them adds manyVariants.
+func (r *Reconciler) variantsOf(ctx context.Context, b *batch) (deltas []graph.Delta, isCostly bool, err error) {
+	err = r.read(ctx, func(v view.View) error {
 		g, yield := r.newJobGraph(ctx, v), r.pace()
 		for _, job := range g.varyingJobs(b.items...) {
 			concluded, err := r.concludeVariants(g, job)
@@ -62,14 +77,17 @@ func (r *Reconciler) examineVariants(ctx context.Context, b *batch) error {
 				return err
 			}
 			deltas = append(deltas, concluded...)
+			for _, d := range concluded {
+				gainsMany := func(r *plan.Record) bool {
+					return r.Key() == d.Key() && len(d.Variation.Variants) >= len(r.Variants())+manyVariants
+				}
+				isCostly = isCostly || d.Variation != nil && slices.ContainsFunc(g.records(job), gainsMany)
+			}
 			yield(ctx)
 		}
 		return g.err
 	})
-	if err != nil {
-		return err
-	}
-	return b.conclude(ctx, b.withoutRepeats(deltas), nil)
+	return deltas, isCostly, err
 }
 
 // variantsMatter implements stage.matters.
@@ -109,16 +127,14 @@ func (g *jobGraph) names(node graph.ID) []graph.ID {
 	return names.Names
 }
 
-// records returns those of all names of a job, except damaged ones.
+// records returns those of all names of a job, except damaged ones. Long ones lack their archived runs.
 func (g *jobGraph) records(job graph.ID) (records []*plan.Record) {
 	for _, name := range g.names(job) {
-		err := view.StoredRecords(g.ctx, g.view, name, func(r *plan.Record) error {
+		err := view.StoredHeads(g.ctx, g.view, name, func(r *plan.Record) error {
 			records = append(records, new(*r))
 			return nil
 		})
-		if !IsDamaged(err) {
-			g.fail(err)
-		}
+		g.fail(err)
 	}
 	return records
 }

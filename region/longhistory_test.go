@@ -1,0 +1,106 @@
+package region
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"headwater/graph"
+	"headwater/graph/plan"
+	"headwater/graph/view"
+)
+
+func (r *testNode) identitiesAt(minute int, tables ...string) []string {
+	return identities(columnFlowsAt(r.t, r.store, view.At{AsOf: atMinute(minute)}, tables...))
+}
+
+func TestLongHistoryIsTheSameInAnyOrder(t *testing.T) {
+	const runs = 120
+	var events []graph.Delta
+	for i := range runs {
+		sql := fmt.Sprintf("create table t as select a from s%dx where b > %d", i/2, i)
+		events = append(events, sqlJob("j", 2*i, sql))
+	}
+	for name, send := range map[string]func(*testNode){
+		"singly":   func(r *testNode) { r.appendEach(events...) },
+		"repeated": func(r *testNode) { r.wait(r.append(events...)); r.append(events...) },
+		"shuffled": func(r *testNode) {
+			for _, i := range rand.New(rand.NewPCG(1, 2)).Perm(runs) {
+				r.wait(r.append(events[i]))
+			}
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := start(t, vfs.NewMem(), "data", deriving())
+			send(r)
+			r.settle()
+			for i := 0; i < runs; i += 7 {
+				source := func(offset int) string { return fmt.Sprintf("s%dx", i/2+offset) }
+				got := r.identitiesAt(2*i+1, "t", source(-1), source(0), source(1))
+				if !slices.Equal(got, []string{source(0) + ".a>t.a"}) {
+					t.Errorf("after run %d: %v", i, got)
+				}
+			}
+		})
+	}
+}
+
+func TestManyVariantsKeepTheirHistory(t *testing.T) {
+	const variants, day = 2 * minPiecedRuns, 24 * 60
+	var tables []string
+	var schemas, events []graph.Delta
+	for i := range variants {
+		tables = append(tables, fmt.Sprintf("s%dx", i), fmt.Sprintf("t%dx", i))
+		schemas = append(schemas, schema(tables[2*i], 0, "a"))
+	}
+	for i := range 3 * variants {
+		sql := fmt.Sprintf("create table t%[1]dx as select * from s%[1]dx", i%variants)
+		events = append(events, sqlJob("copy", i/variants*day+i%variants*2, sql))
+	}
+	for _, size := range []int{1, len(events)} {
+		r := start(t, vfs.NewMem(), "data", reconciling())
+		r.append(schemas...)
+		for some := range slices.Chunk(events, size) {
+			r.append(some...)
+			r.settle()
+		}
+		r.appendEach(schemaFrom("s3x", day+100, "a", "b"))
+		for minute, want := range map[int]int{9: 5, 41: 21, day + 9: variants, 2*day + 9: variants + 1} {
+			if got := r.identitiesAt(minute, tables...); len(got) != want {
+				t.Errorf("in batches of %d, at minute %d: want %d flows, got %v", size, minute, want, got)
+			}
+		}
+		got := columnFlows(t, r.store, tables...)
+		if strings.Count(got, ".a>") != variants || !strings.Contains(got, "t3x.b") {
+			t.Errorf("in batches of %d, the present is\n%s", size, got)
+		}
+	}
+}
+
+func TestPiecesFoldToTheSum(t *testing.T) {
+	rnd, state := rand.New(rand.NewPCG(1, 2)), plan.NewState()
+	var sum piecewiseSum
+	var all []*graph.Content
+	for range 100 {
+		sql := []string{
+			"create table t%d as select a, b from t%d", "insert into t%d select *, a + 1 as c from t%d",
+			"drop table t%d; insert into t%d select a from s", "alter table t%d rename to t%d",
+		}[rnd.IntN(4)]
+		d := sqlJob("j", 0, fmt.Sprintf(sql, rnd.IntN(30), 30+rnd.IntN(9)))
+		derived, _ := deriving().Derive.Content(d.Subject, &d.Content,
+			func(graph.Name) ([]string, bool) { return nil, false },
+			func([]string) (graph.Name, bool) { return graph.Name{}, false })
+		all = append(all[max(len(all)-20, 0):], derived)
+		if len(all) == 1 {
+			continue
+		}
+		got, want := graph.Fold(piecesBeyond(sum.of(state, all), nil)...), graph.Fold(sumOf(all))
+		if !got.Equal(want) {
+			t.Fatalf("after %s:\ngot  %+v\nwant %+v", d.Content.SQL, got, want)
+		}
+	}
+}
