@@ -203,7 +203,8 @@ func (x *retraction) loadKept(ctx context.Context) (err error) {
 	x.others = append(x.others, x.revised...)
 	for _, r := range x.others {
 		x.known[r.ID()], keptTimes[r.Time] = true, true
-		if t := x.targets[r.Key()]; isNear(r) {
+		if isNear(r) {
+			t := x.targets[r.Key()]
 			t.kept = append(t.kept, r)
 		}
 	}

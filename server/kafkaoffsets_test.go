@@ -14,7 +14,6 @@ import (
 	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kgo"
 
-	"headwater/broker"
 	"headwater/graph"
 	"headwater/internal/longtest"
 )
@@ -36,12 +35,12 @@ func (r *kafkaRegion) restore(archive []byte) {
 
 // grow gives the topics of a stopped region a number of partitions.
 func (r *kafkaRegion) grow(partitions int32) {
-	admin := r.admin()
-	grown, err := admin.UpdatePartitions(r.t.Context(), int(partitions), r.events, r.traces)
+	grown, err := r.admin().UpdatePartitions(r.t.Context(), int(partitions), r.events, r.traces)
 	r.check(errors.Join(err, grown.Error()))
 	for _, topic := range []string{r.events, r.traces} {
 		r.await("the partitions exist", func() bool {
-			return r.cluster.EnsureTopic(r.t.Context(), broker.Topic{Name: topic, Partitions: partitions}) == nil
+			ends, err := r.admin().ListEndOffsets(r.t.Context(), topic)
+			return err == nil && ends.Error() == nil && len(ends[topic]) == int(partitions)
 		})
 	}
 }

@@ -70,7 +70,6 @@ func (t *turn) warn(member, reason string) {
 
 // handle ends what was running in the session of a query, and then carries out the query, given its statements.
 func (t *turn) handle(e *execution, statements []*statement) {
-	e = new(*e) // the transaction may be repeated
 	if len(statements) > 0 {
 		e.Arrival = t.note(e)
 	}

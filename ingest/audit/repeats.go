@@ -12,6 +12,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/ingest"
+	"headwater/ingest/querylog"
 	"headwater/ingest/usage"
 	"headwater/internal/arrival"
 )
@@ -19,8 +20,8 @@ import (
 // A query that another sender has sent, or that has been retracted, is replayed: it is reported, but not counted again.
 // Replays have sessions of their own, because the original ones have moved on.
 //
-// The value under seenPrefix is a digest of what the query has reported, which is 0 until it has ended, and then the
-// mark of package arrival. Earlier releases have stored a single byte.
+// The value under seenPrefix is a digest of what the query has reported, which is 0 while that is nothing, and then
+// the mark of package arrival. Earlier releases have stored a single byte.
 const digestSize = 4
 
 // readOrigin is that of the reports that give a node to a table which is only read.
@@ -77,7 +78,7 @@ func (t *turn) conclude(e *execution, statements []*statement, s *session) {
 	}
 	t.execute(e, statements, s)
 	t.state = state
-	if !t.isRemembered(e) {
+	if len(t.result.Deltas) == first || !t.isRemembered(e) {
 		return
 	}
 
@@ -87,10 +88,18 @@ func (t *turn) conclude(e *execution, statements []*statement, s *session) {
 	case len(stored) <= digestSize:
 	case e.Arrival != arrival.Seconded:
 		state.Set(key, slices.Concat(digest, stored[digestSize:]))
-	case binary.BigEndian.Uint32(stored) != 0 && !bytes.HasPrefix(stored, digest):
+	case e.State == querylog.Started && t.isRunning(e):
+	case !bytes.HasPrefix(stored, digest):
 		// The second copy of the log may begin in the middle of the session, and so mistake its temporary tables.
 		t.result.Deltas = t.result.Deltas[:first]
 	}
+}
+
+// isRunning reports whether the original of a replayed query has not ended yet.
+func (t *turn) isRunning(e *execution) (running bool) {
+	reader := turn{Decoder: t.Decoder, state: readOnly{t.state}, now: t.now}
+	reader.updateSession(e, "", func(s *session) { running = s.Running != nil && s.Running.Hash == e.Hash })
+	return running
 }
 
 // concludeRunning is conclude for the query that has waited in a session, and may have been retracted meanwhile.
