@@ -16,7 +16,7 @@ import (
 type batch struct {
 	sender  undo.Sender
 	id      arrival.SenderID
-	arrived int64
+	arrived time.Time
 	// waiting counts its spans that have not been evaluated.
 	waiting atomic.Int64
 }
@@ -24,7 +24,7 @@ type batch struct {
 // newBatch returns one of the sender that a context has.
 func newBatch(ctx context.Context, now time.Time) *batch {
 	sender := undo.SenderOf(ctx)
-	return &batch{sender: sender, id: arrival.IDOf(sender), arrived: now.UnixNano()}
+	return &batch{sender: sender, id: arrival.IDOf(sender), arrived: now}
 }
 
 // take adds spans to the batch.
@@ -47,8 +47,11 @@ func (o *operationFlows) count(u *usage, s *span, now time.Time) {
 		id = arrival.SenderID{}
 	}
 	if i := slices.IndexFunc(u.Senders, isSender); i >= 0 {
-		known := &u.Senders[i]
-		known.First, known.Last = min(known.First, at), max(known.Last, at)
+		if known := &u.Senders[i]; at.After(known.Last) {
+			known.Last = at
+		} else if at.Before(known.First) {
+			known.First = at
+		}
 		return
 	}
 	u.Senders, o.changed = append(u.Senders, arrival.Span{SenderID: id, First: at, Last: at}), true

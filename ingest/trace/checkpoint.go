@@ -38,7 +38,7 @@ func (c *checkpoints) evaluated(now time.Time) (positions map[string]int64, n in
 	defer c.mu.Unlock()
 	positions = map[string]int64{}
 	for _, next := range c.queue {
-		if next.batch.waiting.Load() > 0 && now.Sub(time.Unix(0, next.batch.arrived)) < maxCheckpointWait {
+		if next.batch.waiting.Load() > 0 && now.Sub(next.batch.arrived) < maxCheckpointWait {
 			break
 		}
 		maps.Copy(positions, next.positions)

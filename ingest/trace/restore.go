@@ -70,7 +70,7 @@ func (f *flows) restore(s application.Service, t application.Traffic) {
 func restoredUsage(u application.Usage) usage {
 	r := usage{Usage: u}
 	if len(u.Senders) == 0 { // an earlier release has not recorded them
-		r.Senders = []arrival.Span{{First: u.FirstSeen.UnixNano(), Last: u.LastSeen.UnixNano()}}
+		r.Senders = []arrival.Span{{First: u.FirstSeen, Last: u.LastSeen}}
 	}
 	if n := len(u.Days); n > 0 {
 		r.reported = u.Days[n-1].Calls

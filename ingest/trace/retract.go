@@ -115,7 +115,7 @@ func (r *Receiver) headKey(s *serviceFlows, o *operationFlows) (graph.Key, graph
 
 func (r summarizer) Summaries(q *undo.Retraction, result *undo.Result) map[graph.Key]bool {
 	result.Count += r.pending.retract(q, false)
-	isAnonymous := func(s arrival.Span) bool { return s.SenderID == arrival.SenderID{} && q.Covers(s.First) }
+	isAnonymous := func(s arrival.Span) bool { return s.SenderID == arrival.SenderID{} && q.Covers(s.First.UnixNano()) }
 	heads := map[graph.Key]bool{}
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -202,7 +202,9 @@ func (r *Receiver) forget(ctx context.Context, q *undo.Retraction, outcome *undo
 
 // retract counts the traces with selected spans, and removes these spans if apply is set.
 func (p *pending) retract(q *undo.Retraction, apply bool) (traces int) {
-	isSelected := func(s span) bool { return q.Covers(s.from.arrived) && selects(q, s.from.id, s.service.Process()) }
+	isSelected := func(s span) bool {
+		return q.Covers(s.from.arrived.UnixNano()) && selects(q, s.from.id, s.service.Process())
+	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, t := range p.queue {

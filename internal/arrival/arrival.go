@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"headwater/ingest"
 	"headwater/internal/undo"
@@ -34,22 +35,22 @@ func (id SenderID) Matches(q *undo.Retraction, system, namespace string) bool {
 	return bySource && byToken && byNamespace
 }
 
-// A Span is when the first and the last of a sender's messages arrived, in nanoseconds since 1970.
+// A Span is when the first and the last of a sender's messages arrived.
 type Span struct {
 	SenderID
-	First int64 `json:"first,string"`
-	Last  int64 `json:"last,string"`
+	First time.Time `json:"first"`
+	Last  time.Time `json:"last"`
 }
 
 // Without returns the part of the span that is outside the times of a retraction, or false if there is none.
 func (s Span) Without(q *undo.Retraction) (Span, bool) {
-	if q.Covers(s.First) {
-		s.First = q.Until.UnixNano()
+	if q.Covers(s.First.UnixNano()) {
+		s.First = q.Until
 	}
-	if q.Covers(s.Last) {
-		s.Last = q.From.UnixNano() - 1
+	if q.Covers(s.Last.UnixNano()) {
+		s.Last = q.From.Add(-time.Nanosecond)
 	}
-	return s, s.First <= s.Last
+	return s, !s.First.After(s.Last)
 }
 
 // retractedPrefix has the retractions that have been applied. They are few, and are only ever scanned.

@@ -49,9 +49,10 @@ func TestMessagesAreClassifiedByTheirCopies(t *testing.T) {
 
 func TestSpanKeepsWhatIsOutsideARetraction(t *testing.T) {
 	q := &undo.Retraction{From: time.Unix(0, 10), Until: time.Unix(0, 20)}
+	span := func(first, last int64) Span { return Span{First: time.Unix(0, first), Last: time.Unix(0, last)} }
 	for _, c := range [][4]int64{{5, 25, 5, 25}, {5, 15, 5, 9}, {10, 20, 20, 20}, {10, 19, 0, 0}} {
-		got, remains := Span{First: c[0], Last: c[1]}.Without(q)
-		if remains != (c[2] != 0) || remains && got != (Span{First: c[2], Last: c[3]}) {
+		got, remains := span(c[0], c[1]).Without(q)
+		if remains != (c[2] != 0) || remains && got != span(c[2], c[3]) {
 			t.Errorf("%v: got %v, %t", c, got, remains)
 		}
 	}
