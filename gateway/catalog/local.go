@@ -41,6 +41,8 @@ type Local struct {
 
 	changing sync.Mutex // serializes changes
 	state    atomic.Pointer[State]
+	// lines has those of recent snapshots, since each change saves all entries again. changing guards it.
+	lines map[any][]byte
 }
 
 // OpenLocal reads the catalog in a store, which is empty at first. name is reported as that of the leader.
@@ -53,7 +55,7 @@ func OpenLocal(name string, store LocalStore) (*Local, error) {
 	if err != nil {
 		return nil, fmt.Errorf("open the catalog: %w", err)
 	}
-	l := &Local{name: name, store: store}
+	l := &Local{name: name, store: store, lines: map[any][]byte{}}
 	l.state.Store(state)
 	return l, nil
 }
@@ -97,7 +99,7 @@ func (l *Local) Change(ctx context.Context, c Command) (Result, error) {
 	}
 	// A refusal is saved too: it leaves a receipt.
 	var snapshot bytes.Buffer
-	if err := next.Snapshot(&snapshot); err != nil {
+	if err := next.snapshot(&snapshot, l.lines); err != nil {
 		return Result{}, fmt.Errorf("encode the catalog: %w", err)
 	}
 	if err := l.store.SetMeta(localSnapshot, snapshot.Bytes()); err != nil {

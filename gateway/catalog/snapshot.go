@@ -44,8 +44,11 @@ type snapshotRow struct {
 
 // Snapshot writes the State as lines of JSON, one entry a line, which needs no
 // second copy in memory at either end. Equal states write equal bytes.
-func (s *State) Snapshot(w io.Writer) error {
-	out := &snapshotWriter{w: bufio.NewWriterSize(w, 64<<10), sum: sha256.New()}
+func (s *State) Snapshot(w io.Writer) error { return s.snapshot(w, nil) }
+
+// snapshot is Snapshot with a cache of lines by their entries, which may be nil.
+func (s *State) snapshot(w io.Writer, lines map[any][]byte) error {
+	out := &snapshotWriter{w: bufio.NewWriterSize(w, 64<<10), sum: sha256.New(), lines: lines}
 	out.writeLine(snapshotHeader{snapshotFormat, s.seq, s.version, s.lastGeneration, s.level, s.ledger.revision, s.placeholderKey})
 	writeRows(out, "region", s.regions)
 	writeRows(out, "gateway", s.gateways)
@@ -78,6 +81,9 @@ func (s *State) Snapshot(w io.Writer) error {
 		out.writeRow("receipt", r)
 	}
 	out.writeLine(snapshotTrailer{out.rows, hex.EncodeToString(out.sum.Sum(nil))})
+	if len(lines) > 2*out.rows { // most of them are of entries that are gone
+		clear(lines)
+	}
 	if out.err == nil {
 		out.err = out.w.Flush()
 	}
@@ -90,31 +96,43 @@ func (s *State) Snapshot(w io.Writer) error {
 // A snapshotWriter writes lines of JSON and their checksum. It keeps the first
 // error.
 type snapshotWriter struct {
-	w    *bufio.Writer
-	sum  hash.Hash
-	rows int
-	err  error
+	w     *bufio.Writer
+	sum   hash.Hash
+	rows  int
+	err   error
+	lines map[any][]byte
 }
 
-func (l *snapshotWriter) writeLine(v any) {
+func (l *snapshotWriter) encode(v any) []byte {
 	b, err := json.Marshal(v)
-	if err == nil && l.err == nil {
-		b = append(b, '\n')
-		l.sum.Write(b)
-		_, err = l.w.Write(b)
-	}
+	l.err = cmp.Or(l.err, err)
+	return b
+}
+
+func (l *snapshotWriter) write(line []byte) {
 	if l.err == nil {
-		l.err = err
+		l.sum.Write(line)
+		_, l.err = l.w.Write(line)
 	}
 }
+
+func (l *snapshotWriter) writeLine(v any) { l.write(append(l.encode(v), '\n')) }
 
 func (l *snapshotWriter) writeRow(t string, v any) {
-	b, err := json.Marshal(v)
-	if l.err == nil {
-		l.err = err
+	var line []byte
+	isCached := false
+	switch v.(type) {
+	case *AuditEntry, *receipt, *Alias, NamingRule, TagRule: // these are numerous, comparable, and never modified
+		line, isCached = l.lines[v], l.lines != nil
+	}
+	if line == nil {
+		line = append(l.encode(snapshotRow{t, l.encode(v)}), '\n')
+		if isCached && l.err == nil {
+			l.lines[v] = line
+		}
 	}
 	l.rows++
-	l.writeLine(snapshotRow{t, b})
+	l.write(line)
 }
 
 func writeRows[T any](l *snapshotWriter, t string, all list[T]) {
