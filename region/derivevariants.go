@@ -132,7 +132,7 @@ func (n *Node) deriveVariants(ctx context.Context, s *plan.State, d *graph.Delta
 			return err
 		}
 	case source.Record.Activity == graph.Active: // frozen stars can't be derived again
-		if err := n.thinDerived(ctx, s, derived, planned); err != nil {
+		if err := n.thinDerived(ctx, s, source, derived, planned); err != nil {
 			return err
 		}
 	}
@@ -163,22 +163,25 @@ func (n *Node) scheduleJob(ctx context.Context, v view.View, job graph.ID, from 
 const minThinned = 32
 
 // thinDerived removes runs of d's derived lineage from d's time on. If many runs have arrived before their
-// variants were known, each has replaced the derived lineage of the one before, and each would now need a revision. So
-// only the last run with each content is left, which shows when its tables were last written.
-func (n *Node) thinDerived(ctx context.Context, s *plan.State, d *graph.Delta, planned func(plan.Planned)) error {
+// variants were known, each has replaced the derived lineage of the one before, and each would now need a revision.
+func (n *Node) thinDerived(
+	ctx context.Context, s *plan.State, source *plan.Contribution, d *graph.Delta, planned func(plan.Planned),
+) error {
 	c := s.Contribution(d.Key())
-	var repeated graph.Retraction
+	var repeated, last []graph.RunKey
 	later := map[uint64]bool{}
 	for _, run := range slices.Backward(c.Record.Runs) {
 		if run.Start < d.Time || run.State() != graph.Completed {
 			continue
 		}
 		if later[run.ContentHash] {
-			repeated.Runs = append(repeated.Runs, run.Key())
+			repeated = append(repeated, run.Key())
+		} else if len(later) > 0 && len(run.Parts) == 1 {
+			last = append(last, run.Key())
 		}
 		later[run.ContentHash] = true
 	}
-	if len(repeated.Runs) < minThinned {
+	if len(repeated) < minThinned {
 		return nil
 	}
 
@@ -199,7 +202,20 @@ func (n *Node) thinDerived(ctx context.Context, s *plan.State, d *graph.Delta, p
 		return err
 	}
 
-	p, err := plan.Retract(ctx, n.store, s, d.Key(), &repeated)
+	// The last run with each content shows when its tables were last written, unless the job reports that itself.
+	reported := map[graph.ID]bool{}
+	if err := source.EachContent(func(content *graph.Content) {
+		for i := range content.Writes {
+			reported[n.derivations.ids.ID(content.Writes[i].Name)] = true
+		}
+	}); err != nil {
+		return err
+	}
+	if !slices.ContainsFunc(outputs, func(id graph.ID) bool { return !reported[id] }) {
+		repeated = append(repeated, last...)
+	}
+
+	p, err := plan.Retract(ctx, n.store, s, d.Key(), &graph.Retraction{Runs: repeated})
 	if err != nil {
 		return err
 	}

@@ -52,16 +52,19 @@ func TestLongHistoryIsTheSameInAnyOrder(t *testing.T) {
 func TestManyVariantsKeepTheirHistory(t *testing.T) {
 	const variants, day = 2 * minPiecedRuns, 24 * 60
 	var tables []string
-	var schemas, events []graph.Delta
+	var schemas, events, withOutputs []graph.Delta
 	for i := range variants {
 		tables = append(tables, fmt.Sprintf("s%dx", i), fmt.Sprintf("t%dx", i))
 		schemas = append(schemas, schema(tables[2*i], 0, "a"))
 	}
 	for i := range 3 * variants {
 		sql := fmt.Sprintf("create table t%[1]dx as select * from s%[1]dx", i%variants)
-		events = append(events, sqlJob("copy", i/variants*day+i%variants*2, sql))
+		run := sqlJob("copy", i/variants*day+i%variants*2, sql)
+		events = append(events, run)
+		run.Content.Writes = []graph.Dataset{{Name: table(tables[i%variants*2+1])}}
+		withOutputs = append(withOutputs, run)
 	}
-	for _, size := range []int{1, len(events)} {
+	for size, events := range map[int][]graph.Delta{1: events, 100: events, 200: withOutputs} {
 		r := start(t, vfs.NewMem(), "data", reconciling())
 		r.append(schemas...)
 		for some := range slices.Chunk(events, size) {
