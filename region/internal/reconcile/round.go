@@ -133,7 +133,7 @@ func (r *Reconciler) pass(ctx context.Context, s *stage, nodes []graph.ID) error
 
 		// Only the pace depends on the clock. The time in which the batch waited for its conclusions does not count.
 		if r.hasUnappliedEvents() || r.eventCount() >= before+busyIntake {
-			r.pause(ctx, pauseFactor*(time.Since(began)-b.waited))
+			r.pauseDuringIntake(ctx, pauseFactor*(time.Since(began)-b.waited))
 		}
 	}
 	return nil
@@ -153,6 +153,18 @@ func (r *Reconciler) hasUnappliedEvents() bool {
 	return last > r.applied+uint64(len(r.followUps.after(r.applied)))
 }
 
+// pauseDuringIntake is pause, but ends early once events no longer pour in.
+func (r *Reconciler) pauseDuringIntake(ctx context.Context, d time.Duration) {
+	const step = 500 * time.Millisecond
+	for ; d > 0; d -= step {
+		before := r.eventCount()
+		r.pause(ctx, min(d, step))
+		if r.eventCount() < before+busyIntake && !r.hasUnappliedEvents() {
+			return
+		}
+	}
+}
+
 // pause leaves the cores to intake for a while, unless somebody waits for the reconciler.
 func (r *Reconciler) pause(ctx context.Context, d time.Duration) {
 	over := time.After(d)
@@ -170,15 +182,8 @@ func (r *Reconciler) pause(ctx context.Context, d time.Duration) {
 // awaitLull waits a few seconds at most while events pour in and nobody waits for the reconciler, and then until they
 // have been applied. It returns false if ctx has ended.
 func (b *batch) awaitLull(ctx context.Context) bool {
-	const step, steps = 500 * time.Millisecond, 10
 	r, began := b.reconciler, time.Now()
-	for range steps {
-		before := r.eventCount()
-		r.pause(ctx, step)
-		if r.eventCount() < before+busyIntake {
-			break
-		}
-	}
+	r.pauseDuringIntake(ctx, 5*time.Second)
 	err := r.waitApplied(ctx, r.logEnd())
 	b.waited += time.Since(began)
 	return err == nil
