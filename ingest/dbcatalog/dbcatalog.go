@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"net"
 	"net/url"
 	"path"
@@ -43,6 +44,9 @@ var readers = map[string]func(context.Context, *url.URL, *catalog) error{
 	"clickhouse": readClickHouse, "trino": readTrino, "snowflake": readSnowflake, "bigquery": readBigQuery, "databricks": readDatabricks,
 	"sqlserver": readSQLServer, "mssql": readSQLServer, "oracle": readOracle,
 }
+
+// Schemes returns those of the URLs that Scan reads, sorted.
+func Schemes() []string { return slices.Sorted(maps.Keys(readers)) }
 
 // IsURL reports whether s begins like the URL of a database that Scan reads. It may be invalid otherwise.
 func IsURL(s string) bool {

@@ -27,10 +27,7 @@
   {{- end }}
 {{- end }}
 {{- /* Sources are checked here because the schema's errors can quote a value, and a URL may have a password. */}}
-{{- $databases := "postgres(ql)?|mysql|mariadb|doris|starrocks|hive|thrift|clickhouse|trino|snowflake|bigquery" }}
-{{- $schemes := join "|" (list
-  (printf "(jdbc:)?(%s|databricks|sqlserver|mssql|oracle)" $databases)
-  "(git|tasks|registry|superset|metabase|grafana)[+]https?" "(git[+])?ssh" "audit[+]doris") }}
+{{- $schemes := include "headwater.sourceSchemes" . }}
 {{- $urls := printf `^(?i:%s)://.|^(dbt|log[+][^:]+):.|^https?://.*[.]git/?([?]|$)` $schemes }}
 {{- range $role := list "server" "region" }}
   {{- range $i, $source := ((get $.Values $role).settings).sources }}
