@@ -91,7 +91,8 @@ func (r *runBuilder) isMisleading(lineage *entity, tables []graph.Name) bool {
 func (r *runBuilder) readHiveStatement() {
 	text := r.content.SQL
 	r.isHive = true
-	r.merges = mergeStatement.MatchString(text) || rebuildStatement.MatchString(text)
+	r.rebuilds = rebuildStatement.MatchString(text)
+	r.merges = r.rebuilds || mergeStatement.MatchString(text)
 	// The analysis would end a temporary table with its statement, but later messages read it.
 	r.content.SQL = createsTemporary.ReplaceAllString(text, "$1")
 }
@@ -100,7 +101,7 @@ func (r *runBuilder) readHiveStatement() {
 // rows into the old ones, but the result is that of the definition, so the view is not an input.
 func (r *runBuilder) explainRebuild(p *entity) {
 	c := &r.content
-	if !rebuildStatement.MatchString(c.SQL) {
+	if !r.rebuilds {
 		return
 	}
 	for _, e := range slices.Concat(r.refs(p, "outputs"), r.refs(p, "inputs")) {

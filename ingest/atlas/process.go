@@ -72,6 +72,8 @@ type runBuilder struct {
 	isHive, merges bool
 	// outputDeleted is when the first output was deleted, or 0.
 	outputDeleted int64
+	// rebuilds is set for the rebuild of a materialized view.
+	rebuilds bool
 }
 
 func (b *builder) readProcess(p, execution *entity, lineages []*entity) {
