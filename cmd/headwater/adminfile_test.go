@@ -19,7 +19,13 @@ func TestConcurrentAppliesReportEachChangeOnce(t *testing.T) {
 		var clients sync.WaitGroup
 		printed := make([]string, 4)
 		for i := range printed {
-			clients.Go(func() { printed[i] = output(t, url, "admin apply --user ann --prune "+file) })
+			clients.Go(func() {
+				code, out, log := runCommand("admin", "apply", "--user", "ann", "--prune", file, "--server", url)
+				printed[i] = out + log
+				if code != 0 {
+					t.Errorf("exit code %d: %s", code, printed[i])
+				}
+			})
 		}
 		clients.Wait()
 		return strings.Join(printed, "")

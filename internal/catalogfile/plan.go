@@ -61,6 +61,7 @@ func Plan(ctx context.Context, t Target, text string, prune bool) (plan []Differ
 	if err != nil {
 		return nil, err
 	}
+	protectFirst(pending)
 	if prune { // removals come last, so that data is never without a policy while one replaces another
 		pending, extra = append(pending, extra...), nil
 	}

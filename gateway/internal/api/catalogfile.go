@@ -47,14 +47,13 @@ func (m *mutation) ApplyCatalogFile(ctx context.Context, file string, prune bool
 	differences := catalogDifferences(ctx, plan)
 	inTime, cancel := context.WithDeadline(ctx, sessionOf(ctx).deadline.Add(-m.options.Timeout/5))
 	defer cancel()
-	for i, d := range plan {
-		if d.Change == nil {
-			break
-		}
+	for i := 0; i < len(plan) && plan[i].Change != nil; {
+		d := plan[i]
+		change, count := catalogfile.Next(plan[i:])
 		if i > 0 && inTime.Err() != nil {
 			return &AppliedCatalogFile{Differences: differences[:i]}, nil
 		}
-		result, err := m.change(ctx, nil, d.Change)
+		result, err := m.change(ctx, nil, change)
 		if (err != nil || !result.Changed) && isObsolete(ctx, file, prune, d) {
 			return &AppliedCatalogFile{Differences: differences[:i]}, nil
 		}
@@ -66,6 +65,7 @@ func (m *mutation) ApplyCatalogFile(ctx context.Context, file string, prune bool
 			failure.message = fmt.Sprintf("stopped after %d changes, at %s %s: %v", i, d.Section, d.Name, err)
 			return nil, failure
 		}
+		i += count
 	}
 	if len(plan) > 0 && plan[0].Change != nil && m.options.Tags != nil {
 		m.settleTags(inTime)
