@@ -1,0 +1,170 @@
+package nametext
+
+import (
+	"hash/maphash"
+	"iter"
+	"slices"
+	"strings"
+)
+
+// A Reach says where a key counts as a mention. Each includes those before it.
+type Reach uint8
+
+const (
+	// Alone is as an identifier of its own.
+	Alone Reach = iota
+	// InIdentifiers is also as a part of an identifier, such as email in email_idx.
+	InIdentifiers
+	// InJobNames is also in the name of a job.
+	InJobNames
+)
+
+// A Term is one way to refer to a node.
+type Term struct {
+	Key string
+	// Stem is the text by which a search finds the nodes with the key.
+	Stem  string
+	Reach Reach
+}
+
+// OfStore returns the terms of a data store: with and without its schema or folder, and with and without its date.
+func OfStore(name string) []Term {
+	parent, last := lastParts(name)
+	stem, qualifier := strings.ToLower(withoutDates(last)), Key(parent)
+	var terms []Term
+	for _, key := range slices.Compact([]string{Key(stem), Key(last)}) {
+		terms = append(terms, Term{key, stem, InJobNames}, Term{qualifier + key, stem, InJobNames})
+	}
+	return terms
+}
+
+// OfColumn returns the terms of a column: alone with a given reach, and after each of some terms of its data store.
+func OfColumn(path string, reach Reach, store []Term) []Term {
+	field := strings.ToLower(path[strings.LastIndexByte(path, '.')+1:])
+	whole := Key(path)
+	terms := []Term{{Key(field), field, reach}, {whole, field, reach}}
+	for _, t := range store {
+		terms = append(terms, Term{t.Key + whole, field, InJobNames})
+	}
+	return terms
+}
+
+// prefixLength is the length of the shortest key. Shorter names, such as id, are found only with their qualifiers.
+const prefixLength = 3
+
+// commonWords are in most SQL or most facets, and so tell nothing. Names that equal one need their qualifiers too.
+var commonWords = func() map[string]bool {
+	words := map[string]bool{}
+	for w := range strings.FieldsSeq(`all and avg case cast count create data date day description end error for from
+		group index insert into job join key left limit max message min month name namespace not null order owner
+		partition producer query row rowcount rows run schema select set size source sql start state status sum table
+		task text the then time timestamp type update url user value values version view when where with year
+		array bigint boolean decimal double float int integer map number string struct varchar`) {
+		words[w] = true
+	}
+	return words
+}()
+
+// A Set has terms to look for. The cost of a search does not depend on their number. The zero value is empty, and a Set
+// that is no longer added to is safe for concurrent use.
+type Set struct {
+	terms   map[string]Term
+	buckets map[Bucket]bucket
+}
+
+// A Bucket is the first bytes of some keys.
+type Bucket [prefixLength]byte
+
+type bucket struct {
+	longest int
+	sum     uint64
+	keys    []string
+}
+
+var sumSeed = maphash.MakeSeed()
+
+// Add adds terms. Of those with one key, the widest reach counts.
+func (s *Set) Add(terms ...Term) {
+	if s.terms == nil {
+		s.terms, s.buckets = map[string]Term{}, map[Bucket]bucket{}
+	}
+	for _, t := range terms {
+		isNumber := strings.Trim(t.Key, "0123456789") == ""
+		if len(t.Key) < prefixLength || isNumber || commonWords[t.Key] {
+			continue
+		}
+		at := Bucket([]byte(t.Key[:prefixLength]))
+		b := s.buckets[at]
+		if old, known := s.terms[t.Key]; known {
+			t.Reach, t.Stem = max(t.Reach, old.Reach), min(t.Stem, old.Stem)
+			b.sum -= maphash.Comparable(sumSeed, old)
+		} else {
+			b.keys = append(b.keys, t.Key)
+		}
+		s.terms[t.Key] = t
+		s.buckets[at] = bucket{max(b.longest, len(t.Key)), b.sum + maphash.Comparable(sumSeed, t), b.keys}
+	}
+}
+
+// Sum returns a hash of the terms in a bucket. Two sets find the same in a text if they agree on its Buckets.
+func (s *Set) Sum(b Bucket) uint64 { return s.buckets[b].sum }
+
+// Buckets yields the index of each word with the bucket of the keys that can begin there.
+func (t *Text) Buckets() iter.Seq2[int, Bucket] {
+	return func(yield func(int, Bucket) bool) {
+		start := 0
+		for i, w := range t.words {
+			if start+prefixLength > len(t.letters) || !yield(i, Bucket([]byte(t.letters[start:start+prefixLength]))) {
+				return
+			}
+			start = w.end
+		}
+	}
+}
+
+// Find yields the terms that a text mentions, each with the term of the identifier that it is in.
+func (s *Set) Find(t *Text) iter.Seq2[Term, Term] {
+	return func(yield func(found, within Term) bool) {
+		for first, at := range t.Buckets() {
+			start := 0
+			if first > 0 {
+				start = t.words[first-1].end
+			}
+			limit := start + s.buckets[at].longest
+			for last := first; last < len(t.words) && t.words[last].end <= limit; last++ {
+				key := t.letters[start:t.words[last].end]
+				if t.isCutAfter(last) && !s.eachCompletion(key, yield) {
+					return
+				}
+				found, ok := s.terms[key]
+				if !ok {
+					continue
+				}
+				identifier := t.identifier(first, last)
+				within := Term{Key: Key(identifier), Stem: Stem(identifier)}
+				if (found.Reach > Alone || within.Key == found.Key) && !yield(found, within) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// isCutAfter reports whether an ellipsis follows a word, which may then be the beginning of a name.
+func (t *Text) isCutAfter(word int) bool {
+	rest := strings.TrimPrefix(t.source[t.words[word].to:], "_")
+	return strings.HasPrefix(rest, "…") || strings.HasPrefix(rest, "...")
+}
+
+// eachCompletion yields the terms of which a beginning is more than half, until yield returns false.
+func (s *Set) eachCompletion(beginning string, yield func(_, _ Term) bool) bool {
+	if len(beginning) < prefixLength {
+		return true
+	}
+	for _, key := range s.buckets[Bucket([]byte(beginning[:prefixLength]))].keys {
+		if 2*len(beginning) > len(key) && strings.HasPrefix(key, beginning) && !yield(s.terms[key], s.terms[key]) {
+			return false
+		}
+	}
+	return true
+}

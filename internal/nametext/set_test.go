@@ -1,0 +1,43 @@
+package nametext
+
+import "testing"
+
+func TestFind(t *testing.T) {
+	var s Set
+	for _, name := range []string{"hr.pay_{date}", "out/bonus_2026-12-30.csv", "visits/{hour}", "hr.user", "hr.薪资"} {
+		s.Add(OfStore(name)...)
+	}
+	s.Add(OfColumn("ip", InIdentifiers, OfStore("crm.leads"))...)
+	s.Add(OfColumn("home.zip_code", InIdentifiers, nil)...)
+	s.Add(OfColumn("grade", Alone, nil)...)
+	for text, want := range map[string]bool{
+		`"HR"."PAY_20270101"`: true, "loadPay20270101": true, `{"sql": "from\npay"}`: true, "hr%2Epay": true,
+		"s3://lake/visits/2026/01/02/03": true, "bonus_2027-01-01.csv": true, "无法读取薪资表": true, `\u85aa\u8d44`: true,
+		"hr.user": true, "leads.ip": true, "zipCode_idx": true, "the grade": true, `C:\visits`: true,
+		"hr.payments": false, "repay": false, "a.csv": false, "the user": false, "ip": false, "grade_id": false,
+		"\x1b[31mpay\x1b[0m": true, `\u001b[1;31mpay`: true, "hr&#46;user": true, "in visi…": true, "visi": false,
+		"2026-12-30": false, "": false, "\xff": false,
+	} {
+		got := false
+		for _, reading := range Read(text) {
+			for range s.Find(&reading) {
+				got = true
+			}
+		}
+		if got != want {
+			t.Errorf("%q: got %t", text, got)
+		}
+	}
+}
+
+func TestSumsDoNotDependOnTheOrder(t *testing.T) {
+	var a, b Set
+	narrow, wide, at := Term{"payday", "pay_day", Alone}, Term{"payday", "payday", InJobNames}, Bucket([]byte("pay"))
+	a.Add(narrow, wide)
+	b.Add(wide)
+	before := b.Sum(at)
+	b.Add(narrow)
+	if a.Sum(at) != b.Sum(at) || before == b.Sum(at) {
+		t.Error(a.Sum(at), before, b.Sum(at))
+	}
+}
