@@ -41,6 +41,9 @@ func (s *sharer) share(ctx context.Context, index *border.Index, nodes []graph.I
 	if err := s.shareSeries(ctx, index, nodes); err != nil {
 		return nil, err
 	}
+	if err := s.shareAliasedDates(ctx, index, nodes); err != nil {
+		return nil, err
+	}
 	merged, err := s.read(ctx, nodes)
 	if err != nil {
 		return nil, err

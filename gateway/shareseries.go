@@ -2,6 +2,7 @@ package gateway
 
 import (
 	"context"
+	"maps"
 
 	"headwater/gateway/border"
 	"headwater/graph"
@@ -68,4 +69,46 @@ func (s *sharer) shareSeries(ctx context.Context, index *border.Index, nodes []g
 		delete(s.series, pattern)
 	}
 	return nil
+}
+
+// shareAliasedDates connects the dated names in the aliases of the catalog with their series, if either is among some
+// nodes.
+func (s *sharer) shareAliasedDates(ctx context.Context, index *border.Index, nodes []graph.ID) error {
+	concerned := map[graph.ID]bool{}
+	for _, node := range nodes {
+		concerned[node] = true
+	}
+	regions, names, isDue := s.g.regionNames(), map[string][]graph.Name{}, false
+	for a := range index.Catalog().Aliases() {
+		for _, end := range []graph.Name{a.From.Graph(), a.To.Graph()} {
+			pattern, _, isDated := dated.Split(end)
+			if !isDated {
+				continue
+			}
+
+			// Any region that shares the namespace may have the series.
+			end, pattern = naming.Typed(end), naming.Typed(pattern)
+			node := index.Resolve(end).ID()
+			for _, region := range regions {
+				end.Region, pattern.Region = region, region
+				if index.Resolve(end).ID() != node {
+					continue
+				}
+				series := index.Node(pattern.ID())
+				if len(index.Sources(series)) == 0 {
+					s.watch(series, node)
+				}
+				names[region], isDue = append(names[region], end), isDue || concerned[node] || concerned[series]
+			}
+		}
+	}
+	if !isDue {
+		return nil
+	}
+	maps.DeleteFunc(names, func(region string, _ []graph.Name) bool {
+		f := s.g.follower(region)
+		return f == nil || f.Missing() != "" // it must not hold up the others
+	})
+	_, err := callEach(ctx, s.g, shared.StoreDates, names)
+	return err
 }

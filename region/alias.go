@@ -28,6 +28,9 @@ func (n *Node) SetAlias(ctx context.Context, from, to graph.Name) error {
 	if err != nil {
 		return err
 	}
+	if concernsSeries(from) || concernsSeries(to) {
+		defer n.WaitExamined(ctx)
+	}
 	return n.WaitApplied(ctx, receipt)
 }
 
@@ -44,7 +47,7 @@ func (n *Node) checkAlias(ctx context.Context, from, to graph.Name) error {
 		return err
 	case target == from.ID():
 		return &graph.BadInputError{What: fmt.Sprintf("both names mean %s already", from)}
-	case node != from.ID() && node != target:
+	case node != from.ID() && node != target && n.seriesOf(from) == from: // the reconciler joins a series with the target
 		return &graph.BadInputError{What: fmt.Sprintf("%s is an alias of the node %s; remove that alias, or use the node's name",
 			from, node)}
 	}

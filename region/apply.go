@@ -355,6 +355,9 @@ func (n *Node) planOne(ctx context.Context, s *plan.State, d *graph.Delta, plann
 		if err := n.ruleNewNames(p.Change); err != nil {
 			return err
 		}
+		if err := n.keepLeftTags(ctx, s, d, p.Change, planned); err != nil {
+			return err
+		}
 		if err := n.keepDroppedTags(ctx, s, d, p.Change, planned); err != nil {
 			return err
 		}

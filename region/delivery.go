@@ -75,7 +75,7 @@ func (n *Node) prepare(ctx context.Context, events [][]graph.Delta, state *log.T
 			events[e] = n.options.Splicer.Splice(state, deltas)
 		}
 	}
-	n.foldDates(events) // before jobs are named, which compares what their runs read and write
+	n.foldDates(ctx, events) // before jobs are named, which compares what their runs read and write
 	if n.options.Name != nil {
 		for e, deltas := range events {
 			events[e] = n.options.Name(ctx, deltas)

@@ -11,6 +11,7 @@ import (
 	"headwater/graph/plan"
 	"headwater/graph/view"
 	"headwater/ingest/redact"
+	"headwater/internal/dated"
 )
 
 // A Deriver derives lineage from what a process reports, such as its SQL.
@@ -292,7 +293,7 @@ func confine(derived *graph.Content, writable graph.StoreSet) *graph.Content {
 		return derived
 	}
 	derived.Writes = slices.DeleteFunc(derived.Writes, func(w graph.Dataset) bool {
-		name, outside := writable.Outside(&w)
+		name, outside := dated.Outside(writable, &w)
 		if outside {
 			derived.Facts.Tags = append(derived.Facts.Tags, graph.Tag{Name: RefusedTag, Value: name.Name})
 		}

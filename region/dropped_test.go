@@ -45,6 +45,8 @@ func TestTagsOutliveWhatIsDropped(t *testing.T) {
 		"column_returns":      {deltas: []graph.Delta{load(1, "id a*"), load(2, "id"), load(3, "id a")}, want: "[]"},
 		"table":               {deltas: []graph.Delta{load(1, "* a*"), drop}, want: `["" "a"]`, deleted: true},
 		"table_returns":       {deltas: []graph.Delta{load(1, "* a*"), drop, load(3, "a")}, want: "[]"},
+		"table_left":          {deltas: []graph.Delta{load(1, "* a*"), job("load", 2, "", "u")}, want: `["" "a"]`},
+		"left_then_removed":   {deltas: []graph.Delta{load(1, "a*"), job("load", 2, "", "u"), load(3, "a*"), load(4, "a")}, want: "[]"},
 		"table_renamed":       {deltas: []graph.Delta{load(1, "* id"), rename}, want: `[""]`},
 		"description_deleted": {deltas: []graph.Delta{described, vanished}, want: `[""]`},
 	} {

@@ -2,6 +2,7 @@ package region
 
 import (
 	"headwater/graph"
+	"headwater/internal/dated"
 	"headwater/internal/environment"
 )
 
@@ -15,7 +16,7 @@ type EnvironmentRule struct {
 // matches takes precedence over what the name shows.
 func (n *Node) environmentOf(name graph.Name) string {
 	for _, rule := range n.options.Environments {
-		if rule.Names.matches(name) {
+		if rule.Names.matches(name, dated.MatchWildcard) {
 			return rule.Environment
 		}
 	}

@@ -40,6 +40,7 @@ type leads struct {
 	complete bool
 	// compared is nil while twins are being found.
 	compared *comparedNames
+	omitted  omittedFlows
 
 	// examined belongs to the computation of jobs.
 	examined map[graph.ID][]doubt.Lead
@@ -53,6 +54,7 @@ func (n *Node) openLeads() error {
 	l := &n.leads
 	l.jobs, l.twins = newLazyPart("the jobs that were not understood", n.findDoubtfulJobs), newLazyPart("tables with two names", n.findTwins)
 	l.tagged, l.examined = map[graph.ID]bool{}, map[graph.ID][]doubt.Lead{}
+	l.omitted = omittedFlows{byJob: map[graph.ID][][2][]graph.ID{}, changes: 1}
 	stored, err := n.log.Meta(leadsKey)
 	ids, isCurrent := bytes.CutPrefix(stored, binary.BigEndian.AppendUint64(nil, n.applied.Position))
 	if l.complete = isCurrent || n.applied.Position == 0; isCurrent {
@@ -108,7 +110,7 @@ func (n *Node) noteLeads(b *plan.Batch) {
 		}
 	}
 	for i := range b.Refreshes {
-		if r := &b.Refreshes[i]; r.Record != nil && r.Key.Subject.Kind() == graph.ProcessKind &&
+		if r := &b.Refreshes[i]; l.omitted.note(r) || r.Record != nil && r.Key.Subject.Kind() == graph.ProcessKind &&
 			(r.Record.HasOnlyFailed() || !l.isTagged(r.Key.Subject) && hasDoubtfulVariants(r.Record)) {
 			l.tagged[r.Key.Subject], ofJobs = true, append(ofJobs, r.Key.Subject)
 		}
@@ -194,7 +196,7 @@ func (n *Node) findDoubtfulJobs(ctx context.Context) (all []doubt.Lead, work int
 	for _, id := range changed {
 		if _, doubtful := l.examined[id]; err != nil {
 			l.tagged[id] = true
-		} else if !doubtful && !l.tagged[id] {
+		} else if !doubtful && !l.tagged[id] && l.omitted.byJob[id] == nil {
 			delete(l.tagged, id)
 		}
 	}
@@ -278,6 +280,9 @@ func (n *Node) examineDoubtful(ctx context.Context, v view.View, ids []graph.ID)
 		}
 		leads, err := leadsOfVariants(ctx, v, id)
 		if err != nil && !reconcile.IsDamaged(err) {
+			return err
+		}
+		if err := n.examineOmitted(ctx, v, id); err != nil && !reconcile.IsDamaged(err) {
 			return err
 		}
 		narrow, err := narrowLeads(ctx, v, id)

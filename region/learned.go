@@ -82,8 +82,10 @@ func (n *Node) openLearned() error {
 func (n *Node) Share(s *call.Server) {
 	shared.Learn.Handle(s, n.learn)
 	shared.Learned.Handle(s, n.learnedNames)
+	shared.OmittedFlows.Handle(s, func(ctx context.Context, _ bool) ([][2][]graph.ID, error) { return n.OmittedFlows(ctx) })
 	shared.FindSeries.Handle(s, n.findSeries)
 	shared.LearnSeries.Handle(s, n.learnSeries)
+	shared.StoreDates.Handle(s, n.storeDates)
 	shared.AliasesAround.Handle(s, n.aliasesAround)
 	shared.LearnAliases.Handle(s, n.learnAliases)
 	touched.Method.Handle(s, n.Touched)

@@ -13,12 +13,13 @@ import (
 	"headwater/graph/plan"
 	"headwater/graph/view"
 	"headwater/internal/undo"
+	"headwater/region/internal/reconcile"
 	"headwater/region/lifetime"
 )
 
 // isConclusion reports whether an origin is one of the reports that the region itself adds because of others.
 func isConclusion(origin string) bool {
-	return graph.System(origin) == lifetime.Origin || origin == graph.JoinOrigin ||
+	return graph.System(origin) == lifetime.Origin || origin == graph.JoinOrigin || reconcile.IsInherited(origin) ||
 		strings.HasPrefix(origin, graph.DroppedOrigin) || strings.Contains(origin, "/renamed/")
 }
 

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"headwater/graph"
@@ -20,9 +21,10 @@ import (
 // A NamePattern selects names. In both parts, * matches any text and case is ignored. An empty part matches all.
 type NamePattern struct{ Namespace, Name string }
 
-func (p NamePattern) matches(n graph.Name) bool {
+// matches compares a name with the pattern by a function such as wildcard.Match.
+func (p NamePattern) matches(n graph.Name, by func(pattern, text string) bool) bool {
 	match := func(pattern, text string) bool {
-		return pattern == "" || wildcard.Match(strings.ToLower(pattern), strings.ToLower(text))
+		return pattern == "" || by(strings.ToLower(pattern), strings.ToLower(text))
 	}
 	if !match(p.Name, n.Name) {
 		return false
@@ -53,6 +55,10 @@ type seriesIndex struct {
 	patterns map[graph.ID]*datedPattern
 	// patternOf has the pattern of each dated name that is stored.
 	patternOf map[graph.ID]graph.ID
+	// uncounted has the names that are no evidence (seriesbounds.go).
+	uncounted map[graph.ID]bool
+	// writable is the bounds.Stores of the client whose transaction is being built, or nil.
+	writable atomic.Pointer[graph.StoreSet]
 	// unchecked has the dated names that were stored at the start, until their aliases have been checked.
 	unchecked []graph.Name
 	// recorded is set once datedKey has someDates. After the start, only the planner uses it.
@@ -107,7 +113,7 @@ func (n *Node) splitDated(name graph.Name) (graph.Name, dated.Date, bool) {
 		return name, date, false
 	}
 	pattern = naming.Typed(pattern)
-	keeps := func(p NamePattern) bool { return p.matches(name) || p.matches(pattern) }
+	keeps := func(p NamePattern) bool { return p.matches(name, wildcard.Match) || p.matches(pattern, wildcard.Match) }
 	renames := func(a AliasRule) bool { return a.from(name.Region).ID() == name.ID().Base() }
 	if slices.ContainsFunc(n.options.KeepDates, keeps) || slices.ContainsFunc(n.options.Rules.Aliases, renames) {
 		return name, date, false
@@ -130,8 +136,13 @@ func (n *Node) seriesOf(name graph.Name) graph.Name {
 }
 
 // NoteDated counts the name of a data store, which is about to be reported, as evidence that its dates are partitions
-// of one data store. It reports whether they are.
+// of one data store. It reports whether they are. Within Update, only names count that the client may change.
 func (n *Node) NoteDated(name graph.Name) bool {
+	writable := n.series.writable.Load()
+	return n.noteDated(name, writable == nil || isWithin(*writable, name))
+}
+
+func (n *Node) noteDated(name graph.Name, counts bool) bool {
 	pattern, date, ok := n.splitDated(name)
 	if !ok {
 		return false
@@ -139,7 +150,9 @@ func (n *Node) NoteDated(name graph.Name) bool {
 	n.series.mu.Lock()
 	defer n.series.mu.Unlock()
 	p := n.series.patternLocked(pattern.ID())
-	p.add(date)
+	if counts {
+		p.add(date)
+	}
 	return p.isSeries
 }
 
@@ -152,10 +165,13 @@ func (n *Node) noteStored(name graph.Name) (parts []graph.Name) {
 	n.series.mu.Lock()
 	defer n.series.mu.Unlock()
 	p := n.series.patternLocked(pattern.ID())
+	counts := !n.series.uncounted[name.ID()]
 	if !isDated {
-		p.isSeries = true
+		p.isSeries = p.isSeries || counts
 	} else if !slices.Contains(p.waiting, name) {
-		p.add(date)
+		if counts {
+			p.add(date)
+		}
 		p.waiting = append(p.waiting, name)
 		n.series.patternOf[name.ID()] = pattern.ID()
 	}
@@ -178,7 +194,7 @@ func concernsSeries(name graph.Name) bool {
 func (n *Node) openSeries(ctx context.Context) error {
 	x := &n.series
 	x.patterns, x.patternOf = map[graph.ID]*datedPattern{}, map[graph.ID]graph.ID{}
-	if err := n.openLearnedSeries(); err != nil {
+	if err := errors.Join(n.openLearnedSeries(), n.openUncounted()); err != nil {
 		return err
 	}
 	before, err := n.log.Meta(datedKey)

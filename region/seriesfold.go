@@ -1,23 +1,28 @@
 package region
 
 import (
+	"context"
 	"slices"
+	"strings"
 
 	"headwater/graph"
+	"headwater/internal/bounds"
 	"headwater/internal/dated"
 )
 
 // foldDates replaces the dated names of events by their series, and adds the partitions that they use.
-func (n *Node) foldDates(events [][]graph.Delta) {
+func (n *Node) foldDates(ctx context.Context, events [][]graph.Delta) {
 	if !n.options.FoldDates {
 		return
 	}
 
 	// All events count as evidence before the first is folded, so that few dated names are stored.
+	w := &witness{node: n, writable: bounds.Stores(ctx)}
+	defer w.save(ctx)
 	uses := map[*graph.Delta][]dated.Use{}
 	for _, deltas := range events {
 		for i := range deltas {
-			if found := n.datedUses(&deltas[i]); len(found) > 0 {
+			if found := n.datedUses(w, &deltas[i]); len(found) > 0 {
 				n.addPartitions([][]graph.Delta{deltas[i : i+1]}) // it skips runs that have some
 				uses[&deltas[i]] = found
 			}
@@ -36,17 +41,19 @@ func (n *Node) foldDates(events [][]graph.Delta) {
 }
 
 // datedUses returns the dates that a report or its SQL uses, by pattern, and counts them as evidence.
-func (n *Node) datedUses(d *graph.Delta) (uses []dated.Use) {
+func (n *Node) datedUses(w *witness, d *graph.Delta) (uses []dated.Use) {
 	if d.Task != graph.Report || d.Content.Declaration != nil || d.Origin == OriginCatalog {
 		return nil
 	}
 	const read, written, dropped = 0, 1, 2
 	add := func(name graph.Name, how int) {
 		pattern, date, ok := n.splitDated(name)
+		if ok || dated.IsPattern(name) {
+			w.count(name)
+		}
 		if !ok {
 			return
 		}
-		n.NoteDated(name)
 		i := slices.IndexFunc(uses, func(u dated.Use) bool { return u.Pattern.Normalized() == pattern.Normalized() })
 		if i < 0 {
 			i, uses = len(uses), append(uses, dated.Use{Pattern: pattern})
@@ -95,7 +102,8 @@ func (n *Node) datedUses(d *graph.Delta) (uses []dated.Use) {
 
 // datedSQL returns what the SQL of a report reads and writes, or nil if it names nothing with a date.
 func (n *Node) datedSQL(d *graph.Delta) *graph.Content {
-	if n.options.Derive == nil || !dated.InSQL(d.Content.SQL) {
+	mayInventSeries := len(d.Content.Writable) > 0 && strings.Contains(d.Content.SQL, "{")
+	if n.options.Derive == nil || !mayInventSeries && !dated.InSQL(d.Content.SQL) {
 		return nil
 	}
 	defer func() {

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"headwater/graph"
+	"headwater/graph/view"
 	"headwater/region/internal/reconcile"
 	"headwater/region/log"
 )
@@ -83,4 +84,27 @@ func (n *Node) learnSeries(ctx context.Context, names []graph.ID) (bool, error) 
 		p.unsaved, p.waiting = false, nil
 	}
 	return true, nil
+}
+
+// storeDates implements shared.StoreDates.
+func (n *Node) storeDates(ctx context.Context, names []graph.Name) (bool, error) {
+	n.learning.turn.Lock()
+	defer n.learning.turn.Unlock()
+	d := log.Delivery{State: n.log.BeginBeside()}
+	err := n.readStore(ctx, func(v view.View) error {
+		for _, name := range names {
+			node, err := v.Resolve(ctx, name.ID())
+			if err != nil {
+				return err
+			}
+			if series := n.seriesOf(name); series != name && node == name.ID() {
+				d.Events = append(d.Events, []graph.Delta{seriesDelta(name, series, ruleTime)})
+			}
+		}
+		return nil
+	})
+	if err != nil || len(d.Events) == 0 {
+		return true, err
+	}
+	return true, n.appendLearned(ctx, d)
 }

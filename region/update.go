@@ -7,6 +7,7 @@ import (
 	"headwater/graph"
 	"headwater/ingest"
 	"headwater/internal/arrival"
+	"headwater/internal/bounds"
 	"headwater/internal/retry"
 	"headwater/internal/undo"
 )
@@ -45,7 +46,9 @@ func (n *Node) update(ctx context.Context, build func(ingest.State) (ingest.Deli
 	}
 	state := n.log.Begin()
 	txn := &arrival.Txn{State: state, Sender: undo.SenderOf(ctx), Time: time.Now().UnixNano()}
+	n.series.writable.Store(new(bounds.Stores(ctx)))
 	d, err := build(txn)
+	n.series.writable.Store(nil)
 	if err != nil {
 		return d, ingest.Receipt{}, err
 	}

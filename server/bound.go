@@ -14,6 +14,7 @@ import (
 	"headwater/ingest/jobname"
 	"headwater/ingest/naming"
 	"headwater/ingest/redact"
+	"headwater/internal/bounds"
 	"headwater/region"
 )
 
@@ -69,6 +70,11 @@ func (s reportSink) admit(ctx context.Context, events [][]graph.Delta) (err erro
 		if len(who.DataStores) > 0 {
 			if events[i], err = s.confine(ctx, who, deltas, ofProcess); err != nil {
 				return err
+			}
+		}
+		for j := 0; j < len(events[i]) && len(who.Namespaces) > 0; j++ {
+			if d := &events[i][j]; d.Subject.Kind == graph.ProcessKind {
+				d.Observed = bounds.Observe(d.Observed, d.Subject, who.Namespaces)
 			}
 		}
 	}

@@ -64,6 +64,8 @@ type (
 		Rank            uint8
 		Facts, OldFacts *graph.Facts
 		From, OldFrom   int64
+		// OldTagged is the FactsRow.Tagged of OldFacts. It is not stored.
+		OldTagged *graph.Name `json:"-"`
 	}
 	// A ColumnEdit adds or removes a column that a flow refers to.
 	ColumnEdit struct {

@@ -21,6 +21,8 @@ type FactsRow struct {
 	Node  graph.ID
 	Rank  uint8
 	Facts graph.Facts
+	// Tagged is the name of a data store whose facts have tags, and otherwise nil.
+	Tagged *graph.Name `json:"-"`
 }
 
 // A ColumnRow records that a current flow refers to a column, which may be missing from the schema.
@@ -184,6 +186,9 @@ func (d *deriver) addDataset(ds *graph.Dataset, rank uint8) {
 		f.Display = cmp.Or(f.Display, ds.Name.Name)
 	}
 	d.addFacts(d.memory.ID(ds.Name), rank, f)
+	if len(f.Tags) > 0 {
+		d.facts[len(d.facts)-1].Tagged = &ds.Name
+	}
 	for _, a := range ds.Aliases {
 		if from, to := d.memory.ID(a.From), d.memory.ID(a.To); from != to || d.origin == graph.CycleOrigin {
 			d.aliases = append(d.aliases, [2]graph.ID{from, to})

@@ -280,7 +280,7 @@ func (c *Change) diffFacts(before []FactsRow, since1 func(graph.ID) int64, after
 		switch order := firstOf(before, after, func(a, b FactsRow) int { return a.compare(&b) }); {
 		case order < 0:
 			p := &before[0]
-			c.Facts = append(c.Facts, FactsEdit{Node: p.Node, Rank: p.Rank, OldFacts: &p.Facts, OldFrom: since1(p.Node)})
+			c.Facts = append(c.Facts, FactsEdit{Node: p.Node, Rank: p.Rank, OldFacts: &p.Facts, OldTagged: p.Tagged, OldFrom: since1(p.Node)})
 			before = before[1:]
 		case order > 0:
 			p := &after[0]
@@ -289,7 +289,7 @@ func (c *Change) diffFacts(before []FactsRow, since1 func(graph.ID) int64, after
 		default:
 			p, was := &after[0], &before[0]
 			if since1(p.Node) != since2(p.Node) || !p.Facts.Equal(&was.Facts) {
-				c.Facts = append(c.Facts, FactsEdit{Node: p.Node, Rank: p.Rank, Facts: &p.Facts, From: since2(p.Node), OldFacts: &was.Facts, OldFrom: since1(p.Node)})
+				c.Facts = append(c.Facts, FactsEdit{Node: p.Node, Rank: p.Rank, Facts: &p.Facts, From: since2(p.Node), OldFacts: &was.Facts, OldTagged: was.Tagged, OldFrom: since1(p.Node)})
 			}
 			before, after = before[1:], after[1:]
 		}

@@ -93,8 +93,9 @@ func mergeFacts(pieces []ReportedFacts) (f graph.Facts, documented, fields []gra
 	}
 	for i := range pieces {
 		if p := &pieces[i]; isDropped(p.Contribution.Origin) {
+			isLeft := strings.HasPrefix(p.Contribution.Origin, graph.LeftOrigin)
 			for _, t := range p.Facts.Tags {
-				if k := [2]string{t.Column, t.Name}; !tags[k] && !describedAfter(pieces, t.Column, p.From) {
+				if k := [2]string{t.Column, t.Name}; !tags[k] && (isLeft || !describedAfter(pieces, t.Column, p.From)) {
 					tags[k] = true
 					f.Tags = append(f.Tags, t)
 				}

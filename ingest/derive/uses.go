@@ -8,6 +8,7 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest/sql"
+	"headwater/internal/dated"
 	"headwater/internal/runuse"
 )
 
@@ -35,7 +36,7 @@ func (d *Deriver) Uses(ctx context.Context, subject graph.Name, c *graph.Content
 	for _, t := range a.Flows {
 		name, ok := names.written(t)
 		if ok && len(c.Writable) > 0 {
-			_, outside := c.Writable.Outside(&graph.Dataset{Name: name})
+			_, outside := dated.Outside(c.Writable, &graph.Dataset{Name: name})
 			ok = !outside
 		}
 		if ok {

@@ -20,6 +20,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/ingest/querylog"
+	"headwater/internal/bounds"
 	"headwater/internal/skipped"
 )
 
@@ -42,7 +43,7 @@ type Graph interface {
 }
 
 // Facets are those that an examination reads.
-var Facets = []string{querylog.FacetName, skipped.FacetName}
+var Facets = []string{querylog.FacetName, skipped.FacetName, bounds.FacetName}
 
 // MaxWriters is how many processes may have written a table for them to be compared. A table with more, such as one to which all jobs
 // log, tells nothing.

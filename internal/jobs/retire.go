@@ -7,6 +7,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/plan"
+	"headwater/internal/bounds"
 	"headwater/internal/sqlshape"
 )
 
@@ -50,12 +51,13 @@ func (x *Examination) overtaken(p *process, r *report, table graph.ID) (at int64
 		}
 	}
 	job := x.jobOf(p)
-	consider(x.definitionEnd(job, table))
+	consider(x.definitionEnd(p, table))
 	for _, q := range x.writersOf(table) {
 		same := x.jobOf(q) == job
 		for _, other := range q.reports {
 			switch {
 			case other == r || other.deleted != 0 || other.outputs[table] == nil || len(other.runs) == 0:
+			case !x.mayEnd(q, p):
 			case q.class != statementClass && !same:
 				// One server must decide like several regions, so it does not matter where the two report.
 				isDeployment := p.name.Name == q.name.Name && useCounterparts(p, q)
@@ -82,8 +84,14 @@ func (x *Examination) overtaken(p *process, r *report, table graph.ID) (at int64
 	return at
 }
 
-// definitionEnd returns when the last definition vanished by which a job writes a table. It returns 0 if there is one, or never was.
-func (x *Examination) definitionEnd(job *process, table graph.ID) (at int64) {
+// mayEnd reports whether the token that has reported a process may also report about another.
+func (x *Examination) mayEnd(by, p *process) bool {
+	return by.name.Namespace == p.name.Namespace || bounds.Allows(x.graph.Facet(by.id, bounds.FacetName), p.name.Namespace)
+}
+
+// definitionEnd returns when the last definition vanished by which p's job writes a table. It returns 0 if there is one, or never was.
+func (x *Examination) definitionEnd(p *process, table graph.ID) (at int64) {
+	job := x.jobOf(p)
 	var compiled int64 // a manifest may be older than the repository
 	for _, q := range x.writersOf(table) {
 		if q.class > definedClass || x.jobOf(q) != job {
@@ -92,6 +100,7 @@ func (x *Examination) definitionEnd(job *process, table graph.ID) (at int64) {
 		for _, r := range q.reports {
 			switch {
 			case r.authority != graph.ByDefinition || r.outputs[table] == nil:
+			case r.vanished && !x.mayEnd(q, p):
 			case r.vanished:
 				at = max(at, r.deleted)
 			case r.deleted == 0 && r.records[0].Origin != graph.ManifestOrigin:
@@ -110,7 +119,7 @@ func (x *Examination) definitionEnd(job *process, table graph.ID) (at int64) {
 // hasEnded reports whether the definition of a process's job has vanished, and the process has not run since.
 func (x *Examination) hasEnded(p *process, table graph.ID) bool {
 	job := x.jobOf(p)
-	return p.deleted != 0 || x.definitionEnd(job, table) > max(job.last, p.last)
+	return p.deleted != 0 || x.definitionEnd(p, table) > max(job.last, p.last)
 }
 
 // A statement is a process of a log, with what it writes to one table.

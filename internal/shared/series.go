@@ -13,3 +13,7 @@ const (
 	// LearnSeries makes their patterns series, because another region has the evidence.
 	LearnSeries call.Method[[]graph.ID, bool] = "learn-series"
 )
+
+// StoreDates makes those of some dated names that belong to a series aliases of it. A region stores few such names, but
+// the aliases of the catalog need theirs.
+const StoreDates call.Method[[]graph.Name, bool] = "store-dates"

@@ -91,6 +91,7 @@ func (r *Reconciler) examineJobs(ctx context.Context, b *batch) error {
 					continue
 				}
 				done[id] = true
+				deltas = append(deltas, g.inheritance(id)...)
 				if r.Delegation.has(id) {
 					if !r.Delegation.has(it.id) { // otherwise the gateway gets here from that one
 						r.Delegation.note(id, it.reason)

@@ -1,0 +1,121 @@
+package region
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+
+	"headwater/graph"
+	"headwater/graph/plan"
+	"headwater/graph/view"
+)
+
+// omittedFlows has the flows of the variants that are cut, which tags must follow nevertheless: reaching that limit may
+// lift no policy. They are found along with the leads of jobs, and leads.mu guards them.
+type omittedFlows struct {
+	byJob map[graph.ID][][2][]graph.ID
+	// changes counts the start and the changes of jobs that are or were cut. seen is how many byJob is known to cover.
+	changes, seen uint64
+}
+
+func isCut(r *plan.Record) bool { return r.Variation != nil && r.Variation.Cut && r.DeletedAt() == 0 }
+
+// note reports whether a refresh may change the flows.
+func (o *omittedFlows) note(r *plan.Refresh) bool {
+	if o.byJob[r.Key.Subject] == nil && (r.Record == nil || !isCut(r.Record)) {
+		return false
+	}
+	o.changes++
+	return true
+}
+
+// OmittedFlows returns the flows of values that the graph lacks because jobs have too many variants, as pairs of
+// sources and targets.
+func (n *Node) OmittedFlows(ctx context.Context) (all [][2][]graph.ID, _ error) {
+	l := &n.leads
+	l.mu.Lock()
+	changes, seen := l.omitted.changes, l.omitted.seen
+	l.mu.Unlock()
+	if seen < changes {
+		if err := l.jobs.await(ctx); err != nil {
+			return nil, fmt.Errorf("find the jobs with too many variants: %w", err)
+		}
+	}
+
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.omitted.seen = max(l.omitted.seen, changes)
+	for _, job := range slices.SortedFunc(maps.Keys(l.omitted.byJob), graph.ID.Compare) {
+		all = append(all, l.omitted.byJob[job]...)
+	}
+	return all, nil
+}
+
+// examineOmitted updates the omitted flows of a process. They are those of all its stored runs: one that the graph has
+// too changes no tag.
+func (n *Node) examineOmitted(ctx context.Context, v view.View, job graph.ID) error {
+	var origins []string
+	err := view.StoredRecords(ctx, v, job, func(r *plan.Record) error {
+		if isCut(r) {
+			origins = append(origins, r.Origin, graph.DerivedOrigin(r.Origin))
+		}
+		return nil
+	})
+	var contributions []*plan.Contribution
+	if err == nil && len(origins) > 0 {
+		contributions, err = view.StoredContributions(ctx, v, job)
+	}
+	if err != nil {
+		return err
+	}
+
+	found := flowSet{}
+	for _, c := range contributions {
+		if !slices.Contains(origins, c.Record.Origin) {
+			continue
+		}
+		if err := c.EachContent(found.addContent); err != nil {
+			return err
+		}
+	}
+
+	var flows [][2][]graph.ID
+	for _, key := range slices.Sorted(maps.Keys(found)) {
+		flows = append(flows, [2][]graph.ID{found[key][0], graph.SortedSet(found[key][1])})
+	}
+	n.leads.mu.Lock()
+	defer n.leads.mu.Unlock()
+	delete(n.leads.omitted.byJob, job)
+	if len(flows) > 0 {
+		n.leads.omitted.byJob[job] = flows
+	}
+	return nil
+}
+
+// A flowSet has flows by the bytes of their sources, since all outputs of a run often have the same.
+type flowSet map[string][2][]graph.ID
+
+func (s flowSet) addContent(c *graph.Content) {
+	for i := range c.Writes {
+		table, lineage := c.Writes[i].Name.ID(), c.InputsOf(&c.Writes[i])
+		s.add(lineage.Inputs, table)
+		for _, column := range lineage.Columns {
+			s.add(column.Inputs, table.Column(column.Column))
+		}
+	}
+}
+
+func (s flowSet) add(sources []graph.Source, to graph.ID) {
+	var from []graph.ID
+	var key []byte
+	for _, source := range sources {
+		if !source.Masking && (source.Kinds == 0 || source.Kinds&(graph.DirectKinds|graph.Other) != 0) {
+			id := source.Name.ID()
+			from, key = append(from, id), append(key, id[:]...)
+		}
+	}
+	if len(from) > 0 {
+		s[string(key)] = [2][]graph.ID{from, append(s[string(key)][1], to)}
+	}
+}
