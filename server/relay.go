@@ -101,6 +101,9 @@ func (y relay) to(following context.Context, address string) http.Handler {
 			},
 			ModifyResponse: func(response *http.Response) error {
 				response.Header.Del(roleHeader) // the standby has named its own
+				if response.Header.Get("Cache-Control") != "" {
+					w.Header().Del("Cache-Control")
+				}
 				return nil
 			},
 			ErrorHandler: func(w http.ResponseWriter, r *http.Request, err error) {

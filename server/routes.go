@@ -17,7 +17,9 @@ import (
 	"headwater/gateway/feed"
 	"headwater/gateway/policy"
 	"headwater/graph"
+	"headwater/ingest/naming"
 	"headwater/ingest/source"
+	"headwater/internal/bounds"
 	"headwater/internal/undo"
 	"headwater/member"
 )
@@ -96,6 +98,9 @@ func (s *router) handle(pattern string, needs access.Right, h http.Handler) {
 				return
 			}
 			ctx := undo.WithSender(access.NewContext(r.Context(), who), undo.Sender{Client: who.Name})
+			if len(who.DataStores) > 0 {
+				ctx = bounds.WithStores(ctx, naming.Stores(who.DataStores))
+			}
 			if isEndless(r) {
 				var stop context.CancelFunc
 				ctx, stop = s.whileAllowed(ctx, r.Clone(ctx), identify, pattern)
@@ -148,6 +153,9 @@ func (s *router) handleFunc(pattern string, needs access.Right, h http.HandlerFu
 }
 
 func (s *router) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	// Proxies with a default lifetime store responses without this header, whoever has asked. A route opts in to caching
+	// by replacing it.
+	w.Header().Set("Cache-Control", "no-store")
 	s.mux.ServeHTTP(w, declineUpgrade(r))
 }
 
