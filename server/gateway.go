@@ -142,7 +142,7 @@ func (s *Gateway) close() error {
 
 func (s *Gateway) routes() (http.Handler, error) {
 	s.metrics = newGatewayMetrics(s.Gateway, s.cache)
-	s.tags = newTracker(s.Gateway.FeedGraph, s.Gateway.Catalog, nil, s.metrics, s.Logger)
+	s.tags = newTracker(s.Gateway.FeedGraph, s.Gateway.Catalog, nil, allRegions{s.Gateway}, s.metrics, s.Logger)
 	if err := s.openNotifier(); err != nil {
 		return nil, err
 	}

@@ -36,7 +36,7 @@ type policyCluster struct {
 }
 
 // forEachDeployment runs a test on both kinds of clusters. They have a token for each role, and the readers privacy, which is in
-// the group of that name, and cleared, which is in it too.
+// the group of that name, and cleared, which is in it too. The producer team is bound.
 func forEachDeployment(t *testing.T, test func(*testing.T, *policyCluster)) {
 	for _, name := range []string{"serve", "gateway"} {
 		t.Run(name, func(t *testing.T) {
@@ -48,6 +48,9 @@ func forEachDeployment(t *testing.T, test func(*testing.T, *policyCluster)) {
 				token.Groups = []string{"privacy"}
 				list, tokens[name] = append(list, token), secret
 			}
+			secret, team, _ := access.NewToken("team", []access.Role{access.Producer}, []string{"team"}, time.Hour)
+			team.DataStores = []string{"db team.*", "db dm.snap_20*"}
+			list, tokens["team"] = append(list, team), secret
 			if err != nil || access.WriteTokens(file, list) != nil {
 				t.Fatal("can't add tokens", err)
 			}

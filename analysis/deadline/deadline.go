@@ -30,6 +30,8 @@ type Core struct {
 	Entry      string
 	Declared   bool
 	Signatures []Signature
+	// FormerJob is the ended job that it was declared for if Node is its successor, and otherwise zero.
+	FormerJob graph.ID
 }
 
 // A State says whether a deadline is kept.

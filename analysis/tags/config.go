@@ -8,6 +8,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/internal/reported"
 )
 
 // A Config says which tags count, and which rules set them. Names of tags and levels are in lower case.
@@ -67,6 +68,16 @@ type Rule struct {
 	Column, Except, Type, Description *regexp.Regexp
 }
 
+// selects reports whether Stores selects a data store with some tags by any of its names.
+func (r *Rule) selects(n *view.Node, tags []string) bool {
+	for name := range reported.Names(n) {
+		if r.Stores == nil || r.Stores(name, tags) {
+			return true
+		}
+	}
+	return false
+}
+
 // SnakeCase returns a path in lower case with _ between its words, so that one rule matches firstName and "First Name".
 func SnakeCase(path string) string {
 	var b strings.Builder
@@ -112,7 +123,7 @@ func (m *Matcher) Matches(n *view.Node) (found []Match) {
 		}
 	}
 	add := func(r *Rule, f *graph.Field) {
-		if matches(r.Type, f.Type) && matches(r.Description, f.Description) && (r.Stores == nil || r.Stores(n.Name, own)) {
+		if matches(r.Type, f.Type) && matches(r.Description, f.Description) && r.selects(n, own) {
 			found = append(found, Match{r, f.Path})
 		}
 	}

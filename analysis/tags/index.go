@@ -66,7 +66,7 @@ func (m *Mark) Why() string {
 		why = "possibly " + why + "; a flow on the way is not known by column"
 	}
 	if m.Stale {
-		why += "; not verified while a region is missing"
+		why += "; not verified while a region is missing or behind"
 	}
 	return why
 }
@@ -113,6 +113,7 @@ type Index struct {
 	// namesakes has the restricted tags that the names of nodes tell of. tables has those of whole data stores, by nameKey.
 	namesakes map[graph.ID][]string
 	tables    map[string][]string
+	spellings map[graph.ID]spellings
 }
 
 // MaxMarks limits the size of an index to about 500 MB.
@@ -228,8 +229,12 @@ func (x *Index) finish() {
 	for id, tags := range x.namesakes {
 		x.version += xxhash.Sum64(fmt.Append(append(b[:0], id[:]...), tags))
 	}
-	for name, tags := range x.tables {
-		x.version += xxhash.Sum64(fmt.Append(b[:0], name, tags))
+	for id, s := range x.spellings {
+		b = append(b[:0], id[:]...)
+		for _, text := range slices.Concat(s.names, s.columns) {
+			b = append(append(b, text...), 0)
+		}
+		x.version += xxhash.Sum64(b)
 	}
 	for _, columns := range x.columns {
 		slices.SortFunc(columns, graph.ID.Compare)

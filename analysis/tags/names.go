@@ -2,6 +2,8 @@ package tags
 
 import (
 	"cmp"
+	"maps"
+	"slices"
 
 	"headwater/graph"
 )
@@ -31,5 +33,40 @@ func (p *propagation) keepNames(previous *Index) {
 		if name.Name != "" {
 			x.names[id.Base()], x.paths[id] = name.Of(""), name.Column
 		}
+	}
+}
+
+// spellings are the results of Index.Spellings.
+type spellings struct{ names, columns []string }
+
+// Spellings returns all names of a data store or process of which something has a restricted tag, without their
+// namespaces, and the paths of all its columns. The caller must not modify them.
+func (x *Index) Spellings(id graph.ID) (names, columns []string) {
+	if x == nil {
+		return nil, nil
+	}
+	return x.spellings[id].names, x.spellings[id].columns
+}
+
+// keepSpellings records the spellings for all marks so far. While a region is missing, the previous ones are added.
+func (p *propagation) keepSpellings(previous *Index) {
+	x := p.index
+	x.spellings = map[graph.ID]spellings{}
+	for id := range x.marks {
+		if _, done := x.spellings[id.Base()]; done {
+			continue
+		}
+		s := p.stores[id.Base()]
+		names, columns := slices.Clone(s.spellings), slices.Collect(maps.Values(s.dropped))
+		for _, c := range s.columns {
+			columns = append(columns, c.Path)
+		}
+		if len(x.Gaps) > 0 {
+			oldNames, oldColumns := previous.Spellings(id.Base())
+			names, columns = append(names, oldNames...), append(columns, oldColumns...)
+		}
+		slices.Sort(names)
+		slices.Sort(columns)
+		x.spellings[id.Base()] = spellings{slices.Compact(names), slices.Compact(columns)}
 	}
 }

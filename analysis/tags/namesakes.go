@@ -6,11 +6,11 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"unicode"
-	"unicode/utf8"
 
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/internal/nametext"
+	"headwater/internal/reported"
 )
 
 // Namesakes returns the nodes that are named after a neighbour with restricted tags, with these tags. They are:
@@ -30,6 +30,8 @@ func (x *Index) Namesakes() iter.Seq2[graph.ID, []string] {
 
 // NamedIn returns the restricted tags of the data stores whose full names are words in the name of a process. It is for processes
 // that have no flows any more, and so are no Namesakes.
+//
+// Deprecated: It misses most spellings of a name. Search for [Index.Spellings] instead.
 func (x *Index) NamedIn(process string) (tags []string) {
 	if x == nil || len(x.tables) == 0 {
 		return nil
@@ -61,6 +63,7 @@ func (p *propagation) findNamesakes(ctx context.Context, previous *Index) error 
 			marked[id.Base()] = append(marked[id.Base()], id)
 		}
 	}
+	p.keepSpellings(previous)
 	stores := slices.SortedFunc(maps.Keys(marked), graph.ID.Compare)
 	if err := p.expand(ctx, slices.Clone(stores)); err != nil { // tags that stay have not done so
 		return err
@@ -164,7 +167,9 @@ func (p *propagation) compareProcesses(ctx context.Context, stores []graph.ID, m
 	}
 	gaps, err := p.view.Nodes(ctx, slices.SortedFunc(maps.Keys(uses), graph.ID.Compare), view.WantBrief, func(n view.Node) error {
 		for _, store := range uses[n.ID] {
-			p.compareName(n.ID, n.Name.Name, marked[store], false)
+			for name := range reported.Names(&n) {
+				p.compareName(n.ID, name.Name, marked[store], false)
+			}
 		}
 		return nil
 	})
@@ -178,40 +183,22 @@ func (p *propagation) compareName(node graph.ID, name string, marked []graph.ID,
 	if len(marked) == 0 {
 		return
 	}
-	name, s := strings.ToLower(name), p.stores[marked[0].Base()]
-	hasStore := slices.ContainsFunc(s.spellings, func(spelling string) bool { return hasLastPart(name, spelling) })
+	s := p.stores[marked[0].Base()]
+	hasStore := slices.ContainsFunc(s.spellings, func(spelling string) bool { return nametext.Contains(name, spelling) })
 	if !hasStore && !isExpression {
 		return
 	}
 	for _, id := range marked {
 		var tells bool
 		if id.IsColumn() {
-			tells = hasLastPart(name, s.pathOf(id)) || hasLastPart(name, s.dropped[id])
+			tells = nametext.Contains(name, s.pathOf(id)) || nametext.Contains(name, s.dropped[id])
 		} else {
-			tells = hasStore || slices.ContainsFunc(s.columns, func(c graph.Field) bool { return hasLastPart(name, c.Path) })
+			tells = hasStore || slices.ContainsFunc(s.columns, func(c graph.Field) bool { return nametext.Contains(name, c.Path) })
 		}
 		if tells {
 			p.index.namesakes[node] = withTags(p.index.namesakes[node], p.index.marks[id])
 		}
 	}
-}
-
-// hasLastPart reports whether a text in lower case has the last part of a name, with no letter or digit next to it.
-func hasLastPart(text, name string) bool {
-	name = strings.TrimRight(name, "./")
-	part := strings.ToLower(strings.Trim(name[strings.LastIndexAny(name, "./")+1:], "\"`[]"))
-	continues := func(r rune, _ int) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
-	for from := 0; part != ""; from++ {
-		i := strings.Index(text[from:], part)
-		if i < 0 {
-			break
-		}
-		from += i
-		if !continues(utf8.DecodeLastRuneInString(text[:from])) && !continues(utf8.DecodeRuneInString(text[from+len(part):])) {
-			return true
-		}
-	}
-	return false
 }
 
 // withTags adds the names of some marks to a sorted set.

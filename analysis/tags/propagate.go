@@ -23,6 +23,10 @@ type Query struct {
 	// Restricted are the tags that policies restrict, in lower case. They are propagated first, so that other tags cannot push them
 	// past MaxMarks, and the index has their [Index.Namesakes].
 	Restricted []string
+	// Holds, unless nil, selects the nodes that keep the restricted tags which they have in Previous, as if there were gaps.
+	Holds func(graph.ID) bool
+	// Omitted are possible flows that the graph lacks, each from some reported names to some others.
+	Omitted [][2][]graph.ID
 }
 
 // The ranks of marks. A node gets a tag from the first rank that reaches it, and within a rank by the shortest path.
@@ -50,6 +54,10 @@ type propagation struct {
 	pending [ranks][][]arrival
 	// limit is MaxMarks, except in tests.
 	limit int
+	// holds is Query.Holds while the restricted tags are spread.
+	holds func(graph.ID) bool
+	// omitted has Query.Omitted by the reported name of the data store that they leave.
+	omitted map[graph.ID][]omittedFlow
 }
 
 // Propagate returns the first tags of the roots, and all that they reach in a view.
@@ -63,7 +71,7 @@ func propagate(ctx context.Context, v view.View, q Query, limit int) (*Index, er
 		marks: map[graph.ID][]Mark{}, columns: map[graph.ID][]graph.ID{}, read: map[graph.ID]struct{}{},
 		inflows: map[place]graph.ID{}, fields: map[graph.ID]string{}, outers: map[graph.ID][]graph.ID{},
 	}
-	p := &propagation{view: v, index: x, stores: map[graph.ID]*store{}, limit: limit}
+	p := &propagation{view: v, index: x, stores: map[graph.ID]*store{}, limit: limit, holds: q.Holds, omitted: indexOmitted(q.Omitted)}
 	rules := &Matcher{Rules: q.Config.Rules}
 	var first []arrival
 	if err := p.load(ctx, slices.Clone(q.Roots), func(n *view.Node, s *store) { first = appendFirstTags(first, n, s, q.Config, rules) }); err != nil {
@@ -82,6 +90,7 @@ func propagate(ctx context.Context, v view.View, q Query, limit int) (*Index, er
 			}
 		}
 	}
+	p.holds = nil
 	if err := p.spread(ctx, first, q.Previous, func(tag string) bool { return !isRestricted(tag) }); err != nil {
 		return nil, err
 	}
@@ -99,7 +108,7 @@ func (p *propagation) spread(ctx context.Context, first []arrival, previous *Ind
 		}
 	}
 	for rank := range ranks {
-		if rank == stale && len(x.Gaps) > 0 {
+		if rank == stale && (len(x.Gaps) > 0 || p.holds != nil) {
 			if err := p.keep(ctx, previous, selects); err != nil {
 				return err
 			}
@@ -148,6 +157,10 @@ func (p *propagation) keep(ctx context.Context, previous *Index, selects func(ta
 		return err
 	}
 	for id, marks := range previous.All() {
+		// A name that has become an alias has passed its tags to its node.
+		if len(p.index.Gaps) == 0 && (!p.holds(id) || p.stores[id.Base()].name.IsZero()) {
+			continue
+		}
 		for _, m := range marks {
 			if _, defined := p.index.Config.Definition(m.Name); defined && selects(m.Name) && !p.stores[id.Base()].excepts(place{id, m.Name}) {
 				m.Stale = true

@@ -163,6 +163,9 @@ func (p *propagation) expand(ctx context.Context, ids []graph.ID) error {
 				from.targets = append(from.targets, f.To.Base())
 			}
 		}
+		if err := p.addOmitted(ctx, batch); err != nil {
+			return err
+		}
 		for _, id := range batch {
 			p.stores[id].targets = graph.SortedSet(p.stores[id].targets)
 		}

@@ -114,7 +114,7 @@ var layout = map[string][]string{
 	"analysis/change":   {"internal/phrase", "internal/columntype", "internal/mention", "graph", "graph/plan", "graph/view", "ingest/derive", "ingest/sql", "ingest/sql/syntax", "ingest/task"},
 	"analysis/cause":    {"internal/phrase", "analysis/change", "analysis/health", "analysis/upstream", "graph", "graph/view", "graph/walk", "ingest/runs"},
 	"analysis/deadline": {"internal/phrase", "internal/jobstate", "analysis/health", "analysis/upstream", "graph", "graph/view", "ingest/runs"},
-	"gateway/core":      {"analysis/deadline", "analysis/health", "gateway/catalog", "graph", "graph/view", "ingest/runs"},
+	"gateway/core":      {"internal/reported", "analysis/deadline", "analysis/health", "gateway/catalog", "graph", "graph/view", "ingest/runs"},
 
 	// What a change affects, and what must run again.
 	"analysis/script":   {"internal/mention", "internal/columntype", "graph", "graph/plan", "graph/view", "ingest/derive", "ingest/sql", "ingest/sql/syntax", "ingest/task"},
@@ -138,12 +138,16 @@ var layout = map[string][]string{
 	"gateway/internal/drift": {"analysis/script", "ingest/sql", "analysis/report", "graph", "graph/plan", "graph/snapshot", "ingest/naming", "internal/columntype", "internal/sqlshape"},
 	// The budget for caches, which any package may import.
 	"internal/memory": {},
+	// The names of a node, those in a text, and those that a token may change.
+	"internal/bounds":   {"graph"},
+	"internal/nametext": {"internal/dated"},
+	"internal/reported": {"internal/jobstate", "ingest/naming", "graph/view", "graph"},
 	// Patterns with *.
 	"internal/wildcard":        {},
 	"internal/columntype":      {"graph", "internal/budget"},
 	"internal/dbttarget":       {},
 	"internal/sqlshape":        {"ingest/sql/syntax"},
-	"gateway/internal/pattern": {"graph", "ingest/naming", "internal/wildcard"},
+	"gateway/internal/pattern": {"internal/reported", "graph/view", "internal/dated", "graph", "ingest/naming", "internal/wildcard"},
 	// Pauses before trying again.
 	"internal/retry":                {},
 	"internal/call":                 {},
@@ -161,8 +165,8 @@ var layout = map[string][]string{
 	"internal/scrub": {"graph", "graph/pebble", "graph/plan", "ingest/redact", "region/bus", "region/log"},
 
 	// Tags that follow the data.
-	"analysis/tags":   {"internal/fieldpath", "internal/columntype", "analysis/report", "graph", "graph/plan", "graph/view"},
-	"gateway/tagging": {"internal/cachefile", "analysis/tags", "gateway/catalog", "gateway/feed", "graph", "graph/view", "gateway/internal/pattern", "gateway/border", "gateway/internal/derived", "internal/call", "internal/retry"},
+	"analysis/tags":   {"internal/nametext", "internal/reported", "internal/fieldpath", "internal/columntype", "analysis/report", "graph", "graph/plan", "graph/view"},
+	"gateway/tagging": {"internal/dated", "ingest/naming", "internal/cachefile", "analysis/tags", "gateway/catalog", "gateway/feed", "graph", "graph/view", "gateway/internal/pattern", "gateway/border", "gateway/internal/derived", "internal/call", "internal/retry"},
 
 	// Searches by words.
 	"gateway/search": {"internal/cachefile", "gateway/border", "gateway/feed", "gateway/internal/derived", "graph", "graph/view", "internal/call"},
@@ -179,15 +183,15 @@ var layout = map[string][]string{
 	"internal/site": {"internal/retry"},
 
 	// What names show.
-	"internal/dated":       {"graph"},
+	"internal/dated":       {"internal/wildcard", "graph"},
 	"internal/phrase":      {},
 	"internal/environment": {"graph"},
 
 	// A region.
-	"region":                    {"internal/arrival", "internal/touched", "internal/accept", "internal/columntype", "internal/undo", "region/internal/journal", "internal/jobstate", "internal/calendar", "ingest/runs", "region/lifetime", "region/internal/variants", "region/internal/reconcile", "graph", "graph/plan", "graph/view", "ingest", "ingest/declared", "ingest/naming", "ingest/redact", "region/bus", "region/log", "internal/retry", "internal/scrub", "internal/doubt", "internal/mention", "internal/call", "internal/shared", "internal/environment", "internal/wildcard", "internal/dated", "internal/remote"},
-	"region/internal/reconcile": {"internal/shared", "internal/skipped", "graph", "graph/plan", "graph/view", "ingest/declared", "internal/doubt", "internal/retry", "internal/calendar", "region/internal/activity", "region/internal/variants", "internal/jobs", "region/lifetime", "region/log", "internal/dated", "region/internal/jobs"},
+	"region":                    {"internal/bounds", "internal/arrival", "internal/touched", "internal/accept", "internal/columntype", "internal/undo", "region/internal/journal", "internal/jobstate", "internal/calendar", "ingest/runs", "region/lifetime", "region/internal/variants", "region/internal/reconcile", "graph", "graph/plan", "graph/view", "ingest", "ingest/declared", "ingest/naming", "ingest/redact", "region/bus", "region/log", "internal/retry", "internal/scrub", "internal/doubt", "internal/mention", "internal/call", "internal/shared", "internal/environment", "internal/wildcard", "internal/dated", "internal/remote"},
+	"region/internal/reconcile": {"internal/reported", "internal/shared", "internal/skipped", "graph", "graph/plan", "graph/view", "ingest/declared", "internal/doubt", "internal/retry", "internal/calendar", "region/internal/activity", "region/internal/variants", "internal/jobs", "region/lifetime", "region/log", "internal/dated", "region/internal/jobs"},
 	"region/lifetime":           {"graph", "graph/plan", "graph/view"},
-	"internal/jobs":             {"internal/mention", "ingest/application", "internal/skipped", "graph", "graph/plan", "ingest/derive", "ingest/querylog", "internal/calendar", "internal/sqlshape"},
+	"internal/jobs":             {"internal/bounds", "internal/mention", "ingest/application", "internal/skipped", "graph", "graph/plan", "ingest/derive", "ingest/querylog", "internal/calendar", "internal/sqlshape"},
 	"region/internal/variants":  {"graph", "graph/plan", "internal/calendar"},
 	"region/internal/activity":  {"graph", "graph/plan", "internal/calendar"},
 	"internal/jobstate":         {"graph", "graph/plan", "graph/view"},
@@ -227,12 +231,12 @@ var layout = map[string][]string{
 	"gateway/cache":        {"graph", "graph/view"},
 	"gateway/catalog":      {"internal/accept", "graph", "ingest/naming", "internal/wildcard", "member", "gateway/internal/pattern", "gateway/catalog/internal/gate"},
 	"gateway/export":       {"gateway/feed", "gateway/internal/parquetfile", "graph"},
-	"gateway/notify":       {"internal/jobstate", "internal/doubt", "analysis/tags", "gateway/tagging", "analysis/cause", "analysis/change", "analysis/deadline", "analysis/health", "analysis/upstream", "gateway/catalog", "gateway/core", "graph", "graph/view", "gateway/internal/pattern", "internal/retry"},
+	"gateway/notify":       {"internal/reported", "internal/jobstate", "internal/doubt", "analysis/tags", "gateway/tagging", "analysis/cause", "analysis/change", "analysis/deadline", "analysis/health", "analysis/upstream", "gateway/catalog", "gateway/core", "graph", "graph/view", "gateway/internal/pattern", "internal/retry"},
 	"gateway/feed":         {"internal/parallel", "internal/idlist", "internal/call", "broker", "gateway/border", "gateway/catalog", "gateway/federation", "graph", "graph/plan", "graph/snapshot", "graph/view", "region/bus", "region/cdc", "internal/retry"},
-	"gateway/policy":       {"internal/mention", "internal/fieldpath", "access", "analysis/health", "analysis/report", "analysis/tags", "gateway/border", "gateway/catalog", "graph", "graph/plan", "graph/view", "graph/walk", "ingest/runs", "ingest/usage", "internal/columntype", "ingest/metadata"},
+	"gateway/policy":       {"internal/reported", "internal/dated", "ingest/naming", "internal/nametext", "internal/mention", "internal/fieldpath", "access", "analysis/health", "analysis/report", "analysis/tags", "gateway/border", "gateway/catalog", "graph", "graph/plan", "graph/view", "graph/walk", "ingest/runs", "ingest/usage", "internal/columntype", "ingest/metadata"},
 	"gateway/federation":   {"internal/fieldpath", "gateway/border", "graph", "graph/plan", "graph/view", "graph/walk", "internal/call"},
 	"gateway/api":          {"access", "analysis/affected", "gateway/catalog", "gateway/internal/api", "graph", "ingest/derive", "ingest/sql"},
-	"gateway/internal/api": {"internal/catalogfile", "internal/inventory", "internal/call", "internal/accept", "internal/phrase", "internal/fieldpath", "internal/undo", "internal/jobstate", "gateway/internal/executor", "gateway/internal/transport", "graph/snapshot", "analysis/change", "gateway/search", "gateway/policy", "analysis/tags", "gateway/tagging", "access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage", "gateway/internal/pattern", "internal/doubt", "internal/mention", "internal/dated", "gateway/internal/runlineage", "internal/runuse", "internal/columntype"},
+	"gateway/internal/api": {"internal/reported", "internal/catalogfile", "internal/inventory", "internal/call", "internal/accept", "internal/phrase", "internal/fieldpath", "internal/undo", "internal/jobstate", "gateway/internal/executor", "gateway/internal/transport", "graph/snapshot", "analysis/change", "gateway/search", "gateway/policy", "analysis/tags", "gateway/tagging", "access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage", "gateway/internal/pattern", "internal/doubt", "internal/mention", "internal/dated", "gateway/internal/runlineage", "internal/runuse", "internal/columntype"},
 	// It writes the files of exports.
 	"gateway/internal/parquetfile": {},
 	// GraphQL without a knowledge of the schema.
@@ -293,7 +297,7 @@ var layout = map[string][]string{
 	"internal/bench":       {"internal/simyear", "*"},
 	"internal/bench/probe": {},
 	"internal/bustest":     {"graph", "graph/plan", "graph/view", "region/bus"},
-	"internal/chartgen":    {"internal/catalogfile", "server"},
+	"internal/chartgen":    {"ingest/dbcatalog", "ingest/dashboard/tool", "internal/catalogfile", "server"},
 	"internal/rehearse":    {"internal/retry"},
 	"internal/dist":        {},
 	"internal/graphtest":   {"graph", "graph/plan", "graph/view", "graph/walk", "internal/longtest"},
@@ -314,7 +318,7 @@ var layout = map[string][]string{
 	"internal/synthetic":   {"graph"},
 	// Jobs with SQL for tests of analyses.
 	"internal/runuse":             {"graph"},
-	"gateway/internal/runlineage": {"analysis/health", "graph", "graph/view", "ingest/runs", "internal/doubt", "internal/runuse"},
+	"gateway/internal/runlineage": {"internal/reported", "internal/dated", "ingest/naming", "analysis/health", "graph", "graph/view", "ingest/runs", "internal/doubt", "internal/runuse"},
 
 	"internal/remote":    {"graph", "ingest/naming"},
 	"internal/tracelink": {"graph", "internal/call"},

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -65,7 +66,7 @@ func handovers(
 		return nil
 	}
 	for _, d := range deadlines {
-		if d.State != "UNKNOWN" {
+		if d.State != "UNKNOWN" && d.FormerJob == "" {
 			continue
 		}
 		flags := []string{"--priority", d.Priority}
@@ -75,7 +76,7 @@ func handovers(
 		if d.Why != "" {
 			flags = append(flags, "--why", d.Why)
 		}
-		if err := add("deadline", "deadlines", d.Name, d.Node.ID, flags); err != nil {
+		if err := add("deadline", "deadlines", d.Name, cmp.Or(d.FormerJob, d.Node.ID), flags); err != nil {
 			return list, err
 		}
 	}
@@ -98,7 +99,7 @@ func handovers(
 func newHandover(what, command, name string, job apiclient.Node, flags []string) handover {
 	advice, words := "no successor is known. To remove it:", []string{"remove", name}
 	if next := job.Successor; next != nil {
-		advice = "its successor is " + fullName(*next) + ". To move it:"
+		advice = "until that job's history expires, it applies to its successor " + fullName(*next) + ". To move it:"
 		words = append([]string{"set", name, next.Namespace, next.Name, "--region", next.Region}, flags...)
 	}
 	for i := range words {

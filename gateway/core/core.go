@@ -16,6 +16,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/ingest/runs"
+	"headwater/internal/reported"
 )
 
 // DefaultPriority is that of a core without one.
@@ -46,12 +47,18 @@ func FormatPriority(p int) string { return "P" + strconv.Itoa(p) }
 
 // Declared returns the cores of a catalog, which may be nil.
 func Declared(ctx context.Context, v view.View, state *catalog.State) (cores []deadline.Core, err error) {
+	return DeclaredWithHistory(ctx, v, nil, state)
+}
+
+// DeclaredWithHistory is Declared with a reader of past views, by which an ended job passes its deadlines to its successor.
+func DeclaredWithHistory(ctx context.Context, v view.View, past view.Reader, state *catalog.State) (cores []deadline.Core, err error) {
 	if state == nil {
 		return nil, nil
 	}
+	var names []graph.Name
 	for d := range state.Deadlines() {
 		c := deadline.Core{Name: d.Name, Entry: d.Name, At: d.At, TimeZone: d.TimeZone, Priority: d.Priority, Why: d.Why, Declared: true}
-		c.Node = d.Of.Graph().ID()
+		names = append(names, d.Of.Graph())
 		for _, s := range d.Signatures {
 			signature := deadline.Signature{Owner: s.Owner, Who: s.Who, Time: time.Unix(0, s.At).UTC(), Leads: map[graph.ID]time.Duration{}}
 			for task, seconds := range s.Leads {
@@ -63,18 +70,21 @@ func Declared(ctx context.Context, v view.View, state *catalog.State) (cores []d
 		}
 		cores = append(cores, c)
 	}
-	return cores, resolve(ctx, v, cores)
+	return cores, resolve(ctx, v, past, cores, names)
 }
 
-// resolve replaces the names of cores by their nodes. A gateway knows the aliases of a name only once it has read it.
-func resolve(ctx context.Context, v view.View, cores []deadline.Core) error {
-	names := make([]graph.ID, len(cores))
-	for i := range cores {
-		names[i] = cores[i].Node
-	}
-	_, _, err := view.NodesOf(ctx, v, names) // whoever reads a node gets its gaps
-	for i := 0; i < len(cores) && err == nil; i++ {
-		cores[i].Node, err = v.Resolve(ctx, names[i])
+// resolve gives cores the nodes of their names.
+func resolve(ctx context.Context, v view.View, past view.Reader, cores []deadline.Core, names []graph.Name) error {
+	nodes, err := reported.Nodes(ctx, v, past, names...)
+	for i, node := range nodes {
+		named, err := v.Resolve(ctx, names[i].ID())
+		if err != nil {
+			return err
+		}
+		cores[i].Node = node
+		if named != node && named.Kind() == graph.ProcessKind {
+			cores[i].FormerJob = named
+		}
 	}
 	return err
 }
@@ -100,7 +110,12 @@ type List struct {
 
 // All returns the cores of a catalog, which may be nil, and the other tasks with a deadline. These are named as their processes.
 func All(ctx context.Context, v view.View, state *catalog.State, source health.Source) (l List, err error) {
-	if l.Cores, err = Declared(ctx, v, state); err != nil {
+	return AllWithHistory(ctx, v, nil, state, source)
+}
+
+// AllWithHistory is All with the cores of [DeclaredWithHistory].
+func AllWithHistory(ctx context.Context, v view.View, past view.Reader, state *catalog.State, source health.Source) (l List, err error) {
+	if l.Cores, err = DeclaredWithHistory(ctx, v, past, state); err != nil {
 		return l, err
 	}
 	a, gaps, err := source(ctx, health.Question{Topic: health.Deadlines})
@@ -108,12 +123,13 @@ func All(ctx context.Context, v view.View, state *catalog.State, source health.S
 	declared, entries := Declarations(l.Cores), len(l.Cores)
 	slices.SortFunc(a.Tasks, func(x, y runs.Task) int { return cmp.Or(cmp.Compare(x.Name.Name, y.Name.Name), x.Name.Compare(y.Name)) })
 	var tasks []deadline.Core
+	var names []graph.Name
 	for _, t := range a.Tasks {
 		c := deadline.Core{Name: t.Name.Name, Node: t.Name.ID(), At: t.Plan.Deadline, TimeZone: t.Plan.TimeZone}
 		c.Priority, _ = TaskPriority(t.Plan)
-		tasks = append(tasks, c)
+		tasks, names = append(tasks, c), append(names, t.Name)
 	}
-	err = cmp.Or(err, resolve(ctx, v, tasks))
+	err = cmp.Or(err, resolve(ctx, v, nil, tasks, names))
 	for _, c := range tasks {
 		if _, outranked := declared[c.Node]; outranked {
 			continue

@@ -37,7 +37,7 @@ func (w *deadlineWatch) add(ctx context.Context, s *scope) error {
 		return nil
 	}
 	if w.all == nil {
-		all, err := core.All(ctx, w.sources.View, w.Catalog, w.Runs)
+		all, err := core.AllWithHistory(ctx, w.sources.View, w.Reader, w.Catalog, w.Runs)
 		if err != nil {
 			return err
 		}

@@ -15,6 +15,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/internal/doubt"
+	"headwater/internal/reported"
 )
 
 // A Detector finds what rules ask for in a graph and its history of runs. Only one live query may run at a time, beside any
@@ -61,7 +62,7 @@ func (d *Detector) Detect(ctx context.Context, q Query) (_ Findings, err error) 
 		return Findings{}, err
 	}
 	defer func() { err = errors.Join(err, v.Close()) }()
-	cores, err := core.Declared(ctx, v, q.Catalog)
+	cores, err := core.DeclaredWithHistory(ctx, v, d.Reader, q.Catalog)
 	if err != nil {
 		return Findings{}, err
 	}
@@ -173,10 +174,11 @@ func (e *detection) announcements(ctx context.Context, s *scope) error {
 		if at.Before(e.From) || at.After(e.Through) || a.At < s.Since {
 			continue
 		}
-		id, err := e.sources.View.Resolve(ctx, a.Of.Graph().ID())
+		nodes, err := reported.Nodes(ctx, e.sources.View, e.Reader, a.Of.Graph())
 		if err != nil {
 			return err
 		}
+		id := nodes[0]
 		g, err := s.load(ctx, true)
 		if err != nil {
 			return err

@@ -13,6 +13,7 @@ import (
 	"headwater/gateway/internal/pattern"
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/internal/reported"
 )
 
 // A scope is a rule with the nodes that it selects.
@@ -43,8 +44,8 @@ type search struct {
 func (e *detection) scopeOf(ctx context.Context, rule catalog.NotificationRule) (*scope, error) {
 	s := &scope{NotificationRule: rule, detection: e, graphs: map[bool]*watched{}}
 	if rule.Of != (catalog.Node{}) {
-		id, err := e.sources.View.Resolve(ctx, rule.Of.Graph().ID())
-		s.roots = []graph.ID{id}
+		var err error
+		s.roots, err = reported.Nodes(ctx, e.sources.View, e.Reader, rule.Of.Graph())
 		return s, err
 	}
 	key := selector{rule.Match, rule.Owner}
@@ -86,13 +87,16 @@ const searchPage = 5000
 
 var word = regexp.MustCompile(`[a-zA-Z0-9_]{3,}`)
 
+// mayBeDate matches the numbers in a pattern for which a stored name may have a placeholder.
+var mayBeDate = regexp.MustCompile(`([^a-zA-Z0-9]\d|2)[\dTt]*`)
+
 // search returns the data stores and processes that match. Tags and owners are compared as a search compares them: case is
 // ignored, and a data store has the tags of its columns.
 func (s selector) search(ctx context.Context, v view.View) (*search, error) {
 	found := &search{time: time.Now()}
 	q := view.SearchQuery{DataStores: true, Processes: true, Tag: s.match.Tag, Owner: s.owner, Limit: searchPage}
 	// Spellings of a name differ at its beginning and in punctuation, so its last word narrows the search.
-	if words := word.FindAllString(s.match.Name, -1); len(words) > 0 {
+	if words := word.FindAllString(mayBeDate.ReplaceAllString(s.match.Name, "*"), -1); len(words) > 0 {
 		q.Text = words[len(words)-1]
 	}
 	names := pattern.NewSet(pattern.Pattern{Namespace: s.match.Namespace, Name: s.match.Name})
@@ -106,7 +110,7 @@ func (s selector) search(ctx context.Context, v view.View) (*search, error) {
 			return nil, err
 		}
 		for _, n := range nodes {
-			if names.Matches(n.Name, nil) {
+			if len(names.OfNode(n, nil)) > 0 {
 				found.ids = append(found.ids, n.ID)
 			}
 		}

@@ -126,7 +126,7 @@ func (e *detection) addArrivals(ctx context.Context, s *scope, x *tags.Index, ar
 	})
 	var ids []graph.ID
 	for _, a := range arrived {
-		ids = append(ids, a.node, mark(a).Source)
+		ids = append(ids, a.node, a.node.Base(), mark(a).Source)
 	}
 	list, gaps, err := health.Load(ctx, e.sources.View, ids)
 	if e.note(s.Name, false, gaps); err != nil {
@@ -143,7 +143,8 @@ func (e *detection) addArrivals(ctx context.Context, s *scope, x *tags.Index, ar
 	for _, a := range arrived {
 		m, key := mark(a), tagState{a.node.Base(), a.tag, 0}
 		n, source := nodes[a.node], nodes[m.Source]
-		if n == nil || source == nil || seen[key] || !selects.Selects(n) || !names.Matches(n.Name.DataStore(), nil) {
+		store := cmp.Or(nodes[a.node.Base()], n)
+		if n == nil || source == nil || seen[key] || !selects.Selects(n) || len(names.OfNode(store, nil)) == 0 {
 			continue
 		}
 		seen[key] = true

@@ -48,7 +48,7 @@ func (v *View) Contributions(ctx context.Context, subjects []graph.ID, emit func
 		if c.Content != nil && c.Content.Declaration != nil && c.Content.Declaration.Kind == graph.JobDeclaration {
 			continue
 		}
-		if s := secrets[nodes[i]]; s.any() {
+		if s := secrets[nodes[i]]; s.any() || s.mentionedInVersion(&c) {
 			c = contentFilter{v, resolved, s}.version(c)
 		}
 		if err := emit(c); err != nil {
@@ -56,6 +56,27 @@ func (v *View) Contributions(ctx context.Context, subjects []graph.ID, emit func
 		}
 	}
 	return gaps, nil
+}
+
+// mentionedInVersion reports whether any text of a contribution may have a hidden name in it.
+func (s *secrets) mentionedInVersion(v *plan.Version) bool {
+	texts := []string{v.Evidence}
+	if run := v.Record.LastRun(); run != nil {
+		texts = append(texts, run.ID)
+	}
+	if c := v.Content; c != nil {
+		texts = append(texts, c.SQL)
+		for _, t := range c.Facts.Tags {
+			texts = append(texts, t.Value)
+		}
+		for i := range c.Writes {
+			c.Writes[i].Lineage.EachSource(func(from *graph.Source) { texts = append(texts, from.Expression, from.Detail) })
+		}
+		if d := c.Declaration; d != nil {
+			texts = append(texts, d.Value, d.Why)
+		}
+	}
+	return slices.ContainsFunc(texts, s.mentionedIn)
 }
 
 // A contentFilter copies what the reader may see of one contribution. It lists what is kept, so that a new member of contents is

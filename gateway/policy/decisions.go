@@ -9,6 +9,7 @@ import (
 	"weak"
 
 	"headwater/graph"
+	"headwater/internal/nametext"
 )
 
 var sumSeed = maphash.MakeSeed()
@@ -20,10 +21,10 @@ func shortID(id graph.ID) uint64 { return binary.BigEndian.Uint64(id[:]) }
 // one if they hold there, and if what was read from the inner view is unchanged. They are immutable.
 type Decisions struct {
 	set weak.Pointer[hiddenSet]
-	// nodes were looked up by shortID, and processes by name. sum is a hash of the results.
-	nodes     []uint64
-	processes []string
-	sum       uint64
+	// nodes were looked up by shortID, and texts by bucket. sum is a hash of the results.
+	nodes   []uint64
+	buckets []nametext.Bucket
+	sum     uint64
 }
 
 // Decisions returns those that the view has made so far.
@@ -31,11 +32,7 @@ func (v *View) Decisions() *Decisions {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	d := &Decisions{set: weak.Make(v.set), nodes: slices.Collect(maps.Keys(v.consulted))}
-	for id, n := range v.loaded {
-		if n != nil && id.Kind() == graph.ProcessKind {
-			d.processes = append(d.processes, strings.Clone(n.Name.Name))
-		}
-	}
+	d.buckets = slices.Collect(maps.Keys(v.searched))
 	d.sum = d.sumIn(v)
 	return d
 }
@@ -46,18 +43,18 @@ func (d *Decisions) HoldIn(v *View) bool {
 }
 
 // Size returns about how many bytes they take.
-func (d *Decisions) Size() int { return 8*len(d.nodes) + 64*len(d.processes) }
+func (d *Decisions) Size() int { return 8*len(d.nodes) + 3*len(d.buckets) }
 
 func (d *Decisions) sumIn(v *View) uint64 {
 	var h maphash.Hash
 	h.SetSeed(sumSeed)
 	maphash.WriteComparable(&h, [2]string{string(v.set.key), strings.Join(v.denied, "\x00")})
-	maphash.WriteComparable(&h, len(v.set.byPlaceholder) > 0) // only then does learn look for namesakes
+	maphash.WriteComparable(&h, len(v.set.nodes) > 0) // only then does learn look for namesakes
 	for _, node := range d.nodes {
 		maphash.WriteComparable(&h, v.set.sums[node])
 	}
-	for _, name := range d.processes {
-		maphash.WriteComparable(&h, anyOf(v.set.index.NamedIn(name), v.denied))
+	for _, b := range d.buckets {
+		maphash.WriteComparable(&h, v.set.terms.Sum(b))
 	}
 	return h.Sum64()
 }

@@ -7,18 +7,22 @@ import (
 	"encoding/hex"
 	"hash/maphash"
 	"slices"
+	"sync"
 
 	"headwater/analysis/tags"
 	"headwater/gateway/border"
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/ingest/naming"
 	"headwater/internal/columntype"
+	"headwater/internal/dated"
+	"headwater/internal/nametext"
 )
 
 // namespace is that of placeholders.
 const namespace = "restricted"
 
-// A hiddenSet has the nodes that some tags hide today. It is immutable.
+// A hiddenSet has the nodes that some tags hide today. Only its cache changes.
 type hiddenSet struct {
 	key   []byte
 	index *tags.Index
@@ -31,6 +35,9 @@ type hiddenSet struct {
 	byPlaceholder map[graph.ID]graph.ID
 	// sums has a hash of what is hidden of each data store and process, and behind each placeholder, by shortID.
 	sums map[uint64]uint64
+	// terms has the names of nodes, and public caches the keys that visible nodes have.
+	terms  nametext.Set
+	public sync.Map
 }
 
 // newHiddenSet returns what some tags hide. global may be nil.
@@ -44,6 +51,7 @@ func newHiddenSet(index *tags.Index, denied []string, global *border.Index, key 
 			continue
 		}
 		s.add(id)
+		s.addSeries(id)
 		if global == nil {
 			continue
 		}
@@ -60,6 +68,14 @@ func newHiddenSet(index *tags.Index, denied []string, global *border.Index, key 
 	for id, named := range index.Namesakes() {
 		if anyOf(named, denied) {
 			s.add(id)
+		}
+	}
+	for _, id := range s.byPlaceholder {
+		s.addTerms(id)
+	}
+	for id := range s.partly {
+		if !s.nodes[id] {
+			s.addTerms(id)
 		}
 	}
 	return s
@@ -82,6 +98,21 @@ func (s *hiddenSet) add(id graph.ID) {
 		placeholder := s.placeholder(id).ID()
 		s.byPlaceholder[placeholder] = id
 		s.sums[shortID(placeholder)] += maphash.Comparable(sumSeed, placeholder)
+	}
+}
+
+// addSeries hides in a series what is hidden of one of its dates. A new series appears a moment before the earlier dates become its
+// aliases and give it their tags.
+func (s *hiddenSet) addSeries(id graph.ID) {
+	name, _ := s.index.Name(id)
+	spellings, _ := s.index.Spellings(id.Base())
+	if dated.IsPattern(name) {
+		return
+	}
+	for _, name.Name = range spellings {
+		if series, _, ok := dated.Split(name.DataStore()); ok {
+			s.add(id.WithBase(naming.Respell(series).ID()))
+		}
 	}
 }
 
@@ -182,7 +213,7 @@ func (v *View) concealName(n graph.Name, node graph.ID) graph.Name {
 
 // learn reads the data stores and processes of some nodes if something of them is hidden, or may be in a view of the past. It
 // finds what is hidden beside the hiddenSet: the fields within a hidden column, what had a denied tag at the time of the view, and
-// the processes without flows that are named after a hidden data store.
+// the processes that are named after something hidden which they are not known to use.
 func (v *View) learn(ctx context.Context, nodes []graph.ID) error {
 	if err := v.learnStores(ctx, nodes); err != nil {
 		return err
@@ -196,7 +227,7 @@ func (v *View) learnStores(ctx context.Context, nodes []graph.ID) error {
 	for _, id := range nodes {
 		base := id.Base()
 		v.consulted[shortID(base)] = struct{}{}
-		mayBeNamesake := base.Kind() == graph.ProcessKind && len(v.set.byPlaceholder) > 0
+		mayBeNamesake := base.Kind() == graph.ProcessKind && len(v.set.nodes) > 0
 		if _, known := v.loaded[base]; !known && !base.IsZero() && (v.past || v.set.partly[base] || v.set.nodes[base] || mayBeNamesake) {
 			missing = append(missing, base)
 		}
@@ -214,8 +245,17 @@ func (v *View) learnStores(ctx context.Context, nodes []graph.ID) error {
 	if err != nil {
 		return err
 	}
+	var namesakes []graph.ID
+	for id, n := range found {
+		if id.Kind() == graph.ProcessKind && !v.set.nodes[id] && v.isNamesake(n) {
+			namesakes = append(namesakes, id)
+		}
+	}
 	v.mu.Lock()
 	defer v.mu.Unlock()
+	for _, id := range namesakes {
+		v.learnt[id] = true
+	}
 	for _, id := range missing {
 		n := found[id]
 		if v.loaded[id] = n; n != nil {
@@ -229,9 +269,6 @@ func (v *View) learnStores(ctx context.Context, nodes []graph.ID) error {
 
 // learnFrom adds what is hidden of a data store or process to v.learnt. v.mu is held.
 func (v *View) learnFrom(n *view.Node) {
-	if n.ID.Kind() == graph.ProcessKind && anyOf(v.set.index.NamedIn(n.Name.Name), v.denied) {
-		v.learnt[n.ID] = true
-	}
 	for _, t := range n.Facts.Tags {
 		switch {
 		case !v.past || !anyOf(v.set.index.Config.Names(t), v.denied):

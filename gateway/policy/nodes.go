@@ -50,7 +50,8 @@ func (v *View) Nodes(ctx context.Context, ids []graph.ID, want view.Want, emit f
 		}
 		n.Observed = withoutTestReads(n.Observed)
 		n.Stamp = 0 // this view may withhold a part of the contributions
-		if !v.hides(n.ID) && (hasText(n) || v.loadedNode(n.ID.Base()) != nil) {
+		if !v.hides(n.ID) && (anyText(n, func(text string) bool { return text != "" }) || len(n.Declared) > 0 || v.hasHiddenColumns(n.ID.Base()) ||
+			v.inTypes(n)) {
 			withText = append(withText, n.ID.Base())
 		}
 	}
@@ -61,7 +62,7 @@ func (v *View) Nodes(ctx context.Context, ids []graph.ID, want view.Want, emit f
 	for _, n := range nodes {
 		if v.hides(n.ID) {
 			n = v.placeholderOf(&n)
-		} else if s := secrets[n.ID.Base()]; s.any() {
+		} else if s := secrets[n.ID.Base()]; s.any() || anyText(&n, s.mentionedIn) || v.inTypes(&n) {
 			n = v.withholdFrom(n, s)
 		}
 		if err := emit(n); err != nil {
@@ -71,11 +72,28 @@ func (v *View) Nodes(ctx context.Context, ids []graph.ID, want view.Want, emit f
 	return gaps, nil
 }
 
-// hasText reports whether a node has a text in which people or producers may mention other nodes.
-func hasText(n *view.Node) bool {
-	return n.Facts.Description != "" || n.Facts.URL != "" || len(n.Observed)+len(n.Partitions)+len(n.Declared) > 0 ||
-		slices.ContainsFunc(n.Facts.Tags, func(t graph.Tag) bool { return t.Value != "" }) ||
-		slices.ContainsFunc(n.AllColumns(), func(c graph.Field) bool { return c.Description != "" })
+// hasHiddenColumns reports whether a visible node, for which learn has been called, may have some.
+func (v *View) hasHiddenColumns(id graph.ID) bool {
+	return id.Kind() == graph.DataStoreKind && v.loadedNode(id) != nil
+}
+
+// inTypes reports whether the type of a column of a node has a hidden name.
+func (v *View) inTypes(n *view.Node) bool {
+	mentions := func(c graph.Field) bool { return v.Text(c.Type) != c.Type }
+	return n.Column != nil && mentions(*n.Column) || slices.ContainsFunc(n.AllColumns(), mentions)
+}
+
+// anyText reports whether a function holds for one of the texts of a node in which people or producers may mention other nodes.
+func anyText(n *view.Node, holds func(string) bool) bool {
+	for name, facet := range n.Observed {
+		if holds(name) || holds(string(facet)) {
+			return true
+		}
+	}
+	return holds(n.Facts.Description) || holds(n.Facts.URL) ||
+		slices.ContainsFunc(n.Partitions, func(p view.Partition) bool { return holds(p.Name) }) ||
+		slices.ContainsFunc(n.Facts.Tags, func(t graph.Tag) bool { return holds(t.Value) }) ||
+		slices.ContainsFunc(n.AllColumns(), func(c graph.Field) bool { return holds(c.Description) })
 }
 
 // placeholderOf returns the placeholder of a hidden node. It lists what is kept, so that a new fact of nodes is hidden.

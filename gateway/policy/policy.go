@@ -11,7 +11,8 @@
 //	view.go       IDs in and out, flows, search
 //	nodes.go      the facts of nodes
 //	contents.go   what contributions report: SQL, expressions, declarations
-//	secrets.go    which texts of visible nodes are withheld
+//	text.go       the filter for free text
+//	secrets.go    what else is withheld next to a hidden node
 //	overview.go   containers
 //	beside.go     runs and usage
 //	reports.go    the rows of reports
@@ -110,7 +111,7 @@ func (r reader) View(ctx context.Context, at view.At) (view.View, error) {
 	if err != nil {
 		return nil, errors.Join(err, inner.Close())
 	}
-	return newView(inner, set, denied, !at.AsOf.IsZero()), nil
+	return newView(ctx, inner, set, denied, !at.AsOf.IsZero()), nil
 }
 
 // hiddenIn returns what some tags hide in a view.

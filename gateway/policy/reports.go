@@ -5,6 +5,7 @@ import (
 
 	"headwater/analysis/report"
 	"headwater/graph"
+	"headwater/internal/nametext"
 )
 
 // Select is r.Select for the reader. Rows are concealed before they are filtered and sorted, so that neither tells what they had.
@@ -16,8 +17,10 @@ func (v *View) Select(ctx context.Context, r *report.Report, q report.Query) (re
 	}
 	var partly []graph.ID
 	for i := range r.Rows.Len() {
-		if store := r.Rows.Subject(i).Node.Base(); v.set.partly[store] {
-			partly = append(partly, store)
+		s := r.Rows.Subject(i)
+		mayBeNamesake := s.Node.Kind() == graph.ProcessKind && !v.set.nodes[s.Node]
+		if v.set.partly[s.Node.Base()] || mayBeNamesake && v.mentions(s.Name, nametext.InJobNames) {
+			partly = append(partly, s.Node.Base())
 		}
 	}
 	if err := v.learn(ctx, partly); err != nil {
@@ -83,7 +86,7 @@ func (r concealedRows) secrets(row int, e report.Explanation) *secrets {
 		return &secrets{}
 	}
 	subject := r.inner.Subject(row).Node
-	s := &secrets{all: subject.IsZero() || r.view.hides(subject)}
+	s := &secrets{view: r.view, all: subject.IsZero() || r.view.hides(subject)}
 	for _, nodes := range [][]graph.ID{{subject}, e.Mentions, e.Path} {
 		for _, id := range nodes {
 			s.addNode(r.view, id.Base())

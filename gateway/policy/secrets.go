@@ -8,13 +8,17 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
+	"headwater/internal/nametext"
+	"headwater/internal/reported"
 )
 
 // The secrets of a data store or process are what is hidden of it and of its neighbours: the nodes that its contributions name,
 // what a process reads and writes, and what a data store is made from and by. A nil *secrets has none.
 //
-// Texts are searched for the names, not parsed. That withholds too much rather than too little, and works for any language.
+// A text of the node most likely means these neighbours. So their names count anywhere in it, even if visible nodes have them too.
 type secrets struct {
+	// view, unless it is nil, finds all other hidden names.
+	view *View
 	// words are the hidden names, in lower case.
 	words []string
 	// whole is set if a neighbour is hidden as a whole, or may be. SQL and facets may then tell of it in ways that no search finds: by its
@@ -31,16 +35,16 @@ const shortWord = 3
 
 // mentionedIn reports whether a text may have a hidden name in it.
 func (s *secrets) mentionedIn(text string) bool {
-	if !s.any() || text == "" {
+	if s == nil || text == "" {
 		return false
 	}
-	text = strings.ToLower(text)
+	folded := strings.ToLower(text)
 	return s.all || slices.ContainsFunc(s.words, func(word string) bool {
 		if len(word) > shortWord {
-			return strings.Contains(text, word)
+			return strings.Contains(folded, word)
 		}
-		return containsWord(text, word)
-	})
+		return containsWord(folded, word)
+	}) || s.view.Text(text) != text
 }
 
 // containsWord reports whether a text in lower case has a word with no letter next to it. The n of \n is none.
@@ -80,6 +84,8 @@ func (s *secrets) field(c graph.Field) graph.Field {
 	shown := graph.Field{Path: c.Path, Type: c.Type, Description: s.prose(c.Description), Ordinal: c.Ordinal}
 	if strings.ContainsAny(c.Type, "<({") {
 		shown.Type = s.prose(c.Type)
+	} else if s != nil { // it may be the row type of a table
+		shown.Type = s.view.Text(c.Type)
 	}
 	return shown
 }
@@ -94,10 +100,10 @@ func (v *View) label(text string, s *secrets) string {
 
 // addName adds the last part of a name or a path, which every way to write it has.
 func (s *secrets) addName(name string) {
-	name = strings.ToLower(strings.TrimRight(name, "./"))
+	name = strings.TrimRight(name, "./")
 	// Quotes are escaped in many ways, so the name is sought by its longest part without any.
 	longest := ""
-	for part := range strings.FieldsFuncSeq(name[strings.LastIndexAny(name, "./")+1:], func(r rune) bool { return strings.ContainsRune("\"'`]\\", r) }) {
+	for part := range strings.FieldsFuncSeq(strings.ToLower(name[strings.LastIndexAny(name, "./")+1:]), func(r rune) bool { return strings.ContainsRune("\"'`]\\", r) }) {
 		if len(part) > len(longest) {
 			longest = part
 		}
@@ -115,8 +121,8 @@ func (s *secrets) addNode(v *View, id graph.ID) {
 		return
 	}
 	if whole {
-		for _, name := range append([]graph.Name{n.Name}, n.Aliases...) {
-			s.addName(name.Name)
+		for name := range reported.Names(n) {
+			s.addName(nametext.Stem(name.Name))
 		}
 	}
 	for _, c := range n.AllColumns() {
@@ -151,7 +157,7 @@ func (v *View) secretsOf(ctx context.Context, nodes []graph.ID) (map[graph.ID]*s
 		return nil, err
 	}
 	for _, id := range missing {
-		s := &secrets{all: len(gaps) > 0 || v.hides(id)}
+		s := &secrets{view: v, all: len(gaps) > 0 || v.hides(id)}
 		// SQL without lineage, such as CREATE INDEX or what could not be parsed, may be about anything.
 		s.whole = hasSQL[id] && !slices.ContainsFunc(neighbours[id], func(n graph.ID) bool { return n.Kind() == graph.DataStoreKind })
 		for _, other := range graph.SortedSet(append(neighbours[id], id)) {

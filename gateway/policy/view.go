@@ -8,6 +8,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/graph/walk"
+	"headwater/internal/nametext"
 )
 
 // A View is a state of the graph as a restricted reader sees it. It has the same nodes and flows as the inner view, and these
@@ -24,6 +25,10 @@ type View struct {
 	denied []string
 	// past is set for a view of an earlier time, and remote for a federation.
 	past, remote bool
+	// opened is the context that the view was opened with. Filtering a text can take a search, which uses it.
+	opened context.Context
+	// private caches the keys that no visible node has, and texts whether Text withholds each text.
+	private, texts sync.Map
 
 	mu sync.Mutex // guards the fields below
 	// loaded has the nodes that learn has read, with nil for those that do not exist. learnt has what they hide beside set.
@@ -38,13 +43,16 @@ type View struct {
 	secrets                 map[graph.ID]*secrets
 	// consulted has the data stores and processes that have been looked up in set, by shortID. See Decisions.
 	consulted map[uint64]struct{}
+	// searched has the buckets of set.terms that texts have been compared with.
+	searched map[nametext.Bucket]struct{}
 }
 
-func newView(inner view.View, set *hiddenSet, denied []string, past bool) *View {
+func newView(ctx context.Context, inner view.View, set *hiddenSet, denied []string, past bool) *View {
 	_, remote := inner.(walk.RemoteView)
 	return &View{
-		inner: inner, set: set, denied: denied, past: past, remote: remote,
-		loaded: map[graph.ID]*view.Node{}, learnt: map[graph.ID]bool{},
+		inner: inner, set: set, denied: denied, past: past, remote: remote, opened: ctx,
+		searched: map[nametext.Bucket]struct{}{},
+		loaded:   map[graph.ID]*view.Node{}, learnt: map[graph.ID]bool{},
 		judged: map[graph.ID]bool{}, exposed: map[graph.ID]bool{}, secrets: map[graph.ID]*secrets{},
 		placeholders: map[graph.ID]graph.ID{}, concealed: map[graph.ID]graph.ID{}, consulted: map[uint64]struct{}{},
 	}

@@ -58,7 +58,7 @@ var unusedReport = Definition{
 		}
 		wanted, globals := map[snapshot.Node]bool{}, maps.Collect(s.GlobalTables())
 		if err := in.Read(ctx, func(v view.View) ([]view.Gap, error) {
-			all, err := core.All(ctx, v, in.State, in.Runs)
+			all, err := core.AllWithHistory(ctx, v, in.Reader, in.State, in.Runs)
 			for _, c := range all.Cores {
 				wanted[s.Find(c.Node)] = true
 				for _, member := range globals[c.Node] {

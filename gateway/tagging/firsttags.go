@@ -32,7 +32,7 @@ type FirstTags struct {
 }
 
 // firstIndexVersion changes with the saved form of a firstIndex, and with what rules match.
-const firstIndexVersion = 2
+const firstIndexVersion = 3
 
 // NewFirstTags returns the first tags of a feed's graph. They are kept in a file, unless that is empty, and up to date while Run works.
 func NewFirstTags(f *feed.Feed, file string, log *slog.Logger) *FirstTags {

@@ -31,6 +31,8 @@ type roots struct {
 	cursor string
 	// gaps are the regions that were missing when they were last asked, or their changes read.
 	gaps []view.Gap
+	// newDates has a flow from each series to those of its dates that have appeared as nodes of their own.
+	newDates [][2][]graph.ID
 }
 
 // begin asks the regions for their first tags, or own if they can't be asked. Those that are known stay if a region is missing.
@@ -161,6 +163,7 @@ func (r *roots) follow(ctx context.Context, f *feed.Feed, x *tags.Index) (affect
 		for i := range events {
 			e := &events[i]
 			r.apply(e)
+			affects = r.noteDate(e, x) || affects
 			switch {
 			case affects:
 			case e.Node != nil:

@@ -34,6 +34,8 @@ type Options struct {
 	// can't be asked.
 	First *FirstTags
 	Log   *slog.Logger
+	// Regions may be nil. Tags then follow each state of the graph at once, and only the flows that it has.
+	Regions Regions
 }
 
 const (
@@ -41,6 +43,8 @@ const (
 	pollInterval = 500 * time.Millisecond
 	// rescanPause is how many times as long as asking the regions took the tracker waits before it asks again, if one was missing.
 	rescanPause = 10
+	// settlePatience is how long a round waits for the regions to settle. Restricted readers may be waiting for the round.
+	settlePatience = 2 * time.Second
 )
 
 // A Tracker has the index of tags, and computes it again after each change that can affect it. It is safe for concurrent use.
@@ -66,6 +70,10 @@ type Tracker struct {
 	dirty bool
 	// rescanAt is when the regions are asked again, if one was missing.
 	rescanAt time.Time
+	// omitted is the last result of Regions.OmittedFlows.
+	omitted omitted
+	// held has the nodes whose restricted tags the index keeps although the graph no longer shows a cause.
+	held map[graph.ID]bool
 }
 
 // published is the result of a round. It is immutable.
@@ -168,11 +176,28 @@ func (t *Tracker) Run(ctx context.Context) {
 
 // update runs one round.
 func (t *Tracker) update(ctx context.Context) error {
+	// A region draws its conclusions after it has applied an event. Until then a flow may be missing, such as that of a job's
+	// other variant. So a node loses a restricted tag only if the cause is still missing once the regions have settled.
+	err := t.publish(ctx, nil)
+	waiting, cancel := context.WithTimeout(ctx, settlePatience)
+	defer cancel()
+	for range 2 { // the tags that new dates have caused are held in the first pass
+		if err != nil || len(t.held)+len(t.roots.newDates) == 0 || t.options.Regions != nil && t.options.Regions.Settle(waiting) != nil {
+			break
+		}
+		t.dirty, t.roots.newDates = true, nil
+		err = t.publish(ctx, t.held)
+	}
+	return err
+}
+
+// publish brings the index up to date. Unless the catalog has changed, only released nodes lose restricted tags.
+func (t *Tracker) publish(ctx context.Context, released map[graph.ID]bool) error {
 	state, _ := t.options.Catalog.Now()
 	last := t.published.Load()
 	if !state.GovernsTags() {
 		if last.index != nil {
-			t.roots = roots{}
+			t.roots, t.held = roots{}, nil
 			t.published.Store(&published{})
 		}
 		return nil
@@ -189,13 +214,22 @@ func (t *Tracker) update(ctx context.Context) error {
 	if err == nil {
 		err = t.readRoots(ctx, &next)
 	}
+	if err == nil && (t.dirty || len(t.omitted.gaps) > 0 || !graph.SameRevisions(last.marks, next.marks)) {
+		err = t.readOmitted(ctx)
+	}
 	if err == nil && t.dirty {
-		err = t.propagate(ctx, &next)
+		var holds func(graph.ID) bool
+		if t.options.Regions != nil && len(next.settings.restricted) > 0 && next.settings.equal(&last.settings) {
+			holds = func(id graph.ID) bool { return !released[id] }
+		}
+		err = t.propagate(ctx, &next, holds)
 	}
 	if err != nil {
 		return err
 	}
-	t.dirty = false
+	if t.dirty {
+		t.dirty, t.held = false, heldIn(next.index)
+	}
 	t.published.Store(&next)
 	return nil
 }
@@ -222,10 +256,12 @@ func (t *Tracker) readRoots(ctx context.Context, p *published) error {
 	return err
 }
 
-func (t *Tracker) propagate(ctx context.Context, p *published) error {
+func (t *Tracker) propagate(ctx context.Context, p *published, holds func(graph.ID) bool) error {
 	began := time.Now()
 	q := tags.Query{Config: p.settings.config(), Gaps: t.roots.gaps, Unread: !t.roots.whole, Previous: p.index}
 	q.Roots, q.Restricted = t.roots.of(q.Config), p.settings.restricted
+	q.Holds, q.Omitted, q.Gaps = holds, slices.Concat(t.omitted.flows, t.roots.newDates), slices.Concat(q.Gaps, t.omitted.gaps)
+	q.Unread = q.Unread || len(t.omitted.gaps) > 0 && !t.omitted.wasWhole
 	p.roots = q.Roots
 	err := t.withView(ctx, view.At{}, func(v view.View) (err error) {
 		p.index, err = tags.Propagate(ctx, v, q)

@@ -111,6 +111,9 @@ func (c *Client) sendOrOlder(ctx context.Context, query string, variables map[st
 	if lacks("activity") || lacks("successor") {
 		older = activityFields.ReplaceAllString(older, "")
 	}
+	if lacks("formerJob") {
+		older = strings.ReplaceAll(older, "formerJob", "")
+	}
 	if older == query {
 		return err
 	}

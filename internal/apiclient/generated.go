@@ -1010,6 +1010,8 @@ type Deadline struct {
 	Name string `json:"name"`
 	// The data store or job. If the node does not exist or its region does not respond, only its ID is available.
 	Node Node `json:"node"`
+	// The ID of the ended job that the deadline was set on, if `node` is its successor.
+	FormerJob string `json:"formerJob"`
 	// The time of day or the cron expression. It is null if the node has only a priority.
 	At string `json:"at"`
 	// The time zone of `at`.
@@ -1049,6 +1051,9 @@ func (v *Deadline) GetName() string { return v.Name }
 
 // GetNode returns Deadline.Node, and is useful for accessing the field via an interface.
 func (v *Deadline) GetNode() Node { return v.Node }
+
+// GetFormerJob returns Deadline.FormerJob, and is useful for accessing the field via an interface.
+func (v *Deadline) GetFormerJob() string { return v.FormerJob }
 
 // GetAt returns Deadline.At, and is useful for accessing the field via an interface.
 func (v *Deadline) GetAt() string { return v.At }
@@ -10790,6 +10795,7 @@ query Deadlines ($name: String, $through: NodeRef, $at: DateTime, $first: Int!, 
 				__typename
 				... brief
 			}
+			formerJob
 			at
 			timeZone
 			priority

@@ -290,6 +290,7 @@ func newAPI(o Options, walk walkFunc) *api {
 	srv.AroundOperations(a.admit)
 	srv.AroundFields(limitFields)
 	srv.AroundFields(useObjectWriters)
+	srv.AroundFields(filterFreeText)
 	if a.options.Observe != nil {
 		srv.AroundRootFields(a.observe)
 	}

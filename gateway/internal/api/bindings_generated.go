@@ -522,6 +522,7 @@ var objectBindings = []executor.Object{
 	{Name: "Deadline", Go: (*Deadline)(nil), Fields: []executor.Field{
 		{Name: "name", Go: "Name"},
 		{Name: "node", Go: "Node"},
+		{Name: "formerJob", Go: "FormerJob"},
 		{Name: "at", Go: "At"},
 		{Name: "timeZone", Go: "TimeZone"},
 		{Name: "priority", Go: "Priority"},
@@ -4133,6 +4134,8 @@ type Deadline {
   name: String! @filtered
   "The data store or job. If the node does not exist or its region does not respond, only its ID is available."
   node: Node! @filtered
+  "The ID of the ended job that the deadline was set on, if ` + "`" + `node` + "`" + ` is its successor."
+  formerJob: ID @filtered
   "The time of day or the cron expression. It is null if the node has only a priority."
   at: String @filtered
   "The time zone of ` + "`" + `at` + "`" + `."

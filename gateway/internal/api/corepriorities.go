@@ -68,7 +68,7 @@ func (s *session) findCores(ctx context.Context, v *sharedView, tasks []graph.ID
 		return found, err
 	}
 
-	declared, err := core.Declared(ctx, v, s.catalogState(ctx))
+	declared, err := core.DeclaredWithHistory(ctx, v, s.past(), s.catalogState(ctx))
 	slices.SortFunc(declared, func(a, b deadline.Core) int { return b.Priority - a.Priority })
 	for _, c := range declared {
 		found.Nodes = append(found.Nodes, coreNode{c.Node, c.Priority})

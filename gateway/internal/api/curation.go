@@ -91,16 +91,16 @@ func (c *curation) hiding() *walk.Hiding {
 
 // hiddenBy returns the first filter that matches a data store or a process, or nil.
 func (c *curation) hiddenBy(n *view.Node) *catalogFilter {
-	for i := range c.filterSet.Matching(n.Name, tagNames(n)) {
-		return &c.filters[i]
+	if found := c.filterSet.OfNode(n, tagNames(n)); len(found) > 0 {
+		return &c.filters[found[0]]
 	}
 	return nil
 }
 
-// noticesOf returns the notices that match a name with tags.
-func (c *curation) noticesOf(name graph.Name, tags []string) []*catalogNotice {
+// noticesOf returns the notices that match a node with tags.
+func (c *curation) noticesOf(n *view.Node, tags []string) []*catalogNotice {
 	var found []*catalogNotice
-	for i := range c.noticeSet.Matching(name, tags) {
+	for _, i := range c.noticeSet.OfNode(n, tags) {
 		found = append(found, &catalogNotice{c.notices[i]})
 	}
 	return found
@@ -134,7 +134,7 @@ func (n listedNode) Notices() []*catalogNotice {
 	if base == nil {
 		return nil // there are no notices, or the node's region is a gap
 	}
-	return n.list.curated.noticesOf(base.Name, append(tagNames(base), tagNames(n.Node)...))
+	return n.list.curated.noticesOf(base, append(tagNames(base), tagNames(n.Node)...))
 }
 
 // HiddenBy implements the GraphQL field Node.hiddenBy.

@@ -20,7 +20,7 @@ import (
 func (a *runAnalysis) predict(ctx context.Context, name *string, limit int) (deadline.Answer, error) {
 	ctx, cancel := a.readContext(ctx)
 	defer cancel()
-	list, err := core.All(ctx, a.view, a.catalogState(ctx), a.untracked().Runs)
+	list, err := core.AllWithHistory(ctx, a.view, a.past(), a.catalogState(ctx), a.untracked().Runs)
 	if err != nil {
 		return deadline.Answer{}, err
 	}
@@ -123,6 +123,9 @@ func (a *runAnalysis) deadline(p *deadline.Prediction) *Deadline {
 		Declared: p.Declared, State: DeadlineState(p.State), Reason: p.Reason, Due: optionalTime(p.Due), Finish: optionalTime(p.Finish), Done: p.Done,
 		Node: a.nodes.typed(p.Node), FailedTests: a.findings(p.FailedTests),
 		ReasonPhrase: p.Phrase.Or(p.Reason).JSON(),
+	}
+	if !p.FormerJob.IsZero() {
+		d.FormerJob = new(p.FormerJob.String())
 	}
 	converted := map[*deadline.Task]*ChainTask{}
 	for _, t := range p.Tasks {

@@ -16,7 +16,7 @@ func (q *query) FlowFlags(ctx context.Context, of *NodeRef, resolved bool) (list
 	if state == nil {
 		return nil, errNoCatalog
 	}
-	isAsked, err := sameNode(ctx, of)
+	isAsked, err := sameNode(ctx, of, state.Flags(), func(f catalog.Flag) catalog.Node { return f.To.Node })
 	if err != nil {
 		return nil, err
 	}

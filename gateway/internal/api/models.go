@@ -187,6 +187,8 @@ type Deadline struct {
 	Name string `json:"name"`
 	// The data store or job. If the node does not exist or its region does not respond, only its ID is available.
 	Node node `json:"node"`
+	// The ID of the ended job that the deadline was set on, if `node` is its successor.
+	FormerJob *string `json:"formerJob"`
 	// The time of day or the cron expression. It is null if the node has only a priority.
 	At *string `json:"at"`
 	// The time zone of `at`.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"iter"
 	"slices"
 	"strings"
 	"time"
@@ -12,6 +13,7 @@ import (
 	"headwater/gateway/notify"
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/internal/reported"
 )
 
 // Limits of questions about notifications.
@@ -42,16 +44,33 @@ func findWhole(ctx context.Context, arg string, ref NodeRef) (*view.Node, error)
 	return n, err
 }
 
-// sameNode returns a function that reports whether a name in the catalog is one of a node. If of is nil, all are.
-func sameNode(ctx context.Context, of *NodeRef) (func(catalog.Node) bool, error) {
+// sameNode returns a function that reports whether the name in one of some entries of the catalog means a node. If of is
+// nil, all do.
+func sameNode[T any](ctx context.Context, of *NodeRef, entries iter.Seq[T], nameOf func(T) catalog.Node) (func(catalog.Node) bool, error) {
+	s := sessionOf(ctx)
 	if of == nil {
-		return func(catalog.Node) bool { return true }, sessionOf(ctx).refuseRestricted("this list without the argument of")
+		return func(catalog.Node) bool { return true }, s.refuseRestricted("this list without the argument of")
 	}
 	n, err := findWhole(ctx, "of", *of)
-	return func(other catalog.Node) bool {
-		id := other.Graph().ID()
-		return id == n.ID || slices.ContainsFunc(n.Aliases, func(alias graph.Name) bool { return alias.ID() == id })
-	}, err
+	if err != nil {
+		return nil, err
+	}
+	var names []graph.Name
+	for entry := range entries {
+		if name := nameOf(entry); name.Kind == n.ID.Kind() {
+			names = append(names, name.Graph())
+		}
+	}
+	past := s.past()
+	if n.Deleted != 0 { // an ended job still lists its own
+		past = nil
+	}
+	nodes, err := reported.Nodes(ctx, s.currentView(), past, names...)
+	same := map[catalog.Node]bool{}
+	for i, node := range nodes {
+		same[catalog.NodeOf(names[i])] = node == n.ID
+	}
+	return func(name catalog.Node) bool { return same[name] }, err
 }
 
 // parseRule returns the catalog's form of a rule, without a name.
@@ -145,11 +164,11 @@ func (q *query) NotificationRules(ctx context.Context, of *NodeRef) (list []*Not
 	if sessionOf(ctx).untracked().Catalog == nil {
 		return nil, errNoCatalog
 	}
-	selects, err := sameNode(ctx, of)
+	state, _ := sessionOf(ctx).untracked().Catalog.Now()
+	selects, err := sameNode(ctx, of, state.NotificationRules(), func(r catalog.NotificationRule) catalog.Node { return r.Of })
 	if err != nil {
 		return nil, err
 	}
-	state, _ := sessionOf(ctx).untracked().Catalog.Now()
 	for r := range state.NotificationRules() {
 		if !selects(r.Of) {
 			continue
@@ -175,11 +194,11 @@ func (q *query) Announcements(ctx context.Context, of *NodeRef) (list []*Announc
 	if sessionOf(ctx).untracked().Catalog == nil {
 		return nil, errNoCatalog
 	}
-	selects, err := sameNode(ctx, of)
+	state, _ := sessionOf(ctx).untracked().Catalog.Now()
+	selects, err := sameNode(ctx, of, state.Announcements(), func(a catalog.Announcement) catalog.Node { return a.Of })
 	if err != nil {
 		return nil, err
 	}
-	state, _ := sessionOf(ctx).untracked().Catalog.Now()
 	for a := range state.Announcements() {
 		if selects(a.Of) {
 			list = append(list, &Announcement{Of: newReportedName(a.Of.Graph()), Text: a.Text, Due: Time(a.Due).text(), Who: a.Who,

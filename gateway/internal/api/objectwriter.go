@@ -44,7 +44,7 @@ func newObjectWriter[T any](ctx context.Context, selected ast.SelectionSet, type
 		if f.Name == "__typename" {
 			s.write = func(w *jsonWriter, _ T) { w.string(types[0]) }
 		} else {
-			s.write = field(ctx, f)
+			s.write = withTextFilter(ctx, f.Field, field(ctx, f))
 		}
 		object = append(object, s)
 	}

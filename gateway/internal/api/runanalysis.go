@@ -38,7 +38,7 @@ func newRunAnalysis(ctx context.Context, at *string) (a *runAnalysis, err error)
 
 // declaredDeadlines returns when the catalog says that nodes are due.
 func (s *session) declaredDeadlines(ctx context.Context, v view.View) (health.Declarations, error) {
-	cores, err := core.Declared(ctx, v, s.catalogState(ctx))
+	cores, err := core.DeclaredWithHistory(ctx, v, s.past(), s.catalogState(ctx))
 	return core.Declarations(cores), err
 }
 

@@ -24,7 +24,7 @@ query runs($of: NodeRef!, $id: ID!) {
   deadlines {
     totalCount complete certain doubts { kind } truncated { reason } gaps { region }
     deadlines {
-      name node { name } at timeZone priority why declared state reason reasonPhrase
+      name node { name } formerJob at timeZone priority why declared state reason reasonPhrase
       due finish done blame { state } silent { name } failedTests { kind }
       tasks { process { name } state runId error after usualSeconds start finish latestFinish priority } criticalPath { state }
       owners { name tasks { state } signed signedBy signedAt }

@@ -191,7 +191,7 @@ func readDetails(ctx context.Context, v view.View, c *curation,
 	}
 	gaps, err = v.Nodes(ctx, graph.SortedSet(nodes), 0, func(n view.Node) error {
 		details = append(details, fmt.Sprint(n.ID, n.Name, n.Updated, n.Deleted, n.Aliases, c.hiddenBy(&n)))
-		for _, notice := range c.noticesOf(n.Name, tagNames(&n)) {
+		for _, notice := range c.noticesOf(&n, tagNames(&n)) {
 			details = append(details, fmt.Sprint(n.ID, notice.Notice))
 		}
 		return nil

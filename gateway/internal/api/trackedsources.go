@@ -33,6 +33,15 @@ func settingsFrom(o *Options) *settings {
 	return &settings{SQL: o.SQL, MaxLimit: o.MaxLimit, hasTags: o.Tags != nil, hasUsage: o.Usage != nil}
 }
 
+// past returns a reader of earlier states. An answer stays out of the cache only if one is opened.
+func (s *session) past() view.Reader { return pastReader{s} }
+
+type pastReader struct{ session *session }
+
+func (r pastReader) View(ctx context.Context, at view.At) (view.View, error) {
+	return r.session.untracked().Reader.View(ctx, at)
+}
+
 // untracked returns all sources as the client may read them, and keeps the answer out of the cache.
 func (s *session) untracked() *Options {
 	s.preventCaching(missUntracked)

@@ -671,6 +671,8 @@ func deadlineField(ctx context.Context, f graphql.CollectedField) fieldWriter[*D
 		return func(w *jsonWriter, v *Deadline) { w.string(v.Name) }
 	case "node":
 		return writeField(f, func(v *Deadline) node { return v.Node }, newNodeWriter(ctx, f.Selections).write)
+	case "formerJob":
+		return func(w *jsonWriter, v *Deadline) { w.optionalString(v.FormerJob) }
 	case "at":
 		return func(w *jsonWriter, v *Deadline) { w.optionalString(v.At) }
 	case "timeZone":

@@ -3,6 +3,8 @@ package pattern
 import (
 	"slices"
 	"strings"
+
+	"headwater/internal/dated"
 )
 
 // A trigram is three bytes in a row.
@@ -16,6 +18,8 @@ type index struct {
 	byTrigram map[trigram][]int
 	// others has the patterns with a name too short for that, in order.
 	others []int
+	// every has all patterns, in order.
+	every []int
 }
 
 func newIndex(all []spellings) *index {
@@ -27,6 +31,7 @@ func newIndex(all []spellings) *index {
 		}
 	}
 	for i, s := range all {
+		x.every = append(x.every, i)
 		for _, p := range slices.Compact([]string{s[0].Name, s[1].Name}) {
 			if own := trigramsOf(p); len(own) > 0 {
 				rarest := slices.MinFunc(own, func(a, b trigram) int { return counts[a] - counts[b] })
@@ -53,6 +58,9 @@ func trigramsOf(pattern string) (all []trigram) {
 // candidates returns, in order, the indexes of some patterns among which are all that match a folded name. The caller must not
 // change them.
 func (x *index) candidates(name string) []int {
+	if dated.OmitsDates(name) { // it lacks the trigrams of its dates
+		return x.every
+	}
 	found := x.others
 	for i := range len(name) - 2 {
 		found = append(found, x.byTrigram[trigramAt(name, i)]...)

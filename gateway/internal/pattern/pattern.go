@@ -7,7 +7,10 @@ import (
 	"sync"
 
 	"headwater/graph"
+	"headwater/graph/view"
 	"headwater/ingest/naming"
+	"headwater/internal/dated"
+	"headwater/internal/reported"
 	"headwater/internal/wildcard"
 )
 
@@ -50,7 +53,7 @@ func (s *Set) Matching(n graph.Name, tags []string) iter.Seq[int] {
 		}
 		namespace, name := n.Folded()
 		matches := func(p *Pattern) bool {
-			return (p.Namespace == "" || wildcard.Match(p.Namespace, namespace)) && (p.Name == "" || wildcard.Match(p.Name, name))
+			return (p.Namespace == "" || wildcard.Match(p.Namespace, namespace)) && (p.Name == "" || dated.MatchWildcard(p.Name, name))
 		}
 		x := s.indexFor(n)
 		for _, i := range x.candidates(name) {
@@ -68,6 +71,17 @@ func (s *Set) Matches(n graph.Name, tags []string) bool {
 		return true
 	}
 	return false
+}
+
+// OfNode returns, in order, the indexes of the patterns that match a node with some tags by any of its names.
+func (s *Set) OfNode(n *view.Node, tags []string) (found []int) {
+	for name := range reported.Names(n) {
+		for i := range s.Matching(name, tags) {
+			found = append(found, i)
+		}
+	}
+	slices.Sort(found)
+	return slices.Compact(found)
 }
 
 // indexFor returns the index of all patterns as they are spelled for names like n.

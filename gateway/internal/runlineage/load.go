@@ -1,6 +1,7 @@
 package runlineage
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -8,7 +9,10 @@ import (
 	"headwater/analysis/health"
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/ingest/naming"
 	"headwater/ingest/runs"
+	"headwater/internal/dated"
+	"headwater/internal/reported"
 	"headwater/internal/runuse"
 )
 
@@ -32,7 +36,7 @@ func newWindow(from, through int64) *window {
 	return &window{from, through, map[graph.ID][]*Run{}, map[graph.ID]bool{}, map[side][]access{}}
 }
 
-func namesOf(n *view.Node) []graph.Name { return append([]graph.Name{n.Name}, n.Aliases...) }
+func namesOf(n *view.Node) []graph.Name { return slices.Collect(reported.Names(n)) }
 
 func (s *search) ask(ctx context.Context, q health.Question) ([]health.Found, error) {
 	if len(q.IDs) == 0 {
@@ -139,18 +143,26 @@ func (s *search) loadRuns(ctx context.Context, w *window, jobs []*view.Node) err
 
 // resolve merges the uses that name one data store.
 func (s *search) resolve(ctx context.Context, uses []runuse.Use) (resolved []Use, _ error) {
-	ids := make([]graph.ID, len(uses))
-	for i := range uses {
-		ids[i] = uses[i].Name.ID()
+	// A run has a dated name if it came before the series, or if only its SQL names the table.
+	var ids []graph.ID
+	for _, u := range uses {
+		series, _ := seriesOf(u.Name)
+		ids = append(ids, u.Name.ID(), series)
 	}
 	if _, err := s.loadNodes(ctx, ids); err != nil {
 		return nil, err
 	}
 	uses = slices.Clone(uses)
 	stores := map[graph.Name]*view.Node{}
-	for i, id := range ids {
-		if n := s.nodes[id]; n != nil {
-			uses[i].Name, stores[n.Name] = n.Name, n
+	for i, u := range uses {
+		series, date := seriesOf(u.Name)
+		n := cmp.Or(s.nodes[u.Name.ID()], s.nodes[series])
+		if n == nil {
+			continue
+		}
+		uses[i].Name, stores[n.Name] = n.Name, n
+		if whole := s.nodes[series]; date != "" && whole != nil && whole.ID == n.ID {
+			uses[i].Partitions = append(slices.Clip(u.Partitions), date)
 		}
 	}
 	for _, u := range runuse.Merge(uses) {
@@ -161,6 +173,14 @@ func (s *search) resolve(ctx context.Context, uses []runuse.Use) (resolved []Use
 		resolved = append(resolved, use)
 	}
 	return resolved, nil
+}
+
+// seriesOf returns the series that a name may belong to, and its partition. Without a date, it returns its own ID.
+func seriesOf(name graph.Name) (series graph.ID, partition string) {
+	if pattern, date, ok := dated.Split(name); ok {
+		return naming.Respell(pattern).ID(), date.Partition
+	}
+	return name.ID(), ""
 }
 
 // accesses returns the reads (Downstream) or the writes (Upstream) of a data store within a window.
