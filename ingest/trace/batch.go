@@ -41,7 +41,30 @@ const maxSenders = 16
 // count adds a span to the usage of an operation, or to that of one of its accesses.
 func (o *operationFlows) count(u *usage, s *span, now time.Time) {
 	o.stale = u.add(now, s) || o.stale
-	id, at := s.from.id, s.from.arrived
+	o.addSender(u, s.from)
+	for c := s.copies; c != nil; c = c.next {
+		o.addSender(u, c.batch)
+	}
+}
+
+// A batchList takes a span only one pointer.
+type batchList struct {
+	*batch
+	next *batchList
+}
+
+// addCopy records that a span has arrived again. It counts once, but outlives the retraction of one of its senders.
+func (s *span) addCopy(from *batch) {
+	for c := (&batchList{s.from, s.copies}); c != nil; c = c.next {
+		if c.id == from.id {
+			return
+		}
+	}
+	s.copies = &batchList{from, s.copies}
+}
+
+func (o *operationFlows) addSender(u *usage, from *batch) {
+	id, at := from.id, from.arrived
 	isSender := func(known arrival.Span) bool { return known.SenderID == id }
 	if len(u.Senders) >= maxSenders && !slices.ContainsFunc(u.Senders, isSender) {
 		id = arrival.SenderID{}
@@ -55,8 +78,8 @@ func (o *operationFlows) count(u *usage, s *span, now time.Time) {
 		return
 	}
 	u.Senders, o.changed = append(u.Senders, arrival.Span{SenderID: id, First: at, Last: at}), true
-	if !slices.Contains(o.news, s.from.sender) {
-		o.news = append(o.news, s.from.sender)
+	if !slices.Contains(o.news, from.sender) {
+		o.news = append(o.news, from.sender)
 	}
 }
 

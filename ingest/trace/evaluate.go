@@ -96,7 +96,8 @@ func (e *evaluator) index(spans []span) bool {
 	for i := range spans {
 		e.first, e.answered = append(e.first, unvisited), append(e.answered, false)
 		k := spanKey{spans[i].id, spans[i].begins()}
-		if _, ok := e.byID[k]; ok {
+		if original, ok := e.byID[k]; ok {
+			spans[original].addCopy(spans[i].from)
 			e.first[i] = repeated
 			continue
 		}
@@ -196,7 +197,7 @@ func (e *evaluator) begin(spans []span, i int32, now time.Time) {
 	}
 	if by := e.operation(spans, e.first[caller]); by != nil && by != o {
 		call := *s
-		call.from = spans[caller].from // the call is retracted together with its operation
+		call.from, call.copies = spans[caller].from, spans[caller].copies // the call is retracted together with its operation
 		w := e.flows.use(by, access{store: store}, &call, now)
 		by.noteAnswer(w, store, now)
 		if e.effects[i] != usesData { // an endpoint that only reads was asked a question

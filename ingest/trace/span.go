@@ -27,6 +27,8 @@ type span struct {
 	// weight is how many calls the span represents, if the trace was sampled.
 	weight float32
 	failed bool
+	// copies has the batches in which other senders have sent it too.
+	copies *batchList
 }
 
 type spanID [8]byte

@@ -236,3 +236,14 @@ func TestRetractedReportsDoNotReturnWithLaterOnes(t *testing.T) {
 	}
 	s.wantStores("after the write of the temporary table", "db.a")
 }
+
+func TestSpansThatTwoSendersSendAtOnceOutliveTheRetractionOfOne(t *testing.T) {
+	s, spans := newSharedSite(t), finesTrace(t, 1, "fines")
+	s.post("staging", spans...)
+	s.post("prod", spans...)
+	s.wantStores("at first", "GET /fines, lib.public.fines")
+	s.retract("staging")
+	s.wantStores("after one retraction", "GET /fines, lib.public.fines")
+	s.retract("prod")
+	s.wantStores("after both", "")
+}
