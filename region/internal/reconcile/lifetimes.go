@@ -138,6 +138,7 @@ func (l *lifetimes) matters(ctx context.Context, v view.View, it item) (bool, er
 type examination struct {
 	*lifetimes
 	view    view.View
+	cache   historyCache
 	reports []graph.Delta
 	// rebound has a graph.Rebind for each contribution whose bindings change.
 	rebound map[graph.Key]graph.Delta
@@ -223,7 +224,9 @@ func (x *examination) name(ctx context.Context, name graph.ID, why reason) error
 		return err
 	}
 
-	h, err := view.HistoryOf(ctx, x.view, name, maxNameUsers)
+	x.done[name] = max(why, reused) // the lower reasons only differ in whether the name matters
+
+	h, err := x.cache.historyOf(ctx, x.view, name)
 	if err != nil {
 		return err
 	}
@@ -234,7 +237,7 @@ func (x *examination) name(ctx context.Context, name graph.ID, why reason) error
 	if dated.IsPattern(h.Name) { // one date does not replace another
 		return nil
 	}
-	c, err := lifetime.Conclude(h, x.options.Replaces, why == related)
+	c, err := lifetime.Conclude(h, x.cache.replaces(x.options.Replaces), why == related)
 	if err != nil {
 		return err
 	}

@@ -1,0 +1,59 @@
+package reconcile
+
+import (
+	"context"
+
+	"headwater/graph"
+	"headwater/graph/plan"
+	"headwater/graph/view"
+	"headwater/region/lifetime"
+)
+
+// A historyCache has what has been read about the last few names in one view. Related names have mostly the same
+// jobs, whose reports are then decoded and analyzed only once.
+type historyCache struct {
+	histories     map[graph.ID]view.NameHistory
+	contributions map[graph.Key]*plan.Contribution
+	replaced      map[*graph.Content][]graph.Name
+	runs          int
+}
+
+// maxCachedRuns bounds the memory of a historyCache.
+const maxCachedRuns = 2000
+
+func (c *historyCache) historyOf(ctx context.Context, v view.View, name graph.ID) (view.NameHistory, error) {
+	if h, ok := c.histories[name]; ok {
+		return h, nil
+	}
+	if c.histories == nil || c.runs > maxCachedRuns {
+		*c = historyCache{
+			histories: map[graph.ID]view.NameHistory{}, contributions: map[graph.Key]*plan.Contribution{},
+			replaced: map[*graph.Content][]graph.Name{},
+		}
+	}
+	h, err := view.HistoryOf(ctx, v, name, maxNameUsers)
+	if err != nil {
+		return h, err
+	}
+	for i, read := range h.Contributions {
+		key := read.Record.Key()
+		if c.contributions[key] == nil {
+			c.contributions[key], c.runs = read, c.runs+len(read.Record.Runs)
+		}
+		h.Contributions[i] = c.contributions[key]
+	}
+	c.histories[name] = h
+	return h, nil
+}
+
+// replaces caches the results of a function for the contents in the histories.
+func (c *historyCache) replaces(f lifetime.Replaces) lifetime.Replaces {
+	return func(subject graph.Name, content *graph.Content) []graph.Name {
+		names, ok := c.replaced[content]
+		if !ok {
+			names = f(subject, content)
+			c.replaced[content] = names
+		}
+		return names
+	}
+}
