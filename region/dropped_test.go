@@ -51,7 +51,7 @@ func TestTagsOutliveWhatIsDropped(t *testing.T) {
 		"description_deleted": {deltas: []graph.Delta{described, vanished}, want: `[""]`},
 	} {
 		t.Run(name, func(t *testing.T) {
-			r := start(t, vfs.NewMem(), "data", Options{})
+			r := start(t, vfs.NewMem(), "data", Options{Jobs: strings.Contains(name, "left")})
 			r.wait(r.append(c.deltas...))
 			v, err := r.node.View(t.Context(), view.At{})
 			if err != nil {

@@ -16,6 +16,9 @@ import (
 func (n *Node) keepLeftTags(
 	ctx context.Context, s *plan.State, d *graph.Delta, c *plan.Change, planned func(plan.Planned),
 ) error {
+	if !n.options.Jobs {
+		return nil
+	}
 	isRun := d.Task == graph.Report && d.Run != "" && d.State != graph.Deleting
 	if !isRun && d.Task != graph.SetVariants && d.Task != graph.Retire {
 		return nil

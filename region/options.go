@@ -57,6 +57,7 @@ type Options struct {
 	Lifetimes bool
 	// Jobs makes the node join the processes that are one job, and retire reports that others have overtaken. It also
 	// makes it follow the variants of jobs, mark those that no longer run, and name cycles of aliases alike in all regions.
+	// Data stores then keep the tags of a job that has left them behind.
 	Jobs bool
 	// RetireAfter, unless 0, is how long a job is dormant or a one-off before it is deleted, by the clock of its reporter.
 	RetireAfter time.Duration

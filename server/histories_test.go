@@ -173,12 +173,10 @@ var historySteps = map[string]func(*history, *protectedTable){
 		h.alias(from, to)
 	},
 	"naming rule": func(h *history, t *protectedTable) {
-		if !t.isRenamed {
-			t.isRenamed = true
-			stem, _, _ := strings.Cut(t.name, ".")
-			h.mutate(`setNamingRule(namespace: "db", prefix: %q, toNamespace: "db", toPrefix: %q)`,
-				stem+".", h.word("moved")+".")
-		}
+		t.isRenamed = true
+		stem, _, _ := strings.Cut(t.name, ".")
+		h.mutate(`setNamingRule(namespace: "db", prefix: %q, toNamespace: "db", toPrefix: %q)`,
+			stem+".", h.word("moved")+".")
 	},
 	"retraction": func(h *history, t *protectedTable) {
 		h.deliver("admin", t.region, h.write(new(*t)), storyRun{job: "etl report", reads: t.name, days: h.next()})

@@ -168,6 +168,17 @@ var renameStories = map[string]func(*policyCluster){
 		c.wantSource("c.before_sum", "c.pay_in")
 		c.as("admin").wantNeighbours("c.latest", "", "[c.latest_sum]")
 	},
+	"alias_before_a_naming_rule": func(c *policyCluster) {
+		c.snapshots("n.old_", 7)
+		c.report("producer", storyRun{job: "etl n", reads: "n.latest", writes: "n.sum"})
+		c.alias(withDate("n.old_", 7), "n.latest")
+		c.mutate(`setNamingRule(namespace: "db", prefix: "n.old", toNamespace: "db", toPrefix: "n.new")`)
+		c.wantSource("n.sum", "n.new_in")
+		c.snapshots("n.old_", 6, 5, 4)
+		c.wantSource("n.sum", "n.new_in")
+		c.mutate(`removeNamingRule(namespace: "db", prefix: "n.old")`)
+		c.wantSource("n.sum", "n.old_in")
+	},
 	"alias_to_a_date": func(c *policyCluster) {
 		c.snapshots("h.pay_", 7, 6, 5, 4)
 		c.report("producer", storyRun{job: "etl h", reads: "h.latest", writes: "h.sum"})

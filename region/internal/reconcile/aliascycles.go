@@ -31,7 +31,7 @@ func (r *Reconciler) examineCycles(ctx context.Context, b *batch) error {
 	var deltas []graph.Delta
 	err := r.read(ctx, func(v view.View) error {
 		g := r.newJobGraph(ctx, v)
-		deltas = append(g.cycleMarks(b.items...), g.seriesAliases(b.items...)...)
+		deltas = append(g.cycleMarks(b.items...), g.bridgeDeltas(b.items...)...)
 		return g.err
 	})
 	if err != nil {
@@ -43,7 +43,7 @@ func (r *Reconciler) examineCycles(ctx context.Context, b *batch) error {
 // cycleMatters implements stage.matters.
 func (r *Reconciler) cycleMatters(ctx context.Context, v view.View, it item) (bool, error) {
 	g := r.newJobGraph(ctx, v)
-	matters := len(g.cycleMarks(it))+len(g.seriesAliases(it)) > 0
+	matters := len(g.cycleMarks(it))+len(g.bridgeDeltas(it)) > 0
 	return matters, g.err
 }
 
