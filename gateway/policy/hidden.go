@@ -227,7 +227,7 @@ func (v *View) learnStores(ctx context.Context, nodes []graph.ID) error {
 	for _, id := range nodes {
 		base := id.Base()
 		v.consulted[shortID(base)] = struct{}{}
-		mayBeNamesake := base.Kind() == graph.ProcessKind && len(v.set.nodes) > 0
+		mayBeNamesake := base.Kind() == graph.ProcessKind
 		if _, known := v.loaded[base]; !known && !base.IsZero() && (v.past || v.set.partly[base] || v.set.nodes[base] || mayBeNamesake) {
 			missing = append(missing, base)
 		}

@@ -63,16 +63,12 @@ func (v *View) Text(text string) string {
 // mentions reports whether a text has a hidden name with at least some reach. All free text passes through it. A name
 // that a visible data store or column has too is no secret. v.mu must not be held.
 func (v *View) mentions(text string, reach nametext.Reach) bool {
-	for _, reading := range nametext.Read(text) {
-		v.mu.Lock()
-		for _, b := range reading.Buckets() {
-			v.searched[b] = struct{}{}
-		}
-		v.mu.Unlock()
-		for found, within := range v.set.terms.Find(&reading) {
-			if found.Reach >= reach && !v.isPublic(found) && !v.isPublic(within) {
-				return true
-			}
+	v.mu.Lock()
+	v.searched[text] = struct{}{}
+	v.mu.Unlock()
+	for found, within := range v.set.terms.Find(text) {
+		if found.Reach >= reach && !v.isPublic(found) && !v.isPublic(within) {
+			return true
 		}
 	}
 	return false

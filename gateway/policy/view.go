@@ -8,7 +8,6 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/graph/walk"
-	"headwater/internal/nametext"
 )
 
 // A View is a state of the graph as a restricted reader sees it. It has the same nodes and flows as the inner view, and these
@@ -43,15 +42,15 @@ type View struct {
 	secrets                 map[graph.ID]*secrets
 	// consulted has the data stores and processes that have been looked up in set, by shortID. See Decisions.
 	consulted map[uint64]struct{}
-	// searched has the buckets of set.terms that texts have been compared with.
-	searched map[nametext.Bucket]struct{}
+	// searched has the texts that have been searched for set.terms.
+	searched map[string]struct{}
 }
 
 func newView(ctx context.Context, inner view.View, set *hiddenSet, denied []string, past bool) *View {
 	_, remote := inner.(walk.RemoteView)
 	return &View{
 		inner: inner, set: set, denied: denied, past: past, remote: remote, opened: ctx,
-		searched: map[nametext.Bucket]struct{}{},
+		searched: map[string]struct{}{},
 		loaded:   map[graph.ID]*view.Node{}, learnt: map[graph.ID]bool{},
 		judged: map[graph.ID]bool{}, exposed: map[graph.ID]bool{}, secrets: map[graph.ID]*secrets{},
 		placeholders: map[graph.ID]graph.ID{}, concealed: map[graph.ID]graph.ID{}, consulted: map[uint64]struct{}{},

@@ -1,7 +1,6 @@
 package nametext
 
 import (
-	"hash/maphash"
 	"iter"
 	"slices"
 	"strings"
@@ -69,85 +68,71 @@ var commonWords = func() map[string]bool {
 // that is no longer added to is safe for concurrent use.
 type Set struct {
 	terms   map[string]Term
-	buckets map[Bucket]bucket
+	buckets map[string]bucket
 }
 
-// A Bucket is the first bytes of some keys.
-type Bucket [prefixLength]byte
-
+// A bucket has the keys that begin with the same prefixLength bytes.
 type bucket struct {
 	longest int
-	sum     uint64
 	keys    []string
 }
-
-var sumSeed = maphash.MakeSeed()
 
 // Add adds terms. Of those with one key, the widest reach counts.
 func (s *Set) Add(terms ...Term) {
 	if s.terms == nil {
-		s.terms, s.buckets = map[string]Term{}, map[Bucket]bucket{}
+		s.terms, s.buckets = map[string]Term{}, map[string]bucket{}
 	}
 	for _, t := range terms {
 		isNumber := strings.Trim(t.Key, "0123456789") == ""
 		if len(t.Key) < prefixLength || isNumber || commonWords[t.Key] {
 			continue
 		}
-		at := Bucket([]byte(t.Key[:prefixLength]))
+		at := t.Key[:prefixLength]
 		b := s.buckets[at]
 		if old, known := s.terms[t.Key]; known {
 			t.Reach, t.Stem = max(t.Reach, old.Reach), min(t.Stem, old.Stem)
-			b.sum -= maphash.Comparable(sumSeed, old)
 		} else {
 			b.keys = append(b.keys, t.Key)
 		}
 		s.terms[t.Key] = t
-		s.buckets[at] = bucket{max(b.longest, len(t.Key)), b.sum + maphash.Comparable(sumSeed, t), b.keys}
-	}
-}
-
-// Sum returns a hash of the terms in a bucket. Two sets find the same in a text if they agree on its Buckets.
-func (s *Set) Sum(b Bucket) uint64 { return s.buckets[b].sum }
-
-// Buckets yields the index of each word with the bucket of the keys that can begin there.
-func (t *Text) Buckets() iter.Seq2[int, Bucket] {
-	return func(yield func(int, Bucket) bool) {
-		start := 0
-		for i, w := range t.words {
-			if start+prefixLength > len(t.letters) || !yield(i, Bucket([]byte(t.letters[start:start+prefixLength]))) {
-				return
-			}
-			start = w.end
-		}
+		s.buckets[at] = bucket{max(b.longest, len(t.Key)), b.keys}
 	}
 }
 
 // Find yields the terms that a text mentions, each with the term of the identifier that it is in.
-func (s *Set) Find(t *Text) iter.Seq2[Term, Term] {
+func (s *Set) Find(text string) iter.Seq2[Term, Term] {
 	return func(yield func(found, within Term) bool) {
-		for first, at := range t.Buckets() {
+		for _, t := range read(text) {
 			start := 0
-			if first > 0 {
-				start = t.words[first-1].end
-			}
-			limit := start + s.buckets[at].longest
-			for last := first; last < len(t.words) && t.words[last].end <= limit; last++ {
-				key := t.letters[start:t.words[last].end]
-				if t.isCutAfter(last) && !s.eachCompletion(key, yield) {
+			for first, w := range t.words {
+				if start+prefixLength <= len(t.letters) && !s.findAt(&t, first, start, yield) {
 					return
 				}
-				found, ok := s.terms[key]
-				if !ok {
-					continue
-				}
-				identifier := t.identifier(first, last)
-				within := Term{Key: Key(identifier), Stem: Stem(identifier)}
-				if (found.Reach > Alone || within.Key == found.Key) && !yield(found, within) {
-					return
-				}
+				start = w.end
 			}
 		}
 	}
+}
+
+// findAt yields the terms that begin with a word, given its index and that of its first letter.
+func (s *Set) findAt(t *Text, first, start int, yield func(found, within Term) bool) bool {
+	limit := start + s.buckets[t.letters[start:start+prefixLength]].longest
+	for last := first; last < len(t.words) && t.words[last].end <= limit; last++ {
+		key := t.letters[start:t.words[last].end]
+		if t.isCutAfter(last) && !s.eachCompletion(key, yield) {
+			return false
+		}
+		found, ok := s.terms[key]
+		if !ok {
+			continue
+		}
+		identifier := t.identifier(first, last)
+		within := Term{Key: Key(identifier), Stem: Stem(identifier)}
+		if (found.Reach > Alone || within.Key == found.Key) && !yield(found, within) {
+			return false
+		}
+	}
+	return true
 }
 
 // isCutAfter reports whether an ellipsis follows a word, which may then be the beginning of a name.
@@ -161,7 +146,7 @@ func (s *Set) eachCompletion(beginning string, yield func(_, _ Term) bool) bool 
 	if len(beginning) < prefixLength {
 		return true
 	}
-	for _, key := range s.buckets[Bucket([]byte(beginning[:prefixLength]))].keys {
+	for _, key := range s.buckets[beginning[:prefixLength]].keys {
 		if 2*len(beginning) > len(key) && strings.HasPrefix(key, beginning) && !yield(s.terms[key], s.terms[key]) {
 			return false
 		}

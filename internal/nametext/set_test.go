@@ -9,6 +9,7 @@ func TestFind(t *testing.T) {
 	}
 	s.Add(OfColumn("ip", InIdentifiers, OfStore("crm.leads"))...)
 	s.Add(OfColumn("home.zip_code", InIdentifiers, nil)...)
+	s.Add(OfStore("übung")...)
 	s.Add(OfColumn("grade", Alone, nil)...)
 	for text, want := range map[string]bool{
 		`"HR"."PAY_20270101"`: true, "loadPay20270101": true, `{"sql": "from\npay"}`: true, "hr%2Epay": true,
@@ -16,28 +17,15 @@ func TestFind(t *testing.T) {
 		"hr.user": true, "leads.ip": true, "zipCode_idx": true, "the grade": true, `C:\visits`: true,
 		"hr.payments": false, "repay": false, "a.csv": false, "the user": false, "ip": false, "grade_id": false,
 		"\x1b[31mpay\x1b[0m": true, `\u001b[1;31mpay`: true, "hr&#46;user": true, "in visi…": true, "visi": false,
+		`\xc3\xbcbung`: true, `\303\274bung`: true, "u\u0308bung": true,
 		"2026-12-30": false, "": false, "\xff": false,
 	} {
 		got := false
-		for _, reading := range Read(text) {
-			for range s.Find(&reading) {
-				got = true
-			}
+		for range s.Find(text) {
+			got = true
 		}
 		if got != want {
 			t.Errorf("%q: got %t", text, got)
 		}
-	}
-}
-
-func TestSumsDoNotDependOnTheOrder(t *testing.T) {
-	var a, b Set
-	narrow, wide, at := Term{"payday", "pay_day", Alone}, Term{"payday", "payday", InJobNames}, Bucket([]byte("pay"))
-	a.Add(narrow, wide)
-	b.Add(wide)
-	before := b.Sum(at)
-	b.Add(narrow)
-	if a.Sum(at) != b.Sum(at) || before == b.Sum(at) {
-		t.Error(a.Sum(at), before, b.Sum(at))
 	}
 }

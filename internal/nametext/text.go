@@ -15,6 +15,8 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"golang.org/x/text/unicode/norm"
+
 	"headwater/internal/dated"
 )
 
@@ -24,7 +26,7 @@ const dateMark = 'ǂ'
 var (
 	placeholder = regexp.MustCompile(`(?i)\{(month|date|hour|time)\}`)
 	escape      = regexp.MustCompile(`(\x1b|\\(u001b|x1b|033|e))?\[[\d;]*\dm|\\u[[:xdigit:]]{4}|\\[nrt]|` +
-		`(%[[:xdigit:]]{2})+|&#?\w{1,8};`)
+		`(%[[:xdigit:]]{2})+|\\+(x[[:xdigit:]]{2}|[0-3][0-7]{2})|&#?\w{1,8};`)
 )
 
 // A Text is a text that has been split into words.
@@ -37,9 +39,9 @@ type Text struct {
 // A word ends at the index end of Text.letters, and is Text.source[from:to].
 type word struct{ end, from, to int }
 
-// Read splits a text into words. It returns one more reading if the text seems to have the escapes of JSON, URLs or
+// read splits a text into words. It returns one more reading if the text seems to have the escapes of JSON, URLs or
 // HTML, or the colors of a terminal.
-func Read(text string) []Text {
+func read(text string) []Text {
 	readings := []Text{split(text)}
 	if strings.ContainsAny(text, `\%&[`) {
 		if plain := escape.ReplaceAllStringFunc(text, unescape); plain != text {
@@ -59,7 +61,7 @@ func unescape(escaped string) (plain string) {
 		if strings.Contains(escaped, "[") {
 			return " "
 		}
-		plain, _ = strconv.Unquote(`"` + escaped + `"`) // half of a surrogate pair is left out
+		plain, _ = strconv.Unquote(`"\` + strings.TrimLeft(escaped, `\`) + `"`) // half a surrogate pair is left out
 	}
 	return plain
 }
@@ -96,7 +98,7 @@ func classOf(r rune) int {
 }
 
 func split(text string) Text {
-	t := Text{source: markDates(text)}
+	t := Text{source: markDates(norm.NFC.String(text))}
 	letters, previous := make([]byte, 0, len(t.source)), separator
 	for i, r := range t.source {
 		class := classOf(r)
