@@ -11,7 +11,7 @@ import (
 // NoOffset is an offset that is not known.
 const NoOffset = -1
 
-// FirstOffset stands for the oldest message that a partition has.
+// FirstOffset selects the oldest message that a partition has.
 const FirstOffset = -2
 
 // A Partition is one that has been assigned to a Consumer.

@@ -42,7 +42,8 @@ func TestSuccessorIsOfferedDeadlinesAndRules(t *testing.T) {
 	expectPrinted(t, url, "doctor", "!ended")
 
 	post(t, url, nightlyRuns("renamed", "raw", "loans", 10, 0)+nightlyRuns("beside", "fees", "loans", 10, 0))
-	expectPrinted(t, url, "deadlines", "former has ended", "renamed. To move it", "--priority P1 --by 06:00")
+	expectPrinted(t, url, "deadlines", "!UNKNOWN", "former, which has ended", "renamed. To move it",
+		"--priority P1 --by 06:00")
 	expectPrinted(t, url, "notify rules", "renamed. To move it")
 	expectPrinted(t, url, "job show night former", "successor: night renamed", "set early", "set watch")
 	out := expectPrinted(t, url, "doctor", "2 things to fix")

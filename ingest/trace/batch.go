@@ -35,7 +35,7 @@ func (b *batch) take(spans []span) {
 	b.waiting.Add(int64(len(spans)))
 }
 
-// maxSenders is how many senders of one flow are told apart. Further ones count as unknown.
+// maxSenders is how many senders of one flow are distinguished. Further ones count as unknown.
 const maxSenders = 16
 
 // count adds a span to the usage of an operation, or to that of one of its accesses.
