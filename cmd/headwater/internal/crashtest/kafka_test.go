@@ -64,9 +64,9 @@ func TestKilledWhileReadingKafka(t *testing.T) {
 	data := t.TempDir()
 	random := rand.New(rand.NewPCG(3, 4))
 	began, kills, position := time.Now(), 0, 0
-	for position < n {
+	for position <= n {
 		cmd, url := startServer(t, data, "", "--from-kafka", b.Address+"/lineage")
-		for until := position + 1 + random.IntN(min(8000, n*4/5)); position < min(until, n); time.Sleep(5 * time.Millisecond) {
+		for until := position + 1 + random.IntN(min(8000, n*4/5)); position < min(until, n+1); time.Sleep(5 * time.Millisecond) {
 			position = metric(t, url, "headwater_log_position")
 		}
 		time.Sleep(time.Duration(random.IntN(100)) * time.Millisecond)
@@ -99,8 +99,8 @@ func TestKilledWhileReadingKafka(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	// Each message has one entry.
-	if _, last := eventLog.Bounds(); int(last) != n {
+	// The first entry has the offsets at which the partitions begin, and each message has one more.
+	if _, last := eventLog.Bounds(); int(last) != n+1 {
 		t.Errorf("the log has %d entries for %d messages", last, n)
 	}
 	dead, err := eventLog.DeadLetters("", n)
