@@ -12,6 +12,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
+	"headwater/internal/longtest"
 )
 
 func (r *testNode) identitiesAt(minute int, tables ...string) []string {
@@ -19,6 +20,7 @@ func (r *testNode) identitiesAt(minute int, tables ...string) []string {
 }
 
 func TestLongHistoryIsTheSameInAnyOrder(t *testing.T) {
+	longtest.SkipShortRace(t)
 	const runs = 120
 	var events []graph.Delta
 	for i := range runs {
@@ -50,6 +52,7 @@ func TestLongHistoryIsTheSameInAnyOrder(t *testing.T) {
 }
 
 func TestManyVariantsKeepTheirHistory(t *testing.T) {
+	longtest.SkipShortRace(t)
 	const variants, day = 2 * minPiecedRuns, 24 * 60
 	var tables []string
 	var schemas, events, withOutputs []graph.Delta

@@ -132,6 +132,7 @@ func randomHour(rnd *rand.Rand, hour, literals int, stored *plan.Record) []graph
 }
 
 func TestArchivesChangeNoRow(t *testing.T) {
+	longtest.SkipShortRace(t)
 	heads := 0
 	for seed := range uint64(longtest.Sizes(24, 3, 2)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
