@@ -14,6 +14,9 @@ const (
 	sweepEvery = time.Hour
 	// forgetEvery is longer, since forgetting reads all partitions.
 	forgetEvery = 24 * time.Hour
+	// expirySteps is how many times the horizon moves within a short retention; otherwise it moves once a day. Each
+	// move rewrites the long records.
+	expirySteps = 30
 )
 
 // Sweep periodically removes versions that ended longer ago than the retention, and what is older than
@@ -39,7 +42,8 @@ func (n *Node) Sweep(ctx context.Context) error {
 		if n.options.Retention < 0 {
 			continue
 		}
-		if err := n.SweepOnce(ctx, time.Now().Add(-n.options.Retention)); err != nil && ctx.Err() == nil {
+		horizon := time.Now().Add(-n.options.Retention).Truncate(min(n.options.Retention/expirySteps, 24*time.Hour))
+		if err := n.SweepOnce(ctx, horizon); err != nil && ctx.Err() == nil {
 			n.options.Log.Error("remove expired versions", "region", n.options.Region, "err", err)
 		}
 	}

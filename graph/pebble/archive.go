@@ -39,6 +39,10 @@ func decodeWhole(snap pebble.Reader, stored []byte) (plan.Record, error) {
 	if err != nil || !r.IsHead() {
 		return r, err
 	}
+	return withArchive(snap, r)
+}
+
+func withArchive(snap pebble.Reader, r plan.Record) (plan.Record, error) {
 	k := r.Key()
 	return r.Whole(func(row uint64) ([]byte, error) { return archiveReader{snap}.ArchiveRow(k, row) })
 }

@@ -283,67 +283,6 @@ func (r *rows) Contributors(ctx context.Context, names []graph.ID, emit func(gra
 	return nil
 }
 
-// Contributions implements view.RowReader.
-func (r *rows) Contributions(ctx context.Context, keys []graph.Key, emit func(*plan.Contribution) error) error {
-	if r.remote != nil {
-		return r.remoteContributions(ctx, keys, emit)
-	}
-	for _, want := range keys {
-		err := r.scan(recordKey(want), func(rest, v []byte) (bool, error) {
-			if want.Origin != "" && len(rest) > 0 {
-				return false, nil
-			}
-			record, err := decodeWhole(r.snap, v)
-			if err != nil {
-				return false, err
-			}
-			parts := map[uint64][]byte{}
-			k := graph.Key{Subject: want.Subject, Origin: want.Origin + string(rest)}
-			if err := r.scan(partPrefix(k), collectParts(parts)); err != nil {
-				return false, err
-			}
-			return true, emit(plan.NewContribution(record, parts))
-		})
-		if err != nil {
-			return err
-		}
-		if err := ctx.Err(); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// Records implements view.RowReader.
-func (r *rows) Records(ctx context.Context, subject graph.ID, emit func(*plan.Record) error) error {
-	return r.records(ctx, subject, func(v []byte) (plan.Record, error) { return decodeWhole(r.snap, v) }, emit)
-}
-
-// Heads is Records without the archived runs of long records.
-func (r *rows) Heads(ctx context.Context, subject graph.ID, emit func(*plan.Record) error) error {
-	return r.records(ctx, subject, plan.DecodeRecord, emit)
-}
-
-func (r *rows) records(ctx context.Context, subject graph.ID, decode func([]byte) (plan.Record, error),
-	emit func(*plan.Record) error) error {
-	if r.remote != nil {
-		return r.remoteRecords(ctx, []graph.Key{{Subject: subject}}, emit)
-	}
-	return r.seek(inSpace(spaceRecord).id(subject), nil, func(it *pebble.Iterator) (bool, error) {
-		v, err := it.ValueAndErr()
-		if err != nil {
-			return false, err
-		}
-		record, err := decode(v)
-		if err != nil {
-			return false, err
-		}
-		// Next would pass each version of the record that is still in memory.
-		err = errors.Join(ctx.Err(), emit(&record))
-		return it.NextPrefix(), err
-	})
-}
-
 // AliasedNames implements view.RowReader.
 func (r *rows) AliasedNames(ctx context.Context, last graph.ID, emit func(graph.ID) (bool, error)) error {
 	prefix := inSpace(spaceAlias)

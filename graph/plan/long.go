@@ -140,12 +140,15 @@ func (s *State) planLong(k graph.Key, d *graph.Delta) (Planned, error) {
 		}
 	}
 
+	before := s.contributions[k].Record.Runs
 	p, err := s.plan(d)
 	if errors.Is(err, errNeedsWhole) {
 		if err = s.makeWhole(k); err == nil {
+			before = s.contributions[k].Record.Runs
 			p, err = s.plan(d)
 		}
 	}
+	p.Refresh.KeepsRuns = keepsRuns(before, s.contributions[k].Record.Runs)
 	p.Refresh.SameVariants = err == nil && keepsVariants(&c.Record, &s.contributions[k].Record, d)
 	return p, err
 }

@@ -163,8 +163,8 @@ func (s *State) planFull(old *Contribution, d *graph.Delta) (Planned, error) {
 		ch.Names, ch.NameIDs = []graph.Name{d.Subject.Normalized()}, []graph.ID{k.Subject}
 		ch.Index = []IndexEdit{{Node: k.Subject, Put: true}}
 	}
-	edits := len(ch.Flows) + len(ch.Aliases) + len(ch.Deletions) + len(ch.Index)
-	ch.SameFlows = edits == 0 && (appends || d.Task == graph.Expire)
+	keepsPast := appends || d.Task == graph.Expire || d.Task == graph.SetVariants && d.Time == 0
+	ch.SameOutputs = keepsPast && !ch.altersOutputs()
 	if len(ch.PutParts)+len(ch.DropParts) == 0 && !ch.Visible() {
 		ch = nil
 	}

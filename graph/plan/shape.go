@@ -70,12 +70,36 @@ func keepsVariants(old, next *Record, d *graph.Delta) bool {
 	return next.isAlone(run.ID, run.Parent) && next.isAlone(before.ID, before.Parent)
 }
 
+// keepsRuns returns Refresh.KeepsRuns for two states of a record.
+func keepsRuns(old, next []Run) bool {
+	for i := range old {
+		if !old[i].effective() {
+			continue
+		}
+		for len(next) > 0 && !next[0].effective() {
+			next = next[1:]
+		}
+		if len(next) == 0 || !sameRuns(old[i:i+1], next[:1]) {
+			return false
+		}
+		next = next[1:]
+	}
+	return true
+}
+
 // Shapes returns the runs that count, and the newest content of each of their shapes. A run without a shape replaces
 // all before it: it is a definition, a stream, or a deletion of the job or its lineage.
 // All parts must have been loaded.
 func (c *Contribution) Shapes() (runs []Run, contents map[uint64]*graph.Content, err error) {
+	return c.ShapesAfter(nil)
+}
+
+// ShapesAfter is Shapes for the runs that follow one, or for all if that is nil.
+func (c *Contribution) ShapesAfter(last *Run) (runs []Run, contents map[uint64]*graph.Content, err error) {
 	runs, err = c.runsWithShapes()
-	runs = slices.DeleteFunc(runs, func(run Run) bool { return !run.effective() || run.Retires() })
+	runs = slices.DeleteFunc(runs, func(run Run) bool {
+		return !run.effective() || run.Retires() || last != nil && compareRuns(run, *last) <= 0
+	})
 	contents = map[uint64]*graph.Content{}
 	for _, run := range slices.Backward(runs) {
 		if run.Shape != 0 && contents[run.Shape] == nil && err == nil {

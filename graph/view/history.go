@@ -30,6 +30,12 @@ func (withoutRenames) Deletions(graph.ID) (plan.Deletions, error) { return nil, 
 
 // HistoryOf returns the history of a name that at most limit contributions mention.
 func HistoryOf(ctx context.Context, v View, name graph.ID, limit int) (h NameHistory, err error) {
+	return HistoryFrom(ctx, v, name, limit, nil)
+}
+
+// HistoryFrom is HistoryOf with a function that reads the contributions of one subject from a local store.
+func HistoryFrom(ctx context.Context, v View, name graph.ID, limit int,
+	read func(subject graph.ID) ([]*plan.Contribution, error)) (h NameHistory, err error) {
 	own, ok := v.(*rowView)
 	if !ok {
 		return h, ErrNoHistory
@@ -57,10 +63,19 @@ func HistoryOf(ctx context.Context, v View, name graph.ID, limit int) (h NameHis
 		return h, err
 	}
 	slices.SortFunc(subjects, graph.Key.Compare)
-	err = own.rows.Contributions(ctx, slices.Compact(subjects), func(c *plan.Contribution) error {
-		h.Contributions = append(h.Contributions, c)
-		return ctx.Err()
-	})
+	subjects = slices.Compact(subjects)
+	if read == nil || own.remote() { // one request is faster than many
+		err = own.rows.Contributions(ctx, subjects, func(c *plan.Contribution) error {
+			h.Contributions = append(h.Contributions, c)
+			return ctx.Err()
+		})
+	} else {
+		for i := 0; i < len(subjects) && err == nil; i++ {
+			var some []*plan.Contribution
+			some, err = read(subjects[i].Subject)
+			h.Contributions = append(h.Contributions, some...)
+		}
+	}
 	h.Jobs = map[graph.ID]graph.ID{}
 	for _, c := range h.Contributions {
 		if id := c.Record.Subject.ID(); c.Record.Origin == graph.JoinOrigin && err == nil {
@@ -80,6 +95,27 @@ func StoredContributions(ctx context.Context, v View, subject graph.ID) (all []*
 		all = append(all, c)
 		return ctx.Err()
 	})
+	return all, err
+}
+
+// StoredExtents is StoredContributions for some extent of each. See plan.ReadExtent for how long they are valid.
+func StoredExtents(ctx context.Context, v View, subject graph.ID, e plan.Extent) (all []*plan.Contribution, err error) {
+	own, ok := v.(*rowView)
+	if !ok {
+		return nil, ErrNoHistory
+	}
+	emit := func(c *plan.Contribution) error {
+		if e == plan.DistinctRuns {
+			c.Abridge()
+		}
+		all = append(all, c)
+		return ctx.Err()
+	}
+	if quick, ok := own.rows.(headReader); ok {
+		err = quick.Extents(ctx, []graph.Key{{Subject: subject}}, e, emit)
+	} else {
+		err = own.rows.Contributions(ctx, []graph.Key{{Subject: subject}}, emit)
+	}
 	return all, err
 }
 
@@ -104,6 +140,7 @@ func StoredHeads(ctx context.Context, v View, subject graph.ID, emit func(*plan.
 // A headReader is a RowReader that can read records without their archived runs.
 type headReader interface {
 	Heads(ctx context.Context, subject graph.ID, emit func(*plan.Record) error) error
+	Extents(ctx context.Context, keys []graph.Key, e plan.Extent, emit func(*plan.Contribution) error) error
 }
 
 func heads(ctx context.Context, rows RowReader, subject graph.ID, emit func(*plan.Record) error) error {

@@ -24,6 +24,9 @@ var dimensions = []dimension{
 	{"dated-singly", 200, "such runs, each event settled", nil, singly(hourly(datedInput))},
 	{"names", 200, "runs with another input each", nil, inBatches(hourly(newInput))},
 	{"names-singly", 200, "such runs, each event settled", nil, singly(hourly(newInput))},
+	{"words-singly", 200, "runs with another alias in their SQL, each settled", nil, singly(hourly(newAlias))},
+	{"turns-singly", 200, "runs of three variants with a time, each settled", nil, singly(hourly(inTurns))},
+	{"writers-singly", 200, "runs of two writers with a time, each settled", nil, singly(hourly(twoWriters))},
 	{"variants", 40, "variants on three days", nil, inBatches(variantRuns(false))},
 	{"variants-sql", 40, "variants with SQL on three days", nil, inBatches(variantRuns(true))},
 	{"inputs", 500, "inputs of a job", nil, inBatches(wideRuns)},
@@ -139,6 +142,20 @@ func (r *growthRun) read(table string) {
 func datedInput(r *growthRun, _ int) { r.read("raw.orders_" + r.start.Format("2006010215")) }
 
 func newInput(r *growthRun, number int) { r.read(fmt.Sprintf("raw.upload%dx", number)) }
+
+func newAlias(r *growthRun, number int) {
+	r.sql = fmt.Sprintf("insert into dw.orders select id from raw.orders t%dx", number)
+}
+
+func inTurns(r *growthRun, number int) {
+	r.read(fmt.Sprintf("raw.shop%dx", number%3))
+	r.sql += " where id > '" + r.start.Format(time.DateTime) + "'"
+}
+
+func twoWriters(r *growthRun, number int) {
+	changingSQL(r, number)
+	r.job += fmt.Sprintf("%dx", number%2)
+}
 
 func newPartition(r *growthRun, _ int) {
 	partitions := []fields{{"dimensions": fields{"hour": r.start.Format("2006-01-02T15")}}}

@@ -25,6 +25,7 @@ const (
 	LogTables  Share = 64 << 20  // the tables that those statements use
 	Sessions   Share = 16 << 20  // parsed statements from traces
 	Coverage   Share = 16 << 20  // which outputs of an event its SQL explains
+	Timelines  Share = 64 << 20  // the variants of jobs with long histories
 
 	// Queries.
 	Answers        Share = 64 << 20
@@ -35,7 +36,7 @@ const (
 
 	// Total is the budget of a region, which has more caches than a gateway.
 	Total = Blocks + Facts + Known + Log + LogState + Histories + RunSums + Statements + LogTables + Sessions +
-		Coverage + Answers + Summaries + Expressions + Operators
+		Coverage + Timelines + Answers + Summaries + Expressions + Operators
 )
 
 const (

@@ -13,13 +13,13 @@ import (
 // jobs, whose reports are then decoded and analyzed only once.
 type historyCache struct {
 	histories     map[graph.ID]view.NameHistory
-	contributions map[graph.Key]*plan.Contribution
+	contributions map[graph.ID][]*plan.Contribution
 	replaced      map[*graph.Content][]graph.Name
 	runs          int
 }
 
 // maxCachedRuns bounds the memory of a historyCache.
-const maxCachedRuns = 2000
+const maxCachedRuns = 10_000
 
 func (c *historyCache) historyOf(ctx context.Context, v view.View, name graph.ID) (view.NameHistory, error) {
 	if h, ok := c.histories[name]; ok {
@@ -27,20 +27,26 @@ func (c *historyCache) historyOf(ctx context.Context, v view.View, name graph.ID
 	}
 	if c.histories == nil || c.runs > maxCachedRuns {
 		*c = historyCache{
-			histories: map[graph.ID]view.NameHistory{}, contributions: map[graph.Key]*plan.Contribution{},
+			histories: map[graph.ID]view.NameHistory{}, contributions: map[graph.ID][]*plan.Contribution{},
 			replaced: map[*graph.Content][]graph.Name{},
 		}
 	}
-	h, err := view.HistoryOf(ctx, v, name, maxNameUsers)
+	h, err := view.HistoryFrom(ctx, v, name, maxNameUsers, func(subject graph.ID) ([]*plan.Contribution, error) {
+		if all, ok := c.contributions[subject]; ok {
+			return all, nil
+		}
+		all, err := view.StoredExtents(ctx, v, subject, plan.DistinctRuns)
+		if err == nil {
+			c.contributions[subject] = all
+		}
+		return all, err
+	})
 	if err != nil {
 		return h, err
 	}
-	for i, read := range h.Contributions {
-		key := read.Record.Key()
-		if c.contributions[key] == nil {
-			c.contributions[key], c.runs = read, c.runs+len(read.Record.Runs)
-		}
-		h.Contributions[i] = c.contributions[key]
+	for _, read := range h.Contributions {
+		read.Abridge()
+		c.runs += len(read.Record.Runs)
 	}
 	c.histories[name] = h
 	return h, nil

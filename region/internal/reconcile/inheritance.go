@@ -25,7 +25,7 @@ func IsInherited(origin string) bool {
 // if it has not replaced their job after all.
 func (g *jobGraph) inheritance(process graph.ID) (deltas []graph.Delta) {
 	hasDeclarations, hasReports := false, false
-	if err := view.StoredRecords(g.ctx, g.view, process, func(r *plan.Record) error {
+	if err := view.StoredHeads(g.ctx, g.view, process, func(r *plan.Record) error {
 		isDeclaration := graph.IsDeclaration(r.Origin)
 		hasDeclarations = hasDeclarations || isDeclaration && r.DeletedAt() == 0
 		hasReports = hasReports || !isDeclaration && len(r.Runs) > 0

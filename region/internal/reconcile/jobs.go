@@ -17,8 +17,8 @@ import (
 const (
 	// ranAgain is for a process that has done the same as before.
 	ranAgain reason = iota + 1
-	// sameFlows is for a process with a plan.Change.SameFlows. The tables that it no longer writes are not concerned.
-	sameFlows
+	// sameOutputs is for a process with a plan.Change.SameOutputs. Its former outputs are not concerned.
+	sameOutputs
 	// reportsOther is for a process that reports something else, and for a data store that was dropped or has other
 	// names.
 	reportsOther
@@ -26,7 +26,7 @@ const (
 
 // dirtyJobs implements stage.dirty.
 func dirtyJobs(changes []plan.Change, refreshes []plan.Refresh, mark func(graph.ID, reason)) {
-	eachSkipped(refreshes, func(job graph.ID) { mark(job, sameFlows) })
+	eachSkipped(refreshes, func(job graph.ID) { mark(job, sameOutputs) })
 	for i := range refreshes {
 		r := &refreshes[i]
 		switch {
@@ -41,8 +41,8 @@ func dirtyJobs(changes []plan.Change, refreshes []plan.Refresh, mark func(graph.
 		c := &changes[i]
 		switch {
 		case !c.History || c.Key.Subject.Kind() != graph.ProcessKind:
-		case c.SameFlows:
-			mark(c.Key.Subject, sameFlows)
+		case c.SameOutputs:
+			mark(c.Key.Subject, sameOutputs)
 		default:
 			mark(c.Key.Subject, reportsOther)
 		}
@@ -172,7 +172,7 @@ func (g *jobGraph) worthComparing(it item) (names []graph.ID) {
 func (g *jobGraph) isHarmless(process graph.ID, why reason) bool {
 	job := g.resolve(process)
 	outputs := g.uses(job, graph.Downstream)
-	if why >= sameFlows {
+	if why >= sameOutputs {
 		names, err := view.NodeNamesOf(g.ctx, g.view, job)
 		g.fail(err)
 		return len(names.Names) == 1 && len(outputs) > 0 && !slices.ContainsFunc(outputs, func(f view.Flow) bool {
@@ -200,7 +200,7 @@ func (g *jobGraph) isHarmless(process graph.ID, why reason) bool {
 func (g *jobGraph) hasHistory(process graph.ID, why reason) (has bool) {
 	g.fail(view.StoredHeads(g.ctx, g.view, process, func(r *plan.Record) error {
 		has = has || graph.IsDeclaration(r.Origin) || r.RetiredAt() != 0 || len(r.Explanations) > 0 ||
-			why != sameFlows && hasSeveralContents(r)
+			why != sameOutputs && hasSeveralContents(r)
 		return nil
 	}))
 	return has
@@ -247,7 +247,11 @@ func (g *jobGraph) Output(store graph.Name) graph.ID { return g.Resolve(store) }
 func (g *jobGraph) Namesakes(graph.ID) []graph.Name { return nil }
 
 func (g *jobGraph) Contributions(subject graph.ID) []*plan.Contribution {
-	all, err := view.StoredContributions(g.ctx, g.view, subject)
+	return g.extents(subject, plan.DistinctRuns)
+}
+
+func (g *jobGraph) extents(subject graph.ID, e plan.Extent) []*plan.Contribution {
+	all, err := view.StoredExtents(g.ctx, g.view, subject, e)
 	g.fail(err)
 	return all
 }

@@ -17,7 +17,7 @@ import (
 
 // The reasons to examine the lifetimes of a name.
 const (
-	// sameNames is newWriter for a process with a plan.Change.SameFlows: only the names that it uses now are concerned.
+	// sameNames is newWriter for a process with a plan.Change.SameOutputs: only its present names are concerned.
 	sameNames reason = iota + 1
 	// newWriter only matters if the name has another one, or has ever been dropped.
 	// For a process, it applies to the names that this uses.
@@ -94,8 +94,13 @@ func (l *lifetimes) dirty(changes []plan.Change, refreshes []plan.Refresh, mark 
 		}
 		switch {
 		case c.Key.Subject.Kind() != graph.ProcessKind:
-		case c.SameFlows:
+		case c.SameOutputs:
 			mark(c.Key.Subject, sameNames)
+			for _, e := range c.Flows { // it may have stopped reading one
+				if e.Row.Layer == graph.UseLayer && l.contested[e.Row.Node] {
+					mark(e.Row.Node, reused)
+				}
+			}
 		default: // the index has only the names that it mentions for the first time
 			mark(c.Key.Subject, newWriter)
 		}

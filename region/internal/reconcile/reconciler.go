@@ -137,6 +137,7 @@ type Reconciler struct {
 	stages                          []*stage
 	recovery, rules, variants, jobs *stage
 	repeats                         repeats
+	timelines                       timelines
 
 	// Entries up to replayEnd were appended before the start, so it is not known what they follow from.
 	replayEnd uint64
@@ -183,7 +184,7 @@ func New(o Options) (*Reconciler, error) {
 	r.renamer = newRenamer(r)
 	if o.Jobs {
 		r.variants = r.addStage(&stage{
-			doing: "finding variants", dirty: dirtyVariants, examine: r.examineVariants, matters: r.variantsMatter,
+			doing: "finding variants", dirty: r.dirtyVariants, examine: r.examineVariants, matters: r.variantsMatter,
 		})
 		var err error
 		if r.Delegation, err = openDelegation(r); err != nil {

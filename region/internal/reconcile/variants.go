@@ -10,11 +10,22 @@ import (
 	"headwater/region/internal/variants"
 )
 
-// dirtyVariants implements stage.dirty. A job whose runs are all alike is never pending.
-func dirtyVariants(changes []plan.Change, refreshes []plan.Refresh, mark func(graph.ID, reason)) {
+// revised is the reason to examine the variants of a job whose earlier runs have changed, or those of the jobs that use
+// a name whose meaning has changed. Without it, a job has at most gained runs.
+const revised reason = 1
+
+// dirtyVariants implements stage.dirty. A job whose runs have always been alike is never pending.
+func (r *Reconciler) dirtyVariants(changes []plan.Change, refreshes []plan.Refresh, mark func(graph.ID, reason)) {
 	for i := range refreshes {
-		if r := &refreshes[i]; r.Record != nil && !r.SameVariants && r.Record.MayVary() {
-			mark(r.Key.Subject, 0)
+		f := &refreshes[i]
+		if f.Record == nil {
+			continue
+		}
+		switch mayChange := !f.SameVariants && f.Record.MayVary(); {
+		case !f.KeepsRuns && (mayChange || r.timelines.has(f.Key)):
+			mark(f.Key.Subject, revised)
+		case mayChange:
+			mark(f.Key.Subject, 0)
 		}
 	}
 	for i := range changes {
@@ -23,11 +34,11 @@ func dirtyVariants(changes []plan.Change, refreshes []plan.Refresh, mark func(gr
 			mark(c.Key.Subject, 0)
 		}
 		for _, e := range c.Deletions {
-			mark(e.Node, 0)
+			mark(e.Node, revised)
 		}
 		for _, e := range c.Aliases {
-			mark(e.From, 0)
-			mark(e.To, 0)
+			mark(e.From, revised)
+			mark(e.To, revised)
 		}
 	}
 }
@@ -35,7 +46,7 @@ func dirtyVariants(changes []plan.Change, refreshes []plan.Refresh, mark func(gr
 // Joined schedules the jobs of data stores for which Options.SameAs has changed.
 func (r *Reconciler) Joined(stores []graph.ID) {
 	for i := 0; i < len(stores) && r.variants != nil; i++ {
-		r.mark(r.variants, item{id: stores[i]}, Now)
+		r.mark(r.variants, item{stores[i], revised}, Now)
 	}
 }
 
@@ -51,6 +62,7 @@ func isDefinition(origin string) bool {
 
 // examineVariants concludes which earlier runs count, for the pending jobs and for those that use pending data stores.
 func (r *Reconciler) examineVariants(ctx context.Context, b *batch) error {
+	r.timelines.noteRevised(b.items)
 	deltas, isCostly, err := r.variantsOf(ctx, b)
 	if err == nil && isCostly && b.awaitLull(ctx) {
 		deltas, _, err = r.variantsOf(ctx, b)
@@ -143,7 +155,7 @@ func (g *jobGraph) records(job graph.ID) (records []*plan.Record) {
 func (r *Reconciler) concludeVariants(g *jobGraph, job graph.ID) (deltas []graph.Delta, _ error) {
 	var contributions []*plan.Contribution
 	for _, name := range g.names(job) {
-		contributions = append(contributions, g.Contributions(name)...)
+		contributions = append(contributions, g.extents(name, plan.NewestRuns)...)
 	}
 	edits, err := r.editsOf(g, contributions)
 	if err != nil {
@@ -155,17 +167,11 @@ func (r *Reconciler) concludeVariants(g *jobGraph, job graph.ID) (deltas []graph
 		if !record.MayVary() {
 			continue
 		}
-		runs, contents, err := c.Shapes()
+		t, err := r.timelineOf(g, c, edits)
 		if err != nil {
 			return nil, err
 		}
-		shapes, aliases := make(map[uint64]*variants.Shape, len(contents)), aliasesIn(contents)
-		for hash, content := range contents {
-			shapes[hash] = r.shapeOf(g, record.Subject, content, aliases)
-		}
-		concluded := variants.Conclude(&variants.Job{
-			Runs: runs, Shapes: shapes, Days: record.RunDays(), Edits: edits, Stored: record.Variation,
-		})
+		concluded := t.Conclude()
 		if !concluded.Equal(record.Variation) {
 			deltas = append(deltas, graph.Delta{
 				Task: graph.SetVariants, Subject: record.Subject, Origin: record.Origin, Variation: concluded,
@@ -277,6 +283,9 @@ func (r *Reconciler) editsOf(g *jobGraph, contributions []*plan.Contribution) (e
 		// dbt's manifest has the text as it was compiled last, which varies with the runs.
 		if !isDefinition(c.Record.Origin) || c.Record.Origin == graph.ManifestOrigin {
 			continue
+		}
+		if err := c.ReadArchive(); err != nil {
+			return nil, err
 		}
 		reports, err := c.Reports()
 		if err != nil {

@@ -36,11 +36,16 @@ type feature struct {
 	needs []*feature
 	// chances are the turns that could have had it.
 	chances *chances
+	// experience is that at the last sighting that has been judged. life has the times of the sightings that are final.
+	experience experience
+	life       []interval
 
 	// The rest describes its last sighting. period is the longest recent time between two, or 0 unless it has returned.
 	period int64
 	// isBrief is set if it was seen on one occasion, and mayReturn if it has only ended because a run lacked it.
 	isBrief, mayReturn bool
+	// isOpen is set unless the next turn has replaced it, which makes the sighting final.
+	isOpen bool
 }
 
 // A sighting is a turn with a feature.
@@ -100,20 +105,29 @@ func (s *Shape) outputs() []Store {
 type trace struct {
 	features []*feature
 	chances  []*chances
+	// runs counts these runs, and first is the start of the first one. need is that of their final sightings.
+	runs  int
+	first int64
+	need  need
 }
 
-// findFeatures records the sightings and the chances of all features.
-func (h *history) findFeatures() {
-	traces, all := map[uint64]*trace{}, map[featureKey]*chances{}
-	for i, turn := range h.turns {
-		for _, run := range turn.runs {
-			if traces[run.Shape] == nil {
-				traces[run.Shape] = h.traceOf(run.Shape, all)
+// findFeatures records the sightings and the chances of the turns from an index on.
+func (h *history) findFeatures(first int) {
+	for i := first; i < len(h.turns); i++ {
+		for _, run := range h.turns[i].runs {
+			t := h.traces[run.Shape]
+			if t == nil {
+				t = h.traceOf(run.Shape)
+				h.traces[run.Shape], t.first = t, run.Start
 			}
-			for _, c := range traces[run.Shape].chances {
+			t.runs, t.first = t.runs+1, min(t.first, run.Start)
+			for _, c := range t.chances {
 				c.turns = appendOnce(c.turns, i)
 			}
-			for _, f := range traces[run.Shape].features {
+			for _, f := range t.features {
+				if !f.isOpen {
+					h.open, f.isOpen = append(h.open, f), true
+				}
 				if len(f.sightings) == 0 && f.chances.kind == f.kind {
 					f.chances.newcomers = appendOnce(f.chances.newcomers, i)
 				}
@@ -125,9 +139,9 @@ func (h *history) findFeatures() {
 	}
 }
 
-// traceOf creates the features of a shape. all has the chances by kind and output.
-func (h *history) traceOf(hash uint64, all map[featureKey]*chances) *trace {
-	t, shape := &trace{}, h.Shapes[hash]
+// traceOf creates the features of a shape.
+func (h *history) traceOf(hash uint64) *trace {
+	t, shape, all := &trace{}, h.Shapes[hash], h.chances
 	chance := func(kind featureKind, output graph.ID) *chances {
 		key := featureKey{kind: kind, output: output}
 		if all[key] == nil {
@@ -139,6 +153,7 @@ func (h *history) traceOf(hash uint64, all map[featureKey]*chances) *trace {
 	add := func(key featureKey, store Store, c *chances, needs ...*feature) *feature {
 		if h.features[key] == nil {
 			h.features[key] = &feature{featureKey: key, hash: key.sum(), store: store, chances: c, needs: needs}
+			h.hashes[h.features[key].hash] = true
 		}
 		t.features = append(t.features, h.features[key])
 		return h.features[key]

@@ -40,10 +40,14 @@ type experience struct {
 	present int64
 }
 
-// judge decides for each sighting of a feature whether it ends before the next, and when.
+// judge decides for each sighting of a feature whether it ends before the next, and when. It continues with the
+// sighting that was the last one at the previous call.
 func (h *history) judge(f *feature) {
-	e := experience{first: f.sightings[0], stretch: f.sightings[0], pauses: h.rememberedPauses(f)}
-	for i := range f.sightings {
+	e := &f.experience
+	if e.count == 0 {
+		*e = experience{first: f.sightings[0], stretch: f.sightings[0], pauses: h.rememberedPauses(f)}
+	}
+	for i := max(e.count-1, 0); i < len(f.sightings); i++ {
 		s := &f.sightings[i]
 		e.last, e.count = *s, i+1
 		next, nextAt := len(h.turns), h.until
@@ -62,7 +66,7 @@ func (h *history) judge(f *feature) {
 
 		end := int64(plan.Forever)
 		if len(missed) > 0 {
-			end = max(h.endByRuns(f, &e, missed), h.turns[missed[0]].at)
+			end = max(h.endByRuns(f, e, missed), h.turns[missed[0]].at)
 		}
 		if s.turn+1 < next {
 			if known := h.endByEvidence(f, s, next); known <= end {
@@ -73,11 +77,16 @@ func (h *history) judge(f *feature) {
 
 		switch {
 		case next == len(h.turns):
+			isNoticed := len(missed) > 0 && missed[0] == s.turn+1
+			f.isOpen = !isNoticed || len(e.pauses) > 0 || f.kind == outputFeature
 		case len(missed) == 0:
 			e.present += nextAt - s.run.Start
 		default:
 			e.add(pause{end: nextAt, length: h.elapsed(s.run.Start, nextAt), turns: len(missed)})
 			e.stretch = f.sightings[i+1]
+		}
+		if next < len(h.turns) || !f.isOpen {
+			h.addFinal(f, s)
 		}
 	}
 }

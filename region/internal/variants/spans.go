@@ -2,7 +2,6 @@ package variants
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 
 	"headwater/graph"
@@ -26,6 +25,15 @@ func union(list []interval) []interval {
 	return joined
 }
 
+// appendInterval adds an interval to a list, or extends the last one by it.
+func appendInterval(list []interval, i interval) []interval {
+	if n := len(list) - 1; n >= 0 && list[n].from <= i.from && i.from <= list[n].to {
+		list[n].to = max(list[n].to, i.to)
+		return list
+	}
+	return append(list, i)
+}
+
 // covers reports whether the result of union has a time.
 func covers(list []interval, at int64) bool {
 	i, _ := slices.BinarySearchFunc(list, at+1, func(i interval, t int64) int { return cmp.Compare(i.to, t) })
@@ -36,51 +44,84 @@ func covers(list []interval, at int64) bool {
 type need struct {
 	// outputs has the times for each output.
 	outputs map[graph.ID][]interval
-	// beyond are the starts of the runs that count for longer than their own turns.
-	beyond []int64
+	// beyond are the times of the runs that count for longer than their own turns.
+	beyond []interval
 }
 
-// needs returns those of all shapes, and when each input feature lives.
-func (h *history) needs() (map[uint64]*need, map[featureKey][]interval) {
-	needs, lives := map[uint64]*need{}, map[featureKey][]interval{}
-	for _, f := range h.features {
-		for i, s := range f.sightings {
-			n := needs[s.run.Shape]
-			if n == nil {
-				n = &need{outputs: map[graph.ID][]interval{}}
-				needs[s.run.Shape] = n
-			}
-			life := interval{s.run.Start, s.until}
-			n.outputs[f.output] = append(n.outputs[f.output], life)
-			if f.kind == inputFeature {
-				lives[f.featureKey] = append(lives[f.featureKey], life)
-			}
+// add adds the time for which a sighting of a feature needs its run.
+func (n *need) add(f *feature, s *sighting, outlives bool) {
+	if n.outputs == nil {
+		n.outputs = map[graph.ID][]interval{}
+	}
+	n.outputs[f.output] = appendInterval(n.outputs[f.output], s.life())
+	if outlives {
+		n.beyond = appendInterval(n.beyond, interval{s.run.Start, max(s.until, s.run.Start+1)})
+	}
+}
 
-			// A feature that has returned will outlive the newest turn too. Its span begins now, so that it is
-			// not missing between the next run and the next conclusion.
-			isNewest := s.turn == len(h.turns)-1
-			if isNewest && i > 0 && f.period > 0 || !isNewest && s.until > h.turns[s.turn+1].at {
-				n.beyond = append(n.beyond, s.run.Start)
-			}
+// clone compacts a need, and returns a copy of it.
+func (n *need) clone() *need {
+	n.beyond = union(n.beyond)
+	c := &need{outputs: make(map[graph.ID][]interval, len(n.outputs)), beyond: slices.Clone(n.beyond)}
+	for out, list := range n.outputs {
+		n.outputs[out] = union(list)
+		c.outputs[out] = slices.Clone(n.outputs[out])
+	}
+	return c
+}
+
+func (s *sighting) life() interval { return interval{s.run.Start, s.until} }
+
+// outlives reports whether a sighting counts for longer than its turn. A feature that has returned will outlive the
+// newest turn too. Its span begins now, so that it is not missing between the next run and the next conclusion.
+func (h *history) outlives(f *feature, s *sighting) bool {
+	if s.turn == len(h.turns)-1 {
+		return len(f.sightings) > 1 && f.period > 0
+	}
+	return s.until > h.turns[s.turn+1].at
+}
+
+// addFinal records a sighting that no later turn can change.
+func (h *history) addFinal(f *feature, s *sighting) {
+	outlives := h.outlives(f, s)
+	h.traces[s.run.Shape].need.add(f, s, outlives)
+	if outlives {
+		h.lasting[s.run.Shape] = true
+	}
+	if f.kind == inputFeature {
+		f.life = appendInterval(f.life, s.life())
+	}
+}
+
+// needs returns those of the shapes whose runs have outlived their turns, with the sightings that are not final.
+func (h *history) needs() map[uint64]*need {
+	needs := map[uint64]*need{}
+	for hash := range h.lasting {
+		needs[hash] = h.traces[hash].need.clone()
+	}
+	for _, f := range h.open {
+		if hash := f.last().run.Shape; needs[hash] == nil && h.outlives(f, f.last()) {
+			needs[hash] = h.traces[hash].need.clone()
 		}
 	}
-	for key, list := range lives {
-		lives[key] = union(list)
+	for _, f := range h.open {
+		if n := needs[f.last().run.Shape]; n != nil {
+			n.add(f, f.last(), h.outlives(f, f.last()))
+		}
 	}
-	return needs, lives
+	return needs
 }
 
 // spans returns those of the history, within the limits.
 func (h *history) spans() (spans []graph.VariantSpan) {
-	needs, lives := h.needs()
-	for hash, n := range needs {
-		if len(n.beyond) > 0 {
-			spans = append(spans, h.spansOf(hash, n, lives)...)
-		}
+	lives := map[*feature][]interval{}
+	for hash, n := range h.needs() {
+		spans = append(spans, h.spansOf(hash, n, lives)...)
 	}
 
 	// A sum with a very wide run would have too many flows.
-	if slices.ContainsFunc(slices.Collect(maps.Values(h.Shapes)), (*Shape).isTooWide) {
+	h.cut = false
+	if h.isTooWide {
 		h.cut = slices.ContainsFunc(spans, func(s graph.VariantSpan) bool { return s.To == plan.Forever })
 		return nil
 	}
@@ -89,11 +130,15 @@ func (h *history) spans() (spans []graph.VariantSpan) {
 	return joinSpans(spans)
 }
 
-// spansOf returns the spans of one shape.
-func (h *history) spansOf(hash uint64, n *need, lives map[featureKey][]interval) (spans []graph.VariantSpan) {
+// spansOf returns the spans of one shape. lives caches when each input lives.
+func (h *history) spansOf(hash uint64, n *need, lives map[*feature][]interval) (spans []graph.VariantSpan) {
 	shape := h.Shapes[hash]
 	lifeOf := func(in Store, out graph.ID) []interval {
-		return lives[featureKey{kind: inputFeature, output: out, input: in.Node}]
+		f := h.features[featureKey{kind: inputFeature, output: out, input: in.Node}]
+		if f != nil && lives[f] == nil {
+			lives[f] = union(append(slices.Clone(f.life), f.last().life()))
+		}
+		return lives[f]
 	}
 
 	// What counts of the run can change wherever one of its outputs or inputs begins or ends.
@@ -116,7 +161,7 @@ func (h *history) spansOf(hash uint64, n *need, lives map[featureKey][]interval)
 
 	// A run needs no span while it only counts as the latest one.
 	whole = slices.DeleteFunc(union(whole), func(i interval) bool {
-		return !slices.ContainsFunc(n.beyond, func(at int64) bool { return i.from <= at && at < i.to })
+		return !slices.ContainsFunc(n.beyond, func(b interval) bool { return b.from < i.to && i.from < b.to })
 	})
 	for i, at := range edges {
 		if at == plan.Forever || !covers(whole, at) {
@@ -143,15 +188,9 @@ func (h *history) spansOf(hash uint64, n *need, lives map[featureKey][]interval)
 
 // limit ends the oldest spans wherever there are too many at a time.
 func (h *history) limit(spans []graph.VariantSpan) {
-	runs := map[uint64]int{}
-	for _, turn := range h.turns {
-		for _, run := range turn.runs {
-			runs[run.Shape]++
-		}
-	}
 	slices.SortStableFunc(spans, func(a, b graph.VariantSpan) int { return cmp.Compare(a.From, b.From) })
 	var open []*graph.VariantSpan
-	isOnce := func(s *graph.VariantSpan) bool { return runs[s.Shape] == 1 }
+	isOnce := func(s *graph.VariantSpan) bool { return h.traces[s.Shape].runs == 1 }
 	for i := 0; i < len(spans) && len(spans) > MaxSeenOnce; i++ {
 		now := spans[i].From
 		open = append(slices.DeleteFunc(open, func(s *graph.VariantSpan) bool { return s.To <= now }), &spans[i])
@@ -243,7 +282,7 @@ func (h *history) variants(spans []graph.VariantSpan) (list []graph.Variant) {
 	}
 
 	// A variant is a one-off if all that it writes was only written on one occasion, over a month ago.
-	first := h.firstRuns()
+	first := h.firstRuns(current)
 	for hash, without := range current {
 		v, shape := graph.Variant{Shape: hash, First: first[hash], Activity: graph.OneOff}, h.Shapes[hash]
 		v.Reads, v.Writes = remaining(shape.Reads, without.Reads), remaining(shape.Writes, without.Writes)
@@ -267,11 +306,11 @@ func (h *history) variants(spans []graph.VariantSpan) (list []graph.Variant) {
 	return list
 }
 
-// firstRuns returns when each shape was first seen.
-func (h *history) firstRuns() map[uint64]int64 {
+// firstRuns returns when each of some shapes was first seen.
+func (h *history) firstRuns(shapes map[uint64]graph.Stores) map[uint64]int64 {
 	first := map[uint64]int64{}
-	for _, run := range slices.Backward(h.Runs) {
-		first[run.Shape] = run.Start
+	for hash := range shapes {
+		first[hash] = cmp.Or(h.earlier[hash], h.traces[hash].first)
 	}
 	if h.hasExpired() {
 		for _, v := range h.Stored.Variants {

@@ -9,6 +9,7 @@
 //     conclusion matter: it then has their rhythms, and the older part of the history.
 //  2. Time is that of the job: days on which it has not run do not count.
 //  3. What counts at a time follows from the runs up to then, so that later runs do not rewrite history.
+//  4. A timeline that is extended run by run gives the same conclusion as a new one (timeline.go).
 package variants
 
 import (
@@ -65,7 +66,7 @@ type Edit struct {
 	Removed []graph.ID
 }
 
-// A turn is one run, or several that add up.
+// A turn is one run, or several that add up, the newest first.
 type turn struct {
 	at   int64
 	runs []*plan.Run
@@ -78,51 +79,66 @@ type history struct {
 	// until is when all its features end, or plan.Forever.
 	until    int64
 	features map[featureKey]*feature
-	cut      bool
+	// hashes has those of the features, traces the trace of each shape, and chances those of each kind and output.
+	hashes  map[uint64]bool
+	traces  map[uint64]*trace
+	chances map[featureKey]*chances
+
+	// open has the features that each further turn may change: all but those that have been replaced.
+	open []*feature
+	// replaced has the inputs that were replaced, in that order. Some may have returned since.
+	replaced []replacedInput
+	// lasting has the shapes of the runs that are known to have outlived their turns.
+	lasting map[uint64]bool
+	// earlier has the first start of each shape that ran before the history.
+	earlier map[uint64]int64
+
+	isTooWide, cut bool
 }
 
-// Conclude returns the variation of a job, or nil if its latest run is all that counts and ever did.
-func Conclude(job *Job) *graph.Variation {
-	v := &graph.Variation{}
-	for runs := job.Runs; len(runs) > 0; {
-		h := &history{Job: job, until: plan.Forever, features: map[featureKey]*feature{}}
-		n := slices.IndexFunc(runs, func(r plan.Run) bool { return r.Shape == 0 })
-		if n < 0 {
-			h.turns, runs = turnsOf(runs), nil
-		} else {
-			h.turns, h.until, runs = turnsOf(runs[:n]), runs[n].Start, runs[n+1:]
-		}
-		if len(h.turns) == 0 {
-			continue
-		}
-
-		h.restoreSeries()
-		h.findFeatures()
-		for _, f := range h.sortedFeatures() {
-			h.judge(f)
-		}
-		spans := h.spans()
-		v.Spans = append(v.Spans, spans...)
-		if h.until == plan.Forever {
-			v.Variants, v.Lapsed, v.Rhythms, v.Cut = h.variants(spans), h.lapsed(), h.rhythms(), h.cut
-		}
-	}
-
-	// Near the horizon too few runs are left to show what has returned, so the older half stays as it was concluded.
-	if job.hasExpired() && len(job.Runs) > 0 {
-		v.Horizon, v.Remembered = job.Stored.Horizon, job.Stored.Remembered
-		newest := job.Runs[len(job.Runs)-1].Start
-		middle := v.Horizon + (newest-v.Horizon)/2
-		v.Spans = append(clip(job.Stored.Spans, 0, middle), clip(v.Spans, middle, plan.Forever)...)
-	}
-	v.Spans = joinSpans(v.Spans)
-	if v.Equal(&graph.Variation{Horizon: v.Horizon}) {
-		return nil
-	}
-	return v
+// A replacedInput is one that a turn has had, and the next one has not.
+type replacedInput struct {
+	*feature
+	turn int
 }
 
-func (j *Job) hasExpired() bool { return j.Stored != nil && j.Stored.Horizon != 0 }
+func newHistory(job *Job, turns []turn, until int64) *history {
+	h := &history{
+		Job: job, turns: turns, until: until, isTooWide: job.hasWideShape(),
+		features: map[featureKey]*feature{}, hashes: map[uint64]bool{}, traces: map[uint64]*trace{},
+		chances: map[featureKey]*chances{}, lasting: map[uint64]bool{}, earlier: map[uint64]int64{},
+	}
+	h.restoreSeries()
+	h.judgeFrom(0)
+	return h
+}
+
+// judgeFrom brings the features up to date with the turns from an index on.
+func (h *history) judgeFrom(first int) {
+	h.findFeatures(first)
+
+	// Each feature comes after those that it depends on.
+	slices.SortFunc(h.open, func(a, b *feature) int {
+		return cmp.Or(cmp.Compare(a.kind, b.kind), cmp.Compare(a.hash, b.hash))
+	})
+	known := len(h.replaced)
+	for _, f := range h.open {
+		h.judge(f)
+		if !f.isOpen && f.kind == inputFeature {
+			h.replaced = append(h.replaced, replacedInput{f, f.last().turn})
+		}
+	}
+	h.open = slices.DeleteFunc(h.open, func(f *feature) bool { return !f.isOpen })
+	slices.SortStableFunc(h.replaced[known:], func(a, b replacedInput) int { return a.turn - b.turn })
+}
+
+func (j *Job) hasWideShape() bool {
+	return slices.ContainsFunc(slices.Collect(maps.Values(j.Shapes)), (*Shape).isTooWide)
+}
+
+func (j *Job) horizon() int64 { return cmp.Or(j.Stored, &graph.Variation{}).Horizon }
+
+func (j *Job) hasExpired() bool { return j.horizon() != 0 }
 
 // turnsOf groups runs by their parents. Turns that overlap are in the order of their last runs.
 func turnsOf(runs []plan.Run) (turns []turn) {
@@ -173,26 +189,36 @@ func (h *history) restoreSeries() {
 // now returns the time of the newest turn.
 func (h *history) now() int64 { return h.turns[len(h.turns)-1].at }
 
-// sortedFeatures returns the features, each after those that it depends on.
-func (h *history) sortedFeatures() []*feature {
-	return slices.SortedFunc(maps.Values(h.features), func(a, b *feature) int {
-		return cmp.Or(cmp.Compare(a.kind, b.kind), cmp.Compare(a.hash, b.hash))
-	})
+// newestFeatures yields the open features, and then the replaced inputs from the newest to the oldest.
+func (h *history) newestFeatures(yield func(*feature) bool) {
+	for _, f := range h.open {
+		if !yield(f) {
+			return
+		}
+	}
+	for _, r := range slices.Backward(h.replaced) {
+		if r.turn == r.last().turn && !yield(r.feature) {
+			return
+		}
+	}
 }
 
 // lapsed returns the inputs that have ended so lately that they may be those of a variant which has not returned yet.
 func (h *history) lapsed() (lapsed []graph.LapsedInput) {
-	inputs := slices.DeleteFunc(h.sortedFeatures(), func(f *feature) bool { return f.kind != inputFeature })
 	done := map[graph.ID]bool{}
-	for _, f := range inputs {
+	for _, f := range h.open {
 		done[f.input] = done[f.input] || f.isAlive()
 	}
-	for _, f := range inputs {
+	for f := range h.newestFeatures {
 		last, patience := h.lastSeen(f), week+day
+		turnEnd := h.turns[f.last().turn].runs[0].Start
+		if len(lapsed) == maxRemembered || !f.isOpen && h.now()-turnEnd > month {
+			break
+		}
 		if f.isBrief {
 			patience = month
 		}
-		if f.mayReturn && !done[f.input] && h.now()-last < patience && len(lapsed) < maxRemembered {
+		if f.kind == inputFeature && f.mayReturn && !done[f.input] && h.now()-last < patience {
 			lapsed, done[f.input] = append(lapsed, graph.LapsedInput{Name: f.store.Name, Last: last}), true
 		}
 	}
@@ -201,9 +227,10 @@ func (h *history) lapsed() (lapsed []graph.LapsedInput) {
 
 // rhythms returns what must be known about rare features once their runs have expired.
 func (h *history) rhythms() (rhythms []graph.Rhythm) {
-	seen := map[uint64]bool{}
-	for _, f := range h.features {
-		seen[f.hash] = true
+	for f := range h.newestFeatures {
+		if len(rhythms) == len(h.open)+maxRemembered { // older ones would be cut off below
+			break
+		}
 		r := graph.Rhythm{Of: f.hash, Period: (f.period + day/2) / day * day}
 		if f.period > 0 && f.kind == inputFeature && f.isAlive() { // all runs of a dormant job expire
 			r.Period = max(r.Period, day)
@@ -219,7 +246,7 @@ func (h *history) rhythms() (rhythms []graph.Rhythm) {
 	}
 	if h.hasExpired() {
 		for _, r := range h.Stored.Remembered {
-			if !seen[r.Of] && r.Last < h.Stored.Horizon && h.now()-r.Last < year+month {
+			if !h.hashes[r.Of] && r.Last < h.Stored.Horizon && h.now()-r.Last < year+month {
 				rhythms = append(rhythms, r)
 			}
 		}
