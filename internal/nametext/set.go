@@ -105,8 +105,10 @@ func (s *Set) Find(text string) iter.Seq2[Term, Term] {
 		for _, t := range read(text) {
 			start := 0
 			for first, w := range t.words {
-				if start+prefixLength <= len(t.letters) && !s.findAt(&t, first, start, yield) {
-					return
+				for prefix := range longestAffix(w.end-start) + 1 {
+					if start+prefix+prefixLength <= len(t.letters) && !s.findAt(&t, first, start, prefix, yield) {
+						return
+					}
 				}
 				start = w.end
 			}
@@ -114,22 +116,34 @@ func (s *Set) Find(text string) iter.Seq2[Term, Term] {
 	}
 }
 
-// findAt yields the terms that begin with a word, given its index and that of its first letter.
-func (s *Set) findAt(t *Text, first, start int, yield func(found, within Term) bool) bool {
+// A long name is also found with a few letters joined to it, as in tblsalaries or hiv_resultsv2.
+const minAffixedKey, maxAffix, minAffixedWord = 8, 3, 3
+
+// longestAffix returns how many of the letters of a word may be a prefix or a suffix.
+func longestAffix(letters int) int { return max(0, min(maxAffix, letters-minAffixedWord)) }
+
+// findAt yields the terms that begin in a word, given its index, that of its first letter, and the length of a prefix.
+func (s *Set) findAt(t *Text, first, wordStart, prefix int, yield func(found, within Term) bool) bool {
+	start := wordStart + prefix
 	limit := start + s.buckets[t.letters[start:start+prefixLength]].longest
-	for last := first; last < len(t.words) && t.words[last].end <= limit; last++ {
-		key := t.letters[start:t.words[last].end]
-		if t.isCutAfter(last) && !s.eachCompletion(key, yield) {
+	for last, from := first, start; last < len(t.words) && from < limit; last, from = last+1, t.words[last].end {
+		end := t.words[last].end
+		if prefix == 0 && t.isCutAfter(last) && !s.eachCompletion(t.letters[start:end], yield) {
 			return false
 		}
-		found, ok := s.terms[key]
-		if !ok {
-			continue
-		}
-		identifier := t.identifier(first, last)
-		within := Term{Key: Key(identifier), Stem: Stem(identifier)}
-		if (found.Reach > Alone || within.Key == found.Key) && !yield(found, within) {
-			return false
+		for suffix := range longestAffix(end-from) + 1 {
+			found, ok := s.terms[t.letters[start:end-suffix]]
+			if !ok || prefix+suffix > 0 && len(found.Key) < minAffixedKey {
+				continue
+			}
+			if prefix+suffix > 0 { // too uncertain to hide a job
+				found.Reach = min(found.Reach, InIdentifiers)
+			}
+			identifier := t.identifier(first, last)
+			within := Term{Key: Key(identifier), Stem: Stem(identifier)}
+			if (found.Reach > Alone || within.Key == found.Key) && !yield(found, within) {
+				return false
+			}
 		}
 	}
 	return true

@@ -11,6 +11,7 @@ func TestFind(t *testing.T) {
 	s.Add(OfColumn("home.zip_code", InIdentifiers, nil)...)
 	s.Add(OfStore("übung")...)
 	s.Add(OfColumn("grade", Alone, nil)...)
+	s.Add(OfStore("lab.hiv_results")...)
 	for text, want := range map[string]bool{
 		`"HR"."PAY_20270101"`: true, "loadPay20270101": true, `{"sql": "from\npay"}`: true, "hr%2Epay": true,
 		"s3://lake/visits/2026/01/02/03": true, "bonus_2027-01-01.csv": true, "无法读取薪资表": true, `\u85aa\u8d44`: true,
@@ -18,6 +19,7 @@ func TestFind(t *testing.T) {
 		"hr.payments": false, "repay": false, "a.csv": false, "the user": false, "ip": false, "grade_id": false,
 		"\x1b[31mpay\x1b[0m": true, `\u001b[1;31mpay`: true, "hr&#46;user": true, "in visi…": true, "visi": false,
 		`\xc3\xbcbung`: true, `\303\274bung`: true, "u\u0308bung": true,
+		"tblhiv_results": true, "hiv_resultsv2": true, "two PAYs": true, "the hiv result says": false,
 		"2026-12-30": false, "": false, "\xff": false,
 	} {
 		got := false

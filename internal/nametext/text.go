@@ -1,8 +1,8 @@
 // Package nametext finds the names of data stores and columns in free text.
 //
 // Texts are searched, not parsed, which works for prose and for any language. Case, quotes, separators and the value of
-// a date are ignored, so hr.pay_{date} is found in "HR"."PAY_20261230" and in loadHrPay2026-12-31. A name must begin
-// and end with a word of the text, so it is not found in hr.payments.
+// a date are ignored, so hr.pay_{date} is found in "HR"."PAY_20261230" and in loadHrPay2026-12-31. A short name must
+// begin and end with a word of the text, so it is not found in hr.payments.
 package nametext
 
 import (
@@ -104,7 +104,8 @@ func split(text string) Text {
 		class := classOf(r)
 		continues := class == previous && class != caseless
 		if class != separator {
-			if !continues && (previous != upper || class != lower) {
+			isCapitalized := previous == upper && class == lower && !isPluralOfAcronym(t.source, i)
+			if !continues && !isCapitalized {
 				t.words = append(t.words, word{from: i})
 			}
 			letters = utf8.AppendRune(letters, unicode.ToLower(r))
@@ -115,6 +116,11 @@ func split(text string) Text {
 	}
 	t.letters = string(letters)
 	return t
+}
+
+// isPluralOfAcronym reports whether the letter at an index, which follows a capital, is like the s in SSNs.
+func isPluralOfAcronym(text string, i int) bool {
+	return text[i] == 's' && i >= 2 && unicode.IsUpper(rune(text[i-2]))
 }
 
 // Key returns what all spellings of a name have in common.
