@@ -45,7 +45,6 @@ func TestDamagedRecordHoldsUpNoOtherJob(t *testing.T) {
 	r.stop()
 	overwriteRecord(t, r.fs, deltas[0].Key())
 	r = start(t, r.fs, r.dir, reconciling())
-	r.settle()
 	for i := range 20 {
 		r.append(job("daily", i*day, "s", "v"))
 	}

@@ -26,7 +26,9 @@ type activities struct {
 func addActivities(r *Reconciler) {
 	a := &activities{reconciler: r}
 	a.filled.Store(r.options.Applied == 0)
-	r.addStage(&stage{doing: "finding the jobs that no longer run", dirty: a.dirty, examine: a.examine})
+	r.addStage(&stage{
+		doing: "finding the jobs that no longer run", dirty: a.dirty, recovered: a.recovered, examine: a.examine,
+	})
 }
 
 // dirty implements stage.dirty.
@@ -53,6 +55,17 @@ func (a *activities) dirty(changes []plan.Change, refreshes []plan.Refresh, mark
 			}
 		}
 	}
+}
+
+// recovered implements stage.recovered. The agenda would take an outdated record for a retraction, so it gets none.
+// Filling it finds the jobs that have become due.
+func (a *activities) recovered(changes []plan.Change, refreshes []plan.Refresh, mark func(graph.ID, reason)) {
+	for _, r := range refreshes {
+		if r.Record.Activity != graph.Active || !r.Record.RunDays().IsZero() && !a.requested.Swap(true) {
+			mark(r.Key.Subject, 0)
+		}
+	}
+	a.dirty(changes, nil, mark)
 }
 
 // eachSkipped calls f with the jobs that some runs report to have passed over.

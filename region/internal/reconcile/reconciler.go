@@ -107,12 +107,17 @@ type work struct {
 	cause  uint64
 }
 
+type dirtyFunc func(changes []plan.Change, refreshes []plan.Refresh, mark func(graph.ID, reason))
+
 // A stage is one kind of conclusion.
 type stage struct {
 	// doing describes its work for the log.
 	doing string
 	// dirty, unless nil, marks the nodes that applied changes make pending. It must not use the reconciler.
-	dirty func(changes []plan.Change, refreshes []plan.Refresh, mark func(graph.ID, reason))
+	dirty dirtyFunc
+	// recovered, unless nil, replaces dirty for the stored reports that recovery finds. Newer ones may have been
+	// applied since these were read.
+	recovered dirtyFunc
 	// examine draws the conclusions about the nodes of a batch. If it returns an error, they stay pending.
 	examine func(ctx context.Context, b *batch) error
 	// matters, unless nil, returns false if a quick look shows that nothing will follow from a pending node.
@@ -279,8 +284,13 @@ func (r *Reconciler) Applied(b *plan.Batch, spans []Span) {
 	var marks []mark
 	var from Span
 	for _, to := range spans {
-		marks = r.dirty(marks, b.Changes[from.Changes:to.Changes], b.Refreshes[from.Refreshes:to.Refreshes], to.Cause)
-		r.noteReports(b.Refreshes[from.Refreshes:to.Refreshes], to.Cause)
+		changes, refreshes := b.Changes[from.Changes:to.Changes], b.Refreshes[from.Refreshes:to.Refreshes]
+		for _, s := range r.stages {
+			if s.dirty != nil {
+				s.dirty(changes, refreshes, s.marker(&marks, to.Cause))
+			}
+		}
+		r.noteReports(refreshes, to.Cause)
 		from = to
 	}
 	redefines := slices.ContainsFunc(b.Refreshes, mayRedefine)
@@ -309,18 +319,13 @@ type mark struct {
 	cause uint64
 }
 
-// dirty appends the marks that all stages make for some changes.
-func (r *Reconciler) dirty(marks []mark, changes []plan.Change, refreshes []plan.Refresh, cause uint64) []mark {
-	for _, s := range r.stages {
-		if s.dirty != nil {
-			s.dirty(changes, refreshes, func(id graph.ID, why reason) {
-				if !id.IsZero() {
-					marks = append(marks, mark{s, item{id, why}, cause})
-				}
-			})
+// marker returns a function that appends the marks of the stage to a list.
+func (s *stage) marker(marks *[]mark, cause uint64) func(graph.ID, reason) {
+	return func(id graph.ID, why reason) {
+		if !id.IsZero() {
+			*marks = append(*marks, mark{s, item{id, why}, cause})
 		}
 	}
-	return marks
 }
 
 func (r *Reconciler) addLocked(marks []mark) {

@@ -32,7 +32,13 @@ func (r *Reconciler) recover(ctx context.Context, b *batch) error {
 				if err != nil && !IsDamaged(err) {
 					return err
 				}
-				marks = r.dirty(marks, changes, refreshes, b.cause)
+				for _, s := range r.stages {
+					if s.recovered != nil {
+						s.recovered(changes, refreshes, s.marker(&marks, b.cause))
+					} else if s.dirty != nil {
+						s.dirty(changes, refreshes, s.marker(&marks, b.cause))
+					}
+				}
 				yield(ctx)
 			}
 			return ctx.Err()
