@@ -297,6 +297,10 @@ func (n *Node) appendScheduled(ctx context.Context) error {
 	}
 	slices.Reverse(tasks)
 
+	// Each run of RederiveUsers tasks begins a new batch (see splitAtRederive), so they are kept together.
+	order := map[graph.Task]int{graph.RederiveUsers: 1, graph.Rederive: 2}
+	slices.SortStableFunc(tasks, func(a, b *scheduledTask) int { return order[a.Task] - order[b.Task] })
+
 	events := make([][]graph.Delta, len(tasks))
 	for i, t := range tasks {
 		events[i] = []graph.Delta{t.Delta}

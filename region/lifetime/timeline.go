@@ -15,6 +15,8 @@ import (
 type timeline struct {
 	name graph.Name
 	ids  []graph.ID
+	// hashed has the IDs of the names in the reports, which are few and repeated often.
+	hashed graph.IDCache
 	// ends has the end of each lifetime but the last, in order.
 	ends  []end
 	users []*user
@@ -99,7 +101,7 @@ func (t *timeline) unite(a, b int) {
 }
 
 func (t *timeline) is(n graph.Name) bool {
-	return n.Kind == graph.DataStoreKind && slices.Contains(t.ids, n.DataStore().ID())
+	return n.Kind == graph.DataStoreKind && slices.Contains(t.ids, t.hashed.Base(n))
 }
 
 func readTimeline(h view.NameHistory, replaces Replaces) (*timeline, error) {
@@ -229,7 +231,7 @@ func (t *timeline) addOutput(x *use, c *graph.Content, w graph.Dataset) {
 	w.Lineage = c.InputsOf(&w)
 	w.Lineage.EachSource(func(s *graph.Source) {
 		source := s.Name.DataStore()
-		if id := source.ID(); source != w.RenamedFrom && !t.is(source) && !slices.Contains(x.inputs, id) {
+		if id := t.hashed.Base(source); source != w.RenamedFrom && !t.is(source) && !slices.Contains(x.inputs, id) {
 			x.inputs = append(x.inputs, id)
 		}
 	})

@@ -15,11 +15,13 @@ type historyCache struct {
 	histories     map[graph.ID]view.NameHistory
 	contributions map[graph.ID][]*plan.Contribution
 	replaced      map[*graph.Content][]graph.Name
-	runs          int
+	// runs is the number of those in the counted contributions.
+	counted map[*plan.Contribution]bool
+	runs    int
 }
 
 // maxCachedRuns bounds the memory of a historyCache.
-const maxCachedRuns = 10_000
+const maxCachedRuns = 5000
 
 func (c *historyCache) historyOf(ctx context.Context, v view.View, name graph.ID) (view.NameHistory, error) {
 	if h, ok := c.histories[name]; ok {
@@ -28,7 +30,7 @@ func (c *historyCache) historyOf(ctx context.Context, v view.View, name graph.ID
 	if c.histories == nil || c.runs > maxCachedRuns {
 		*c = historyCache{
 			histories: map[graph.ID]view.NameHistory{}, contributions: map[graph.ID][]*plan.Contribution{},
-			replaced: map[*graph.Content][]graph.Name{},
+			replaced: map[*graph.Content][]graph.Name{}, counted: map[*plan.Contribution]bool{},
 		}
 	}
 	h, err := view.HistoryFrom(ctx, v, name, maxNameUsers, func(subject graph.ID) ([]*plan.Contribution, error) {
@@ -46,7 +48,9 @@ func (c *historyCache) historyOf(ctx context.Context, v view.View, name graph.ID
 	}
 	for _, read := range h.Contributions {
 		read.Abridge()
-		c.runs += len(read.Record.Runs)
+		if !c.counted[read] {
+			c.counted[read], c.runs = true, c.runs+len(read.Record.Runs)
+		}
 	}
 	c.histories[name] = h
 	return h, nil

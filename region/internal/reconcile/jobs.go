@@ -79,7 +79,7 @@ func (r *Reconciler) examineJobs(ctx context.Context, b *batch) error {
 			return false
 		}
 
-		done := map[graph.ID]bool{}
+		done := b.judged.at(v.Marks()[r.options.Region].Position)
 		for _, it := range b.items {
 			var concerned []graph.ID
 			for _, name := range g.worthComparing(it) {

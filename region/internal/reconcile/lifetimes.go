@@ -145,16 +145,16 @@ type examination struct {
 	view    view.View
 	cache   historyCache
 	reports []graph.Delta
-	// rebound has a graph.Rebind for each contribution whose bindings change.
-	rebound map[graph.Key]graph.Delta
-	done    map[graph.ID]reason
+	// verdicts has the bindings that were concluded, in order.
+	verdicts []verdict
+	done     map[graph.ID]reason
 	// bound has the names with bindings, and unused those that nothing mentions any more.
 	bound, unused []graph.ID
 }
 
 // examine appends the next deltas that bring the graph in line with the lifetimes of names.
 func (l *lifetimes) examine(ctx context.Context, b *batch) error {
-	x := examination{lifetimes: l, rebound: map[graph.Key]graph.Delta{}, done: map[graph.ID]reason{}}
+	x := examination{lifetimes: l, done: map[graph.ID]reason{}}
 	err := l.read(ctx, func(v view.View) error {
 		x.view = v
 		return x.names(ctx, b.items)
@@ -163,18 +163,11 @@ func (l *lifetimes) examine(ctx context.Context, b *batch) error {
 		return err
 	}
 
-	// Reports are a part of the history of other names, so the bindings wait for the next pass.
-	deltas := x.reports
-	if len(deltas) > 0 {
-		for _, it := range b.items {
-			b.again(it)
-		}
-	} else {
-		for _, key := range slices.SortedFunc(maps.Keys(x.rebound), graph.Key.Compare) {
-			deltas = append(deltas, x.rebound[key])
-		}
-		deltas = b.withoutRepeats(deltas)
+	rebinds, postponed := rebindings(x.verdicts, x.reports)
+	for _, it := range postponed {
+		b.again(it)
 	}
+	deltas := append(x.reports, b.withoutRepeats(rebinds)...)
 
 	state := l.options.Log.BeginBeside()
 	contested := slices.DeleteFunc(x.bound, l.isContested)
@@ -247,14 +240,13 @@ func (x *examination) name(ctx context.Context, name graph.ID, why reason) error
 		return err
 	}
 
+	known := len(x.reports)
 	for _, d := range c.Reports {
 		if err := x.report(ctx, d); err != nil {
 			return err
 		}
 	}
-	for _, contribution := range h.Contributions {
-		x.rebind(&contribution.Record, h.IDs, c.Bindings[contribution.Record.Key()])
-	}
+	x.verdicts = append(x.verdicts, newVerdict(item{name, x.done[name]}, &h, &c, len(x.reports) > known))
 	if len(c.Bindings) > 0 {
 		x.bound = append(x.bound, h.IDs...)
 	}
@@ -322,32 +314,15 @@ func (l *lifetimes) namesOf(ctx context.Context, v view.View, it item) (names []
 // report adds a report, unless its contribution has one that is as new.
 func (x *examination) report(ctx context.Context, d graph.Delta) error {
 	known := false
-	_, err := x.view.Contributions(ctx, []graph.ID{d.Subject.ID()}, func(v plan.Version) error {
-		last, _ := v.Record.LastEvents()
-		known = known || v.Record.Origin == d.Origin && (last >= d.Time || d.Origin == lifetime.Origin)
+	err := view.StoredHeads(ctx, x.view, d.Subject.ID(), func(r *plan.Record) error {
+		last, _ := r.LastEvents()
+		known = known || r.Origin == d.Origin && (last >= d.Time || d.Origin == lifetime.Origin)
 		return nil
 	})
 	if !known {
 		x.reports = append(x.reports, d)
 	}
 	return err
-}
-
-// rebind replaces the bindings that a contribution has for some names.
-func (x *examination) rebind(r *plan.Record, names []graph.ID, bindings []graph.Binding) {
-	before := r.Bindings
-	if d, ok := x.rebound[r.Key()]; ok {
-		before = d.Bindings
-	}
-	for _, b := range before {
-		if !slices.Contains(names, b.Name.ID()) {
-			bindings = append(bindings, b)
-		}
-	}
-	slices.SortFunc(bindings, func(a, b graph.Binding) int { return a.Name.Compare(b.Name) })
-	if !slices.Equal(bindings, before) {
-		x.rebound[r.Key()] = graph.Delta{Task: graph.Rebind, Subject: r.Subject, Origin: r.Origin, Bindings: bindings}
-	}
 }
 
 // hasSeveralWriters reports whether several jobs write a name.

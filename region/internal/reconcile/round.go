@@ -122,9 +122,11 @@ func (r *Reconciler) firstDue(target uint64, skipped []*stage) (first *stage, du
 
 // pass examines nodes of one stage, a batch at a time.
 func (r *Reconciler) pass(ctx context.Context, s *stage, nodes []graph.ID) error {
+	var judged judgedNodes
 	for ids := range slices.Chunk(nodes, batchSize) {
 		began, before := time.Now(), r.eventCount()
 		b := r.take(s, ids)
+		b.judged = &judged
 		err := s.examine(ctx, b)
 		r.finish(s, err != nil)
 		if err != nil {
@@ -234,6 +236,22 @@ type batch struct {
 	cause uint64
 	// waited is how long it took to append and apply its conclusions.
 	waited time.Duration
+	// judged is shared by the batches of a pass, whose nodes often have the same neighbours.
+	judged *judgedNodes
+}
+
+// judgedNodes are those about which conclusions have been drawn from one state of the store.
+type judgedNodes struct {
+	position uint64
+	nodes    map[graph.ID]bool
+}
+
+// at returns the set for the state at a position of the log.
+func (j *judgedNodes) at(position uint64) map[graph.ID]bool {
+	if j.nodes == nil || j.position != position {
+		j.position, j.nodes = position, map[graph.ID]bool{}
+	}
+	return j.nodes
 }
 
 // again makes a node pending in the batch's stage, for the next pass.
