@@ -125,3 +125,6 @@ const (
 	Columns
 	Processes
 )
+
+// CarriesValues reports whether a flow of these kinds may carry values. Flows of unknown kind do.
+func (k Kinds) CarriesValues() bool { return k == 0 || k&(DirectKinds|Other) != 0 }

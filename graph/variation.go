@@ -94,6 +94,9 @@ type Rhythm struct {
 
 // Equal reports whether two variations are the same. Either may be nil.
 func (v *Variation) Equal(o *Variation) bool {
+	if v != nil && o != nil && !slices.Equal(v.Lapsed, o.Lapsed) { // the usual difference needs no encoding
+		return false
+	}
 	return v == o || slices.Equal(Encode(nil, &v, CodeVariation), Encode(nil, &o, CodeVariation))
 }
 

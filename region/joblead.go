@@ -20,11 +20,9 @@ import (
 
 // leadOf returns the lead for what is reported under one name of a process. It has no reason if all of that was
 // understood.
-func (n *Node) leadOf(ctx context.Context, v view.View, id graph.ID) (lead doubt.Lead, err error) {
-	contributions, err := view.StoredContributions(ctx, v, id)
-	if err != nil {
-		return lead, err
-	}
+func (n *Node) leadOf(
+	ctx context.Context, v view.View, id graph.ID, contributions []*plan.Contribution,
+) (lead doubt.Lead, err error) {
 	lead = doubt.Lead{Kind: doubt.PartlyUnderstood, Job: id}
 	var scripts []*graph.Content
 	onlyDefinition := true

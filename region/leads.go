@@ -274,25 +274,10 @@ func (n *Node) findTagged(ctx context.Context) error {
 func (n *Node) examineDoubtful(ctx context.Context, v view.View, ids []graph.ID) error {
 	pace := n.newPacer(scanRest)
 	for _, id := range ids {
-		lead, err := n.leadOf(ctx, v, id)
-		if err != nil && !reconcile.IsDamaged(err) {
+		leads, err := n.leadsOfJob(ctx, v, id)
+		if err != nil {
 			return err
 		}
-		leads, err := leadsOfVariants(ctx, v, id)
-		if err != nil && !reconcile.IsDamaged(err) {
-			return err
-		}
-		if err := n.examineOmitted(ctx, v, id); err != nil && !reconcile.IsDamaged(err) {
-			return err
-		}
-		narrow, err := narrowLeads(ctx, v, id)
-		if err != nil && !reconcile.IsDamaged(err) {
-			return err
-		}
-		if lead.Reason != "" {
-			leads = append(leads, lead)
-		}
-		leads = append(leads, narrow...)
 		delete(n.leads.examined, id)
 		if len(leads) > 0 {
 			n.leads.examined[id] = leads
@@ -300,4 +285,32 @@ func (n *Node) examineDoubtful(ctx context.Context, v view.View, ids []graph.ID)
 		pace.yield(ctx)
 	}
 	return nil
+}
+
+// leadsOfJob returns the leads of one name of a process, as far as its reports are not damaged. It also updates the
+// omitted flows.
+func (n *Node) leadsOfJob(ctx context.Context, v view.View, id graph.ID) (_ []doubt.Lead, failed error) {
+	succeeded := func(err error) bool {
+		if !reconcile.IsDamaged(err) {
+			failed = errors.Join(failed, err)
+		}
+		return err == nil
+	}
+	contributions, err := view.StoredExtents(ctx, v, id, plan.NewestRuns)
+	isWhole := succeeded(err)
+
+	leads, omitted, err := leadsOfVariants(id, contributions)
+	if succeeded(err) && isWhole {
+		n.leads.setOmitted(id, omitted)
+	}
+	lead, err := n.leadOf(ctx, v, id, contributions)
+	succeeded(err)
+	if lead.Reason != "" {
+		leads = append(leads, lead)
+	}
+	narrow, err := narrowLeads(ctx, v, id, contributions)
+	if succeeded(err) {
+		leads = append(leads, narrow...)
+	}
+	return leads, failed
 }

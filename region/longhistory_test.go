@@ -110,3 +110,37 @@ func TestPiecesFoldToTheSum(t *testing.T) {
 		}
 	}
 }
+
+// A region that has followed a long job run by run must judge it like one that reads all runs at once.
+func TestCachedVariantsFollowChangesOfThePast(t *testing.T) {
+	longtest.SkipShortRace(t)
+	const runs = 70
+	hourly := func(hour int, input string) graph.Delta { return job("j", 60*hour, input, "t") }
+	for name, c := range map[string]struct {
+		change graph.Delta
+		want   string
+	}{
+		"nothing":  {job("other", 0, "a", "b"), "t < s_last"},
+		"returned": {hourly(runs, "s3x"), "t < s3x s_last"},
+		"late_run": {job("j", 90, "s_again", "t"), "t < s_again s_last"},
+		"alias":    {aliasDelta(table("s3x"), table("s_again"), atMinute(0).UnixNano()), "t < s_again s_last"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var events []graph.Delta
+			for i := range runs {
+				events = append(events, hourly(i, fmt.Sprintf("s%dx", i)))
+			}
+			events = append(events, c.change, hourly(runs+1, "s_again"), hourly(runs+2, "s_last"))
+			for _, size := range []int{1, len(events)} {
+				r := start(t, vfs.NewMem(), "data", reconciling())
+				for some := range slices.Chunk(slices.Clone(events), size) {
+					r.append(some...)
+					r.settle()
+				}
+				if got := r.describe("t", view.At{}); got != c.want {
+					t.Errorf("in batches of %d: got %q, want %q", size, got, c.want)
+				}
+			}
+		})
+	}
+}

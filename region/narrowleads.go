@@ -14,8 +14,9 @@ import (
 
 // narrowLeads returns the leads that concern a part of a process: unresolved columns, nested fields that its flows may
 // follow wrongly, unexpanded stars, and data stores whose use is unclear.
-func narrowLeads(ctx context.Context, v view.View, id graph.ID) (leads []doubt.Lead, _ error) {
-	contributions, err := view.StoredContributions(ctx, v, id)
+func narrowLeads(
+	ctx context.Context, v view.View, id graph.ID, contributions []*plan.Contribution,
+) (leads []doubt.Lead, err error) {
 	ofColumns, unresolved := doubt.Lead{Kind: doubt.PartlyUnderstood, Job: id}, ""
 	var scripts []*graph.Content
 	var stars []doubt.Lead
@@ -46,8 +47,8 @@ func narrowLeads(ctx context.Context, v view.View, id graph.ID) (leads []doubt.L
 			leads = append(leads, star)
 		}
 	}
-	if unresolved == "" || err != nil {
-		return leads, err
+	if unresolved == "" {
+		return leads, nil
 	}
 	ofColumns.Checksum = checksumOfJob(&ofColumns, scripts)
 	ofColumns.LimitToColumns(mention.SplitUnresolved(unresolved))

@@ -8,7 +8,6 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/plan"
-	"headwater/graph/view"
 )
 
 // omittedFlows has the flows of the variants that are cut, which tags must follow nevertheless: reaching that limit may
@@ -52,45 +51,18 @@ func (n *Node) OmittedFlows(ctx context.Context) (all [][2][]graph.ID, _ error) 
 	return all, nil
 }
 
-// examineOmitted updates the omitted flows of a process. They are those of all its stored runs: one that the graph has
-// too changes no tag.
-func (n *Node) examineOmitted(ctx context.Context, v view.View, job graph.ID) error {
-	var origins []string
-	err := view.StoredRecords(ctx, v, job, func(r *plan.Record) error {
-		if isCut(r) {
-			origins = append(origins, r.Origin, graph.DerivedOrigin(r.Origin))
-		}
-		return nil
-	})
-	var contributions []*plan.Contribution
-	if err == nil && len(origins) > 0 {
-		contributions, err = view.StoredContributions(ctx, v, job)
-	}
-	if err != nil {
-		return err
-	}
-
-	found := flowSet{}
-	for _, c := range contributions {
-		if !slices.Contains(origins, c.Record.Origin) {
-			continue
-		}
-		if err := c.EachContent(found.addContent); err != nil {
-			return err
-		}
-	}
-
+// setOmitted replaces the omitted flows of a process.
+func (l *leads) setOmitted(job graph.ID, found flowSet) {
 	var flows [][2][]graph.ID
 	for _, key := range slices.Sorted(maps.Keys(found)) {
 		flows = append(flows, [2][]graph.ID{found[key][0], graph.SortedSet(found[key][1])})
 	}
-	n.leads.mu.Lock()
-	defer n.leads.mu.Unlock()
-	delete(n.leads.omitted.byJob, job)
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	delete(l.omitted.byJob, job)
 	if len(flows) > 0 {
-		n.leads.omitted.byJob[job] = flows
+		l.omitted.byJob[job] = flows
 	}
-	return nil
 }
 
 // A flowSet has flows by the bytes of their sources, since all outputs of a run often have the same.
@@ -110,7 +82,7 @@ func (s flowSet) add(sources []graph.Source, to graph.ID) {
 	var from []graph.ID
 	var key []byte
 	for _, source := range sources {
-		if !source.Masking && (source.Kinds == 0 || source.Kinds&(graph.DirectKinds|graph.Other) != 0) {
+		if !source.Masking && source.Kinds.CarriesValues() {
 			id := source.Name.ID()
 			from, key = append(from, id), append(key, id[:]...)
 		}

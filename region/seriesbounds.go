@@ -2,7 +2,6 @@ package region
 
 import (
 	"context"
-	"errors"
 
 	"headwater/graph"
 	"headwater/internal/dated"
@@ -11,19 +10,12 @@ import (
 
 // A bound token may read any data store, and so adds names that it may not change. They are no evidence for a series
 // until another client reports them. The state of the log has a key for each: uncountedPrefix and its ID.
-const uncountedPrefix, uncountedEnd = "uncounted/", "uncounted0"
+const uncountedPrefix = "uncounted/"
 
 // openUncounted adds these names to the index.
-func (n *Node) openUncounted() (err error) {
+func (n *Node) openUncounted() error {
 	n.series.uncounted = map[graph.ID]bool{}
-	state := n.log.BeginReading()
-	state.Scan(uncountedPrefix, uncountedEnd, func(key string, _ []byte) bool {
-		var id graph.ID
-		id, err = graph.ParseID(key[len(uncountedPrefix):])
-		n.series.uncounted[id] = true
-		return err == nil
-	})
-	return errors.Join(err, state.Err())
+	return n.eachStoredID(uncountedPrefix, func(id graph.ID) { n.series.uncounted[id] = true })
 }
 
 // A witness counts the dated names of one client's events as evidence.

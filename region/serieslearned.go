@@ -8,20 +8,28 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/ingest"
 	"headwater/region/internal/reconcile"
 	"headwater/region/log"
 )
 
 // The state of the log has a key for each series that was learned from another region: seriesPrefix and its ID.
-const seriesPrefix, seriesEnd = "series/", "series0"
+const seriesPrefix = "series/"
 
 // openLearnedSeries adds these to the index.
-func (n *Node) openLearnedSeries() (err error) {
-	state := n.log.BeginReading()
-	state.Scan(seriesPrefix, seriesEnd, func(key string, _ []byte) bool {
-		var id graph.ID
-		id, err = graph.ParseID(key[len(seriesPrefix):])
+func (n *Node) openLearnedSeries() error {
+	return n.eachStoredID(seriesPrefix, func(id graph.ID) {
 		n.series.patterns[id] = &datedPattern{isSeries: true, learned: true}
+	})
+}
+
+// eachStoredID calls f with the IDs that follow a prefix in the keys of the log's state.
+func (n *Node) eachStoredID(prefix string, f func(graph.ID)) (err error) {
+	state := n.log.BeginReading()
+	state.Scan(prefix, ingest.PrefixEnd(prefix), func(key string, _ []byte) bool {
+		var id graph.ID
+		id, err = graph.ParseID(key[len(prefix):])
+		f(id)
 		return err == nil
 	})
 	return errors.Join(err, state.Err())

@@ -1,12 +1,10 @@
 package region
 
 import (
-	"context"
 	"fmt"
 
 	"headwater/graph"
 	"headwater/graph/plan"
-	"headwater/graph/view"
 	"headwater/internal/doubt"
 	"headwater/region/internal/variants"
 )
@@ -21,29 +19,34 @@ func hasDoubtfulVariants(r *plan.Record) bool {
 }
 
 // leadsOfVariants returns the leads for the inputs that a process has lately stopped reading, and for the data stores
-// of the variants that are cut.
-func leadsOfVariants(ctx context.Context, v view.View, id graph.ID) (leads []doubt.Lead, _ error) {
-	contributions, err := view.StoredContributions(ctx, v, id)
-	for _, c := range contributions {
-		if !hasDoubtfulVariants(&c.Record) || c.Record.Activity != graph.Active {
+// of the variants that are cut. omitted has the flows of these variants.
+func leadsOfVariants(id graph.ID, all []*plan.Contribution) (leads []doubt.Lead, omitted flowSet, _ error) {
+	omitted = flowSet{}
+	for _, c := range all {
+		if !hasDoubtfulVariants(&c.Record) {
 			continue
 		}
+		own := make([]doubt.Lead, 0, len(c.Record.Variation.Lapsed)+1)
 		for _, input := range c.Record.Variation.Lapsed {
-			leads = append(leads, doubt.OfLapsedInput(id, input))
+			own = append(own, doubt.OfLapsedInput(id, input))
 		}
 		if c.Record.Variation.Cut {
-			lead, err := leadOfCut(id, c, contributions)
+			lead, err := leadOfCut(id, c, all, omitted)
 			if err != nil {
-				return nil, err
+				return nil, nil, err
 			}
-			leads = append(leads, lead)
+			own = append(own, lead)
+		}
+		if c.Record.Activity == graph.Active {
+			leads = append(leads, own...)
 		}
 	}
-	return leads, err
+	return leads, omitted, nil
 }
 
-// leadOfCut returns the lead with the data stores that only the earlier runs of a contribution have, or their SQL.
-func leadOfCut(id graph.ID, cut *plan.Contribution, all []*plan.Contribution) (doubt.Lead, error) {
+// leadOfCut returns the lead with the data stores that only the earlier runs of a contribution have, or their SQL. It
+// adds the flows of all runs to omitted: one that the graph has too changes no tag.
+func leadOfCut(id graph.ID, cut *plan.Contribution, all []*plan.Contribution, omitted flowSet) (doubt.Lead, error) {
 	shown := map[graph.ID]bool{}
 	for _, variant := range cut.Record.Variants() {
 		for _, store := range variant.Writes {
@@ -55,7 +58,11 @@ func leadOfCut(id graph.ID, cut *plan.Contribution, all []*plan.Contribution) (d
 		if c != cut && c.Record.Origin != graph.DerivedOrigin(cut.Record.Origin) {
 			continue
 		}
+		if err := c.ReadArchive(); err != nil {
+			return lead, err
+		}
 		if err := c.EachContent(func(content *graph.Content) {
+			omitted.addContent(content)
 			for i := range content.Writes {
 				if w := &content.Writes[i]; !shown[w.Name.ID()] {
 					lead.Writes = append(lead.Writes, w.Name.ID())

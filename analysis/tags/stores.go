@@ -83,9 +83,6 @@ func (f *flow) mayCarry(path string) bool {
 	return strings.Contains(f.sql, graph.OutermostColumn(path))
 }
 
-// carriesValues reports whether a flow of some kinds may carry values. Flows of unknown kind do.
-func carriesValues(k graph.Kinds) bool { return k == 0 || k&(graph.DirectKinds|graph.Other) != 0 }
-
 // load reads the nodes that have not been read, and calls each with those that exist, unless it is nil.
 func (p *propagation) load(ctx context.Context, ids []graph.ID, each func(*view.Node, *store)) error {
 	ids = slices.DeleteFunc(graph.SortedSet(ids), func(id graph.ID) bool { return p.stores[id] != nil })
@@ -250,7 +247,7 @@ func shownSources(c *graph.Content, derived bool, ids *graph.IDCache) map[[2]gra
 	shows := map[[2]graph.ID]exposure{}
 	add := func(sources []graph.Source, to graph.ID) {
 		for i := range sources {
-			if s := &sources[i]; carriesValues(s.Kinds) {
+			if s := &sources[i]; s.Kinds.CarriesValues() {
 				ends := [2]graph.ID{ids.ID(s.Name), to}
 				// An aggregate of a table, rather than of a column, is the number of its rows.
 				counts := s.Name.Column == "" && s.Kinds&graph.DirectKinds == graph.Aggregation && to.IsColumn()
@@ -293,7 +290,7 @@ func (p *propagation) addFlow(f view.Flow, r flowReport) {
 	// The content has the last word about what it lists: a flow between tables is not marked as coarse if it is partly known by
 	// column, as that of SELECT * … WHERE a > 0 is.
 	betweenTables := !f.From.IsColumn() && !f.To.IsColumn()
-	if !listed && carriesValues(f.Kinds) && (f.Coarse || !betweenTables) {
+	if !listed && f.Kinds.CarriesValues() && (f.Coarse || !betweenTables) {
 		e = shown
 	}
 	if e == hidden || f.From == f.To {

@@ -206,3 +206,32 @@ func TestWholeRecordIsArchivedByItsNextRun(t *testing.T) {
 		t.Errorf("%d rows are left, want the part of the last run", len(left))
 	}
 }
+
+func TestDistinctRunsOfALongRecord(t *testing.T) {
+	const runs, newest = 200, 24
+	for edited, older := range map[int][]string{runs: {"run0"}, 50: {"run0", "run49", "run50"}} {
+		for _, state := range []*plan.State{plan.NewState(), plan.NewBatchState()} {
+			s := openTestStore(t, false).(*testStore).store
+			var deltas []graph.Delta
+			for hour := range runs {
+				deltas = append(deltas, hourlyRun(hour, min(hour/edited, 1), hour))
+			}
+			applyWith(t, s, state, deltas...)
+			v, err := s.View(t.Context(), view.At{})
+			succeed(t, err)
+			read, err := view.StoredExtents(t.Context(), v, longKey.Subject, plan.DistinctRuns)
+			succeed(t, err)
+			succeed(t, v.Close())
+
+			reports, err := read[0].Reports()
+			succeed(t, err)
+			var got []string
+			for _, r := range reports[:len(reports)-newest] {
+				got = append(got, r.Run.ID)
+			}
+			if !slices.Equal(got, older) {
+				t.Errorf("edited at %d: the older runs are %v, want %v", edited, got, older)
+			}
+		}
+	}
+}

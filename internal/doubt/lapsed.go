@@ -16,6 +16,11 @@ func OfLapsedInput(job graph.ID, input graph.LapsedInput) Lead {
 	return Lead{Kind: Lapsed, Job: job, Reads: []graph.ID{input.Name.ID()}, Reason: day}
 }
 
+// sameLapse compares two results of OfLapsedInput.
+func sameLapse(a, b Lead) bool {
+	return a.Job == b.Job && a.Reason == b.Reason && slices.Equal(a.Reads, b.Reads)
+}
+
 // describeLapses returns a doubt for each job that has lately stopped reading the root. Its next run may read it again.
 func (f *finder) describeLapses(ctx context.Context) (doubts []Doubt, _ error) {
 	root := f.Root.Base()

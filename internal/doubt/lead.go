@@ -173,7 +173,7 @@ func (p *Part) Replace(leads []Lead) *Part {
 			next.Leads = append(next.Leads, l)
 		}
 	}
-	if p != nil && reflect.DeepEqual(p.Leads, next.Leads) && reflect.DeepEqual(p.Lapses, next.Lapses) {
+	if p != nil && reflect.DeepEqual(p.Leads, next.Leads) && slices.EqualFunc(p.Lapses, next.Lapses, sameLapse) {
 		return p
 	}
 	return next

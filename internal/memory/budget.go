@@ -25,7 +25,7 @@ const (
 	LogTables  Share = 64 << 20  // the tables that those statements use
 	Sessions   Share = 16 << 20  // parsed statements from traces
 	Coverage   Share = 16 << 20  // which outputs of an event its SQL explains
-	Timelines  Share = 64 << 20  // the variants of jobs with long histories
+	Timelines  Share = 32 << 20  // the variants of jobs with long histories
 
 	// Queries.
 	Answers        Share = 64 << 20

@@ -260,6 +260,9 @@ func checkRetraction(t *testing.T, seed uint64, s *site) {
 
 	s.settle()
 	receipt, preview := s.region.Node.Receipt(), retract(t, s.url, "%s", span)
+	if s.region.Node.Receipt() != receipt { // the expiry of old state may append an entry once a minute
+		receipt, preview = s.region.Node.Receipt(), retract(t, s.url, "%s", span)
+	}
 	if s.region.Node.Receipt() != receipt || differing(t, clean.url, s.url, queries) == "" {
 		t.Fatal("the preview has changed something, or the mistakes have not")
 	}
