@@ -15,8 +15,8 @@ type Version struct {
 	Provisional bool
 	// From is since when Content has been valid.
 	From int64
-	// Reported is the name that the producer has used, if that is another name of the job in Record.Subject. Evidence then says why
-	// the two are one. See graph.Key.AsPartOf.
+	// Reported is the name that the producer has used, if that is another name of the job in Record.Subject.
+	// Evidence then says why the two are one. See graph.Key.AsPartOf.
 	Reported graph.Name `json:",omitzero"`
 	Evidence string     `json:",omitempty"`
 }
