@@ -13,7 +13,7 @@ export GOGC=400 GOMEMLIMIT=4GiB
 step() { printf 'ci: %d:%02d %s\n' $((SECONDS / 60)) $((SECONDS % 60)) "$*"; }
 
 # report reads the events of go test, and fails if a test failed or was skipped without a reason that is allowed.
-report() { go run ./internal/testreport "$@"; }
+report() { go run ./internal/dev/testreport "$@"; }
 
 # allowed_skips prints the name of a file with those reasons, and with its arguments. The public inputs are not a part of the
 # repository, and can't be installed.

@@ -6,7 +6,7 @@ import (
 
 	"headwater/gateway/feed"
 	"headwater/graph/view"
-	"headwater/internal/call"
+	"headwater/internal/cluster/call"
 )
 
 // FeedGraph returns the regions and the naming that exports and the change feed read now. Until the catalog is known it

@@ -11,7 +11,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/ingest/usage"
-	"headwater/internal/call"
+	"headwater/internal/cluster/call"
 	"headwater/internal/doubt"
 	"headwater/member"
 	"headwater/region/bus"

@@ -11,7 +11,7 @@ import (
 	"sync"
 	"time"
 
-	"headwater/internal/shared"
+	"headwater/internal/cluster/shared"
 )
 
 // RestrictionPath is where a region takes a Restriction, by PUT.

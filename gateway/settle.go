@@ -9,9 +9,9 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/internal/cluster/shared"
 	"headwater/internal/doubt"
 	"headwater/internal/retry"
-	"headwater/internal/shared"
 )
 
 // maxSettleWait limits one wait for the regions, for a caller without a deadline.

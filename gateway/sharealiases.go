@@ -6,7 +6,7 @@ import (
 	"headwater/gateway/border"
 	"headwater/gateway/internal/crossaliases"
 	"headwater/graph"
-	"headwater/internal/shared"
+	"headwater/internal/cluster/shared"
 	"headwater/region/bus"
 )
 

@@ -12,8 +12,8 @@ import (
 	"headwater/gateway/internal/crossjobs"
 	"headwater/graph"
 	"headwater/graph/view"
-	"headwater/internal/call"
-	"headwater/internal/shared"
+	"headwater/internal/cluster/call"
+	"headwater/internal/cluster/shared"
 )
 
 const (

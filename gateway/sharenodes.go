@@ -9,8 +9,8 @@ import (
 	"headwater/gateway/border"
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/internal/cluster/shared"
 	"headwater/internal/columntype"
-	"headwater/internal/shared"
 )
 
 // regionalNames yields the names that regions have for a node on the border, each with its region.

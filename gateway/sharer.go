@@ -13,9 +13,9 @@ import (
 	"headwater/gateway/border"
 	"headwater/graph"
 	"headwater/graph/view"
-	"headwater/internal/call"
+	"headwater/internal/cluster/call"
+	"headwater/internal/cluster/shared"
 	"headwater/internal/retry"
-	"headwater/internal/shared"
 	"headwater/region/bus"
 )
 

@@ -7,8 +7,8 @@ import (
 	"headwater/gateway/border"
 	"headwater/graph"
 	"headwater/ingest/naming"
-	"headwater/internal/dated"
-	"headwater/internal/shared"
+	"headwater/internal/cluster/shared"
+	"headwater/internal/identity/dated"
 )
 
 // shareSeries makes the regions agree on which of some nodes are dates of one data store. Otherwise a region that has

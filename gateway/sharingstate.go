@@ -12,10 +12,10 @@ import (
 	"headwater/gateway/border"
 	"headwater/gateway/catalog"
 	"headwater/graph"
-	"headwater/internal/call"
+	"headwater/internal/cluster/call"
+	"headwater/internal/cluster/shared"
 	"headwater/internal/doubt"
 	"headwater/internal/retry"
-	"headwater/internal/shared"
 )
 
 // askSharer is the method with which gateways ask the leader how far it has shared.

@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"headwater/ingest/naming"
-	"headwater/internal/call"
-	"headwater/internal/tracelink"
+	"headwater/internal/cluster/call"
+	"headwater/internal/cluster/tracelink"
 )
 
 // linkTraces connects the traces of regions whenever the gateway leads, until ctx ends. See package tracelink.

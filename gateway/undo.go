@@ -9,8 +9,8 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/view"
-	"headwater/internal/call"
-	"headwater/internal/undo"
+	"headwater/internal/cluster/call"
+	"headwater/internal/cluster/undo"
 )
 
 // undoTimeout is how long a gateway waits for a retraction. The region goes on afterwards.

@@ -9,8 +9,8 @@ import (
 	"headwater/gateway/catalog"
 	"headwater/graph"
 	"headwater/ingest/redact"
+	"headwater/internal/cluster/remote"
 	"headwater/internal/doubt"
-	"headwater/internal/remote"
 )
 
 // isOwn reports whether a name in the region's stream refers to neither another region nor a global table.

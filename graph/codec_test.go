@@ -8,7 +8,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/plan"
-	"headwater/internal/graphtest"
+	"headwater/internal/testkit/graphtest"
 )
 
 func TestDeltaEncoding(t *testing.T) {

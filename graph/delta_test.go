@@ -7,7 +7,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/plan"
-	"headwater/internal/graphtest"
+	"headwater/internal/testkit/graphtest"
 )
 
 // Sealing a delta, or storing and reading it, does not change what it is planned to.

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"headwater/graph/view"
-	"headwater/internal/dated"
+	"headwater/internal/identity/dated"
 )
 
 // annotate implements view.Annotator. It sets the environment, and removes the dropped partitions of a series.

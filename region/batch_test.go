@@ -8,7 +8,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"headwater/graph/view"
-	"headwater/internal/longtest"
+	"headwater/internal/testkit/longtest"
 )
 
 func TestManyFlowsEndABatch(t *testing.T) {

@@ -12,7 +12,7 @@ import (
 	"headwater/graph/view"
 	"headwater/ingest"
 	"headwater/ingest/declared"
-	"headwater/internal/shared"
+	"headwater/internal/cluster/shared"
 )
 
 // Declare makes declarations, in order and atomically. It returns once they are applied, and the flows that they remove are hidden.

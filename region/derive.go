@@ -11,7 +11,7 @@ import (
 	"headwater/graph/plan"
 	"headwater/graph/view"
 	"headwater/ingest/redact"
-	"headwater/internal/dated"
+	"headwater/internal/identity/dated"
 )
 
 // A Deriver derives lineage from what a process reports, such as its SQL.

@@ -2,8 +2,8 @@ package region
 
 import (
 	"headwater/graph"
-	"headwater/internal/dated"
-	"headwater/internal/environment"
+	"headwater/internal/identity/dated"
+	"headwater/internal/identity/environment"
 )
 
 // An EnvironmentRule states the environment of some data stores and jobs. An empty Environment is production.

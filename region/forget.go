@@ -9,7 +9,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
-	"headwater/internal/dated"
+	"headwater/internal/identity/dated"
 	"headwater/region/internal/reconcile"
 	"headwater/region/log"
 )

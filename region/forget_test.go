@@ -14,7 +14,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/nebula"
-	"headwater/internal/nebulatest"
+	"headwater/internal/testkit/nebulatest"
 	"headwater/region/log"
 )
 

@@ -10,7 +10,7 @@ import (
 	"headwater/ingest"
 	"headwater/ingest/redact"
 	"headwater/internal/arrival"
-	"headwater/internal/undo"
+	"headwater/internal/cluster/undo"
 	"headwater/region/internal/journal"
 	"headwater/region/log"
 )

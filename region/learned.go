@@ -12,10 +12,10 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
-	"headwater/internal/call"
+	"headwater/internal/cluster/call"
+	"headwater/internal/cluster/shared"
+	"headwater/internal/cluster/touched"
 	"headwater/internal/columntype"
-	"headwater/internal/shared"
-	"headwater/internal/touched"
 	"headwater/region/internal/reconcile"
 	"headwater/region/log"
 )

@@ -9,7 +9,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/view"
-	"headwater/internal/shared"
+	"headwater/internal/cluster/shared"
 	"headwater/region/log"
 )
 

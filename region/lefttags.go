@@ -7,7 +7,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/plan"
-	"headwater/internal/dated"
+	"headwater/internal/identity/dated"
 )
 
 // keepLeftTags plans the contributions that keep the tags which a job's runs have given to a data store that the job

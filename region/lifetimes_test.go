@@ -14,8 +14,8 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/graph/walk"
-	"headwater/internal/graphtest"
-	"headwater/internal/longtest"
+	"headwater/internal/testkit/graphtest"
+	"headwater/internal/testkit/longtest"
 )
 
 // runOf parses "HOUR job: what it does", which is SQL in upper case, or inputs > outputs. An output +t is created, -t is

@@ -8,7 +8,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
-	"headwater/internal/shared"
+	"headwater/internal/cluster/shared"
 )
 
 // lives implements shared.Lives. A rename is no drop: the old name leads to the new one.

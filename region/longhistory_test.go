@@ -12,7 +12,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
-	"headwater/internal/longtest"
+	"headwater/internal/testkit/longtest"
 )
 
 func (r *testNode) identitiesAt(minute int, tables ...string) []string {

@@ -11,7 +11,7 @@ import (
 	"headwater/graph/plan"
 	"headwater/graph/view"
 	"headwater/internal/columntype"
-	"headwater/internal/dated"
+	"headwater/internal/identity/dated"
 	"headwater/region/log"
 )
 

@@ -12,7 +12,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/plan"
-	"headwater/internal/longtest"
+	"headwater/internal/testkit/longtest"
 	"headwater/region/log"
 )
 

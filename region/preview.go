@@ -13,8 +13,8 @@ import (
 	"headwater/ingest"
 	"headwater/ingest/naming"
 	"headwater/ingest/redact"
-	"headwater/internal/dated"
-	"headwater/internal/undo"
+	"headwater/internal/cluster/undo"
+	"headwater/internal/identity/dated"
 )
 
 // Preview returns what events would change, and changes nothing. s is a state that is discarded afterwards, and name

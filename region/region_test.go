@@ -19,7 +19,7 @@ import (
 	"headwater/graph/view"
 	"headwater/graph/walk"
 	"headwater/ingest"
-	"headwater/internal/graphtest"
+	"headwater/internal/testkit/graphtest"
 	"headwater/region/log"
 )
 

@@ -9,9 +9,9 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
-	"headwater/internal/jobstate"
-	"headwater/internal/undo"
-	"headwater/internal/wildcard"
+	"headwater/internal/cluster/undo"
+	"headwater/internal/identity/wildcard"
+	"headwater/internal/jobs/jobstate"
 )
 
 // RetireJobs ends the dormant and one-off jobs that q selects, except the creators of views that exist. Unless apply

@@ -15,8 +15,8 @@ import (
 	"headwater/ingest"
 	"headwater/ingest/runs"
 	"headwater/internal/arrival"
-	"headwater/internal/dated"
-	"headwater/internal/undo"
+	"headwater/internal/cluster/undo"
+	"headwater/internal/identity/dated"
 	"headwater/region/internal/journal"
 	"headwater/region/log"
 )

@@ -8,7 +8,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/plan"
-	"headwater/internal/calendar"
+	"headwater/internal/jobs/calendar"
 	"headwater/region/internal/journal"
 )
 

@@ -14,8 +14,8 @@ import (
 	"headwater/graph/pebble"
 	"headwater/graph/plan"
 	"headwater/ingest"
-	"headwater/internal/scrub"
-	"headwater/internal/undo"
+	"headwater/internal/cluster/undo"
+	"headwater/internal/service/scrub"
 	"headwater/region/internal/journal"
 	"headwater/region/log"
 )

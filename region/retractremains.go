@@ -12,7 +12,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
-	"headwater/internal/undo"
+	"headwater/internal/cluster/undo"
 	"headwater/region/internal/reconcile"
 	"headwater/region/lifetime"
 )

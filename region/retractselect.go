@@ -10,8 +10,8 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/plan"
-	"headwater/internal/calendar"
-	"headwater/internal/undo"
+	"headwater/internal/cluster/undo"
+	"headwater/internal/jobs/calendar"
 	"headwater/region/internal/journal"
 )
 

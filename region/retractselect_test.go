@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"headwater/internal/calendar"
+	"headwater/internal/jobs/calendar"
 	"headwater/region/internal/journal"
 )
 

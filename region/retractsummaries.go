@@ -7,7 +7,7 @@ import (
 	"headwater/graph"
 	"headwater/ingest/naming"
 	"headwater/ingest/redact"
-	"headwater/internal/undo"
+	"headwater/internal/cluster/undo"
 	"headwater/region/internal/journal"
 )
 

@@ -12,7 +12,7 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest/naming"
-	"headwater/internal/remote"
+	"headwater/internal/cluster/remote"
 	"headwater/region/internal/reconcile"
 )
 

@@ -14,8 +14,8 @@ import (
 	"headwater/graph/plan"
 	"headwater/graph/view"
 	"headwater/ingest/naming"
-	"headwater/internal/dated"
-	"headwater/internal/wildcard"
+	"headwater/internal/identity/dated"
+	"headwater/internal/identity/wildcard"
 )
 
 // A NamePattern selects names. In both parts, * matches any text and case is ignored. An empty part matches all.

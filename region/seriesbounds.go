@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"headwater/graph"
-	"headwater/internal/dated"
+	"headwater/internal/identity/dated"
 	"headwater/region/log"
 )
 

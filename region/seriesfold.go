@@ -7,7 +7,7 @@ import (
 
 	"headwater/graph"
 	"headwater/internal/bounds"
-	"headwater/internal/dated"
+	"headwater/internal/identity/dated"
 )
 
 // foldDates replaces the dated names of events by their series, and adds the partitions that they use.

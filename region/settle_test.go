@@ -13,7 +13,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/graph/walk"
-	"headwater/internal/longtest"
+	"headwater/internal/testkit/longtest"
 )
 
 // reconciling returns options with all stages.

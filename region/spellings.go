@@ -8,7 +8,7 @@ import (
 	"headwater/graph/view"
 	"headwater/ingest/naming"
 	"headwater/ingest/redact"
-	"headwater/internal/dated"
+	"headwater/internal/identity/dated"
 )
 
 // spellingAliases adds aliases from stored names to their canonical ones, under which producers are now heard. ruled has

@@ -14,7 +14,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/view"
-	"headwater/internal/graphtest"
+	"headwater/internal/testkit/graphtest"
 	"headwater/region/bus"
 	"headwater/region/bus/embedded"
 	"headwater/region/log"

@@ -3,7 +3,7 @@ package region
 import (
 	"context"
 
-	"headwater/internal/touched"
+	"headwater/internal/cluster/touched"
 )
 
 // Touched returns the names whose contributions have changed since this region's cursor among some. It never fails.

@@ -8,8 +8,8 @@ import (
 	"headwater/ingest"
 	"headwater/internal/arrival"
 	"headwater/internal/bounds"
+	"headwater/internal/cluster/undo"
 	"headwater/internal/retry"
-	"headwater/internal/undo"
 )
 
 var _ ingest.StateSink = (*Node)(nil)

@@ -13,8 +13,8 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/view"
-	"headwater/internal/jobstate"
-	"headwater/internal/longtest"
+	"headwater/internal/jobs/jobstate"
+	"headwater/internal/testkit/longtest"
 )
 
 // nights returns lines for reportsOf: what a function returns for each day from one until another, unless that is "".

@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"headwater/internal/longtest"
+	"headwater/internal/testkit/longtest"
 )
 
 // answerCount returns a metric of the server that answers queries, by what follows headwater_answers_.

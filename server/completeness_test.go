@@ -15,7 +15,7 @@ import (
 
 	"headwater/backup"
 	"headwater/gateway/feed"
-	"headwater/internal/call"
+	"headwater/internal/cluster/call"
 	"headwater/region/bus"
 	"headwater/region/cdc"
 	"headwater/region/rpc"

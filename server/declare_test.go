@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"headwater/gateway/catalog"
-	"headwater/internal/nebulatest"
+	"headwater/internal/testkit/nebulatest"
 )
 
 // A declarer is an editor who sends events to one server, and all else to another, which may be the same.

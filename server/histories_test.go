@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"headwater/internal/longtest"
+	"headwater/internal/testkit/longtest"
 )
 
 // A history is a random sequence of things that happen to protected tables. Each name that its reader must not learn

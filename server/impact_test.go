@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"headwater/internal/sqlproject"
+	"headwater/internal/testkit/sqlproject"
 )
 
 // sortedAnswer returns the elements of the lists in the data of a response as sorted lines. IDs depend on the region, and so

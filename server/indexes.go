@@ -10,7 +10,7 @@ import (
 	"headwater/gateway/search"
 	"headwater/gateway/tagging"
 	"headwater/graph"
-	"headwater/internal/inventory"
+	"headwater/internal/service/inventory"
 	"headwater/region/standby"
 )
 

@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"headwater/broker"
-	"headwater/internal/kafkatest"
+	"headwater/internal/testkit/kafkatest"
 )
 
 // kafkaConfig returns the configuration of a gateway with these flags.

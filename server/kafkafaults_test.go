@@ -19,7 +19,7 @@ import (
 	"go.opentelemetry.io/collector/pdata/ptrace"
 
 	"headwater/broker"
-	"headwater/internal/kafkatest"
+	"headwater/internal/testkit/kafkatest"
 )
 
 // A kafkaRegion is a region with topics of its own in Apache Kafka, for events, traces and its changes.

@@ -15,7 +15,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 
 	"headwater/graph"
-	"headwater/internal/longtest"
+	"headwater/internal/testkit/longtest"
 )
 
 func (r *kafkaRegion) backUp() []byte {

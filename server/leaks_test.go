@@ -18,8 +18,8 @@ import (
 	"headwater/gateway/atlasapi"
 	"headwater/gateway/feed"
 	"headwater/graph"
-	"headwater/internal/longtest"
-	"headwater/internal/querygen"
+	"headwater/internal/testkit/longtest"
+	"headwater/internal/testkit/querygen"
 )
 
 // marker begins each word of the hidden platform that restricted readers must not learn.

@@ -18,7 +18,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"headwater/graph/nebula"
-	"headwater/internal/reference"
+	"headwater/internal/testkit/reference"
 )
 
 // The reference of commands is written from here too: go generate comes to this package after those with generated code.

@@ -22,7 +22,7 @@ import (
 	"headwater/gateway"
 	"headwater/gateway/catalog"
 	"headwater/gateway/feed"
-	"headwater/internal/querygen"
+	"headwater/internal/testkit/querygen"
 )
 
 // A policyCluster is a server that runs alone, or a gateway with the regions eu and us.

@@ -12,7 +12,7 @@ import (
 	"headwater/ingest"
 	"headwater/ingest/atlas"
 	"headwater/ingest/temporary"
-	"headwater/internal/undo"
+	"headwater/internal/cluster/undo"
 )
 
 // unfinishedPrefix has undo.Result.Unfinished in the state.

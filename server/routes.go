@@ -20,7 +20,7 @@ import (
 	"headwater/ingest/naming"
 	"headwater/ingest/source"
 	"headwater/internal/bounds"
-	"headwater/internal/undo"
+	"headwater/internal/cluster/undo"
 	"headwater/member"
 )
 

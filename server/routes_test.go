@@ -22,7 +22,7 @@ import (
 	"headwater/access"
 	"headwater/gateway/api"
 	"headwater/gateway/feed"
-	"headwater/internal/longtest"
+	"headwater/internal/testkit/longtest"
 )
 
 // tokensForRoles writes a token file with a token for each role, and returns the tokens.

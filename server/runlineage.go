@@ -9,7 +9,7 @@ import (
 	"headwater/analysis/health"
 	"headwater/graph"
 	"headwater/graph/view"
-	"headwater/internal/runuse"
+	"headwater/internal/jobs/runuse"
 	"headwater/region"
 )
 

@@ -15,7 +15,7 @@ import (
 	"headwater/graph"
 	"headwater/ingest"
 	"headwater/ingest/openlineage"
-	"headwater/internal/scrub"
+	"headwater/internal/service/scrub"
 	"headwater/region/log"
 )
 

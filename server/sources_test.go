@@ -21,7 +21,7 @@ import (
 	"headwater/graph/view"
 	"headwater/ingest"
 	"headwater/ingest/source"
-	"headwater/internal/longtest"
+	"headwater/internal/testkit/longtest"
 )
 
 // A taskManager follows the contract in docs/reference/task-definitions.md. Task i copies the table source[i] to t<i>; a source of -1 is a deleted task.

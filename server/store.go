@@ -11,7 +11,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/nebula"
 	"headwater/graph/pebble"
-	"headwater/internal/scrub"
+	"headwater/internal/service/scrub"
 	"headwater/region"
 	"headwater/region/log"
 	"headwater/region/standby"

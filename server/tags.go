@@ -14,8 +14,8 @@ import (
 	"headwater/gateway/tagging"
 	"headwater/graph"
 	"headwater/graph/view"
-	"headwater/internal/call"
-	"headwater/internal/shared"
+	"headwater/internal/cluster/call"
+	"headwater/internal/cluster/shared"
 	"headwater/region"
 )
 

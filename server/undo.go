@@ -13,7 +13,7 @@ import (
 	"headwater/ingest"
 	"headwater/ingest/jobname"
 	"headwater/ingest/openlineage"
-	"headwater/internal/undo"
+	"headwater/internal/cluster/undo"
 	"headwater/region"
 )
 

@@ -13,7 +13,7 @@ import (
 	"headwater/access"
 	"headwater/ingest"
 	"headwater/ingest/audit"
-	"headwater/internal/kafkatest"
+	"headwater/internal/testkit/kafkatest"
 )
 
 const shop = "postgres://db:5432"

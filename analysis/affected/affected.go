@@ -22,7 +22,7 @@ import (
 	"headwater/graph/view"
 	"headwater/graph/walk"
 	"headwater/ingest/derive"
-	"headwater/internal/jobstate"
+	"headwater/internal/jobs/jobstate"
 )
 
 // A Change is what is done to a node.

@@ -8,7 +8,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/walk"
-	"headwater/internal/jobstate"
+	"headwater/internal/jobs/jobstate"
 	"headwater/internal/phrase"
 )
 

@@ -9,7 +9,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/graph/walk"
-	"headwater/internal/jobstate"
+	"headwater/internal/jobs/jobstate"
 	"headwater/internal/phrase"
 )
 

@@ -17,7 +17,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/ingest/derive"
-	"headwater/internal/jobstate"
+	"headwater/internal/jobs/jobstate"
 )
 
 // Options describe what has changed, and which part of the plan is wanted.

@@ -8,7 +8,7 @@ import (
 
 	"headwater/analysis/affected"
 	"headwater/graph"
-	"headwater/internal/jobstate"
+	"headwater/internal/jobs/jobstate"
 )
 
 // findLive sets planner.live to the data stores and tasks that active flows lead to.

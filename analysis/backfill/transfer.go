@@ -9,7 +9,7 @@ import (
 	"headwater/graph"
 	"headwater/ingest/sql"
 	"headwater/ingest/sql/syntax"
-	"headwater/internal/runuse"
+	"headwater/internal/jobs/runuse"
 )
 
 // partitionNames are the names by which the column with the day is recognized, the most likely first.

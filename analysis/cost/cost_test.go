@@ -13,7 +13,7 @@ import (
 	"headwater/analysis/report"
 	"headwater/graph"
 	"headwater/graph/snapshot"
-	"headwater/internal/snapshottest"
+	"headwater/internal/testkit/snapshottest"
 )
 
 // The columns of the report on cost, without their measure.

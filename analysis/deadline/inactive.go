@@ -6,7 +6,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/view"
-	"headwater/internal/jobstate"
+	"headwater/internal/jobs/jobstate"
 )
 
 // dropInactiveWriters removes the dormant and one-off writers from the inputs of each data store that has an active

@@ -7,7 +7,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/view"
-	"headwater/internal/jobstate"
+	"headwater/internal/jobs/jobstate"
 )
 
 // OpenProblems is Problems without the lasting problems of what no longer runs. Those of a job end when it becomes

@@ -7,7 +7,7 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest/runs"
-	"headwater/internal/runuse"
+	"headwater/internal/jobs/runuse"
 )
 
 // The topics about the lineage of runs. If Through is zero, they reach to the present.

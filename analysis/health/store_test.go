@@ -11,7 +11,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/ingest/runs"
-	"headwater/internal/statetest"
+	"headwater/internal/testkit/statetest"
 )
 
 // A testRegion is a store over a state in memory.

@@ -13,7 +13,7 @@ import (
 
 	"headwater/analysis/report"
 	"headwater/graph/snapshot"
-	"headwater/internal/snapshottest"
+	"headwater/internal/testkit/snapshottest"
 )
 
 // pageRank is the power iteration of the textbook. Each edge is a flow, and so a reference from its target to its source.

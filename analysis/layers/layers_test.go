@@ -13,7 +13,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/snapshot"
 	"headwater/graph/view"
-	"headwater/internal/snapshottest"
+	"headwater/internal/testkit/snapshottest"
 )
 
 // check checks a snapshot with the preset that fits, and with the SQL of some data stores.

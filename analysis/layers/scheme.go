@@ -7,8 +7,8 @@ import (
 
 	"headwater/analysis/report"
 	"headwater/graph/snapshot"
+	"headwater/internal/identity/wildcard"
 	"headwater/internal/parallel"
-	"headwater/internal/wildcard"
 )
 
 // A Layer has the data stores whose names match one of its patterns.

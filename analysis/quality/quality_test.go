@@ -8,7 +8,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/snapshot"
-	"headwater/internal/snapshottest"
+	"headwater/internal/testkit/snapshottest"
 )
 
 // platform returns four tasks that count, of which one has no lineage and one is doubtful, and a query for which the

@@ -8,7 +8,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/view"
-	"headwater/internal/reported"
+	"headwater/internal/identity/reported"
 )
 
 // A Config says which tags count, and which rules set them. Names of tags and levels are in lower case.

@@ -9,8 +9,8 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/view"
-	"headwater/internal/nametext"
-	"headwater/internal/reported"
+	"headwater/internal/identity/nametext"
+	"headwater/internal/identity/reported"
 )
 
 // Namesakes returns the nodes that are named after a neighbour with restricted tags, with these tags. They are:

@@ -11,7 +11,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/pebble"
 	"headwater/graph/view"
-	"headwater/internal/graphtest"
+	"headwater/internal/testkit/graphtest"
 )
 
 func table(name string) graph.Name {

@@ -18,7 +18,7 @@ func must[T any](value T, err error) T {
 func TestWithServer(t *testing.T) {
 	server := os.Getenv("HEADWATER_TEST_SERVER")
 	if server == "" {
-		t.Skip("go test ./internal/clients in the main module runs this with a server")
+		t.Skip("go test ./internal/testkit/clients in the main module runs this with a server")
 	}
 	lost := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {
 		panic(http.ErrAbortHandler)

@@ -11,8 +11,8 @@ import (
 	"testing"
 
 	"headwater/internal/apiclient"
-	"headwater/internal/longtest"
-	"headwater/internal/sqlproject"
+	"headwater/internal/testkit/longtest"
+	"headwater/internal/testkit/sqlproject"
 )
 
 // A judge has a generated project in a server, and runs it in DuckDB.

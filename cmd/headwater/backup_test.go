@@ -12,7 +12,7 @@ import (
 	"testing"
 
 	"headwater/graph"
-	"headwater/internal/nebulatest"
+	"headwater/internal/testkit/nebulatest"
 	"headwater/region/log"
 	"headwater/server"
 )

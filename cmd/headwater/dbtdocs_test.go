@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"headwater/internal/servertest"
+	"headwater/internal/testkit/servertest"
 )
 
 func TestScannedProjectCanBeRead(t *testing.T) {

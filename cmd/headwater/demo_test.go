@@ -16,7 +16,7 @@ import (
 
 	"headwater/demo"
 	"headwater/demo/shop"
-	"headwater/internal/servertest"
+	"headwater/internal/testkit/servertest"
 )
 
 // An upstream is the answer to shop.Query.

@@ -321,7 +321,7 @@ region sit´, ´headwater usage views´, ´headwater bench postgres´ (see lost.
 		"go run ./gone: there is no package ./gone",
 		"go test -run Wrongs ./server: no test matches Wrongs",
 		"headwater admin region sit: there is no verb sit",
-		"headwater bench postgres: it is deprecated: has moved to go run ./internal/bench",
+		"headwater bench postgres: it is deprecated: has moved to go run ./internal/dev/bench",
 	}
 	if diff := cmp.Diff(want, m.faults("docs/a.md")); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)

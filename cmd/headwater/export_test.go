@@ -20,7 +20,7 @@ import (
 	"headwater/demo/shop"
 	"headwater/gateway/export"
 	"headwater/graph"
-	"headwater/internal/longtest"
+	"headwater/internal/testkit/longtest"
 )
 
 // documentedSQL returns the blocks of SQL in the page about exports.

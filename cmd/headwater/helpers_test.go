@@ -1,7 +1,7 @@
 package main
 
 import (
-	"headwater/internal/servertest"
+	"headwater/internal/testkit/servertest"
 )
 
 // Short names for the shared helpers.

@@ -20,9 +20,9 @@ var layout = map[string][]string{
 	// The core, from the data model up to walks. Each part knows those before it.
 	"graph/codec": {},
 	"graph":       {"graph/codec"},
-	"graph/plan":  {"internal/mention", "internal/dated", "internal/calendar", "graph", "graph/codec", "internal/columntype"},
+	"graph/plan":  {"internal/mention", "internal/identity/dated", "internal/jobs/calendar", "graph", "graph/codec", "internal/columntype"},
 	"graph/view":  {"internal/fieldpath", "graph", "graph/plan", "internal/columntype"},
-	"graph/walk":  {"internal/fieldpath", "internal/jobstate", "graph", "graph/view"},
+	"graph/walk":  {"internal/fieldpath", "internal/jobs/jobstate", "graph", "graph/view"},
 
 	// The paths of nested fields.
 	"internal/fieldpath": {"graph"},
@@ -41,17 +41,17 @@ var layout = map[string][]string{
 
 	// Ways in. SQL knows no graph.
 	"ingest":             {"internal/accept", "graph", "internal/mention"},
-	"ingest/application": {"internal/arrival", "internal/tracelink", "graph", "graph/view", "ingest", "ingest/derive", "ingest/naming", "ingest/redact", "ingest/sql"},
-	"ingest/openlineage": {"internal/mention", "internal/skipped", "graph", "ingest", "ingest/naming", "internal/budget"},
+	"ingest/application": {"internal/arrival", "internal/cluster/tracelink", "graph", "graph/view", "ingest", "ingest/derive", "ingest/naming", "ingest/redact", "ingest/sql"},
+	"ingest/openlineage": {"internal/mention", "internal/jobs/skipped", "graph", "ingest", "ingest/naming", "internal/budget"},
 	"ingest/jobname":     {"ingest/openlineage", "graph", "graph/plan", "graph/view", "ingest", "ingest/sql/syntax"},
-	"ingest/naming":      {"internal/dated", "graph", "ingest/redact"},
+	"ingest/naming":      {"internal/identity/dated", "graph", "ingest/redact"},
 	"ingest/redact":      {"graph"},
-	"ingest/dbt":         {"internal/dbttarget", "internal/sqlshape", "graph", "ingest/internal/jinja", "ingest/internal/models", "ingest/sql/syntax", "ingest/openlineage", "ingest/dashboard", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/task/parser/config", "internal/usertext", "internal/budget"},
-	"ingest/source":      {"ingest/internal/offsets", "ingest/internal/packed", "internal/accept", "internal/undo", "ingest/internal/otlp", "access", "broker", "graph", "ingest", "ingest/querylog", "ingest/redact", "internal/usertext", "internal/retry", "internal/budget", "ingest/internal/footprint"},
-	"ingest/trace":       {"ingest/internal/offsets", "internal/arrival", "internal/undo", "ingest/internal/pgsession", "ingest/internal/scanned", "internal/mention", "internal/fieldpath", "internal/remote", "internal/tracelink", "internal/call", "ingest/internal/otlp", "broker", "graph", "graph/view", "ingest", "ingest/application", "ingest/derive", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "internal/retry", "internal/budget"},
+	"ingest/dbt":         {"internal/identity/dbttarget", "internal/sqlshape", "graph", "ingest/internal/jinja", "ingest/internal/models", "ingest/sql/syntax", "ingest/openlineage", "ingest/dashboard", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/task/parser/config", "internal/usertext", "internal/budget"},
+	"ingest/source":      {"ingest/internal/offsets", "ingest/internal/packed", "internal/accept", "internal/cluster/undo", "ingest/internal/otlp", "access", "broker", "graph", "ingest", "ingest/querylog", "ingest/redact", "internal/usertext", "internal/retry", "internal/budget", "ingest/internal/footprint"},
+	"ingest/trace":       {"ingest/internal/offsets", "internal/arrival", "internal/cluster/undo", "ingest/internal/pgsession", "ingest/internal/scanned", "internal/mention", "internal/fieldpath", "internal/cluster/remote", "internal/cluster/tracelink", "internal/cluster/call", "ingest/internal/otlp", "broker", "graph", "graph/view", "ingest", "ingest/application", "ingest/derive", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "internal/retry", "internal/budget"},
 	"ingest/sql/syntax":  {"internal/budget"},
 	"ingest/sql":         {"ingest/internal/namescope", "ingest/internal/pgsession", "ingest/internal/jump", "internal/fieldpath", "ingest/internal/connector", "ingest/naming", "ingest/sql/syntax", "internal/usertext", "internal/budget", "internal/columntype"},
-	"ingest/derive":      {"ingest/internal/scanned", "internal/fieldpath", "internal/dated", "graph", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "internal/mention", "internal/runuse"},
+	"ingest/derive":      {"ingest/internal/scanned", "internal/fieldpath", "internal/identity/dated", "graph", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "internal/mention", "internal/jobs/runuse"},
 
 	// Tasks and metadata, as they are defined.
 	"ingest/metadata":               {"graph", "ingest", "ingest/naming", "internal/budget", "internal/columntype"},
@@ -79,7 +79,7 @@ var layout = map[string][]string{
 	"ingest/internal/jump":          {"ingest/sql/syntax"},
 	"ingest/internal/procedures":    {"ingest/internal/pgsession", "ingest/internal/jump", "ingest/naming", "ingest/sql/syntax", "ingest/task/shell", "internal/budget"},
 	"ingest/internal/scanned":       {"ingest/internal/pgsession", "ingest", "internal/mention", "graph", "ingest/naming"},
-	"ingest/pull":                   {"ingest/internal/gitsource", "ingest/internal/packed", "internal/parallel", "internal/accept", "ingest/internal/scanned", "ingest/internal/address", "internal/undo", "internal/dated", "ingest/dbt", "graph", "graph/plan", "graph/view", "ingest", "ingest/dashboard", "ingest/dashboard/tool", "ingest/dbcatalog", "ingest/metadata", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/scan", "ingest/task", "internal/usertext", "internal/retry", "internal/budget", "ingest/internal/footprint", "internal/mention", "internal/doubt"},
+	"ingest/pull":                   {"ingest/internal/gitsource", "ingest/internal/packed", "internal/parallel", "internal/accept", "ingest/internal/scanned", "ingest/internal/address", "internal/cluster/undo", "internal/identity/dated", "ingest/dbt", "graph", "graph/plan", "graph/view", "ingest", "ingest/dashboard", "ingest/dashboard/tool", "ingest/dbcatalog", "ingest/metadata", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/scan", "ingest/task", "internal/usertext", "internal/retry", "internal/budget", "ingest/internal/footprint", "internal/mention", "internal/doubt"},
 
 	// Programs in Python, Java and Scala. Only the package at the top knows data stores.
 	"ingest/internal/program":        {"internal/wording", "ingest/internal/namescope", "ingest/internal/pgsession", "ingest", "ingest/internal/address", "ingest/internal/connector", "ingest/internal/jinja", "ingest/internal/program/bundle", "ingest/internal/program/eval", "ingest/internal/program/frame", "ingest/internal/program/syntax", "ingest/naming", "ingest/task", "ingest/task/shell", "internal/budget"},
@@ -93,120 +93,120 @@ var layout = map[string][]string{
 	"ingest/dashboard/tool": {"internal/sqlshape", "graph", "ingest", "ingest/internal/bi", "ingest/internal/bi/lookml", "ingest/internal/bi/powerbi", "ingest/internal/bi/tableau", "ingest/dashboard", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql/syntax", "ingest/task/parser", "ingest/task/parser/config"},
 
 	// Apache Atlas.
-	"ingest/atlas":        {"internal/arrival", "internal/undo", "ingest/sql", "internal/mention", "graph", "ingest", "ingest/naming", "ingest/redact", "internal/budget"},
+	"ingest/atlas":        {"internal/arrival", "internal/cluster/undo", "ingest/sql", "internal/mention", "graph", "ingest", "ingest/naming", "ingest/redact", "internal/budget"},
 	"ingest/atlas/export": {"graph/pebble/disk", "ingest/atlas", "internal/budget"},
 	"gateway/atlasapi":    {"gateway/catalog", "graph", "graph/plan", "graph/view", "graph/walk", "ingest/atlas", "ingest/naming"},
 
 	// Query logs, and what is kept beside the graph.
 	"ingest/querylog":  {"ingest", "ingest/sql/syntax", "internal/usertext", "internal/budget"},
-	"ingest/audit":     {"internal/arrival", "internal/undo", "ingest/internal/namescope", "ingest/internal/pgsession", "ingest/internal/scanned", "graph/plan", "internal/dated", "graph", "graph/view", "ingest", "ingest/derive", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/temporary", "ingest/usage"},
+	"ingest/audit":     {"internal/arrival", "internal/cluster/undo", "ingest/internal/namescope", "ingest/internal/pgsession", "ingest/internal/scanned", "graph/plan", "internal/identity/dated", "graph", "graph/view", "ingest", "ingest/derive", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/temporary", "ingest/usage"},
 	"ingest/usage":     {"graph", "graph/codec", "graph/view", "ingest"},
-	"ingest/temporary": {"internal/undo", "internal/fieldpath", "graph", "graph/codec", "graph/plan", "graph/view", "ingest", "ingest/derive", "ingest/naming", "ingest/task"},
+	"ingest/temporary": {"internal/cluster/undo", "internal/fieldpath", "graph", "graph/codec", "graph/plan", "graph/view", "ingest", "ingest/derive", "ingest/naming", "ingest/task"},
 
 	// What a change of SQL affects.
 	"impact":            {"ingest/sql", "ingest/sql/syntax", "internal/columntype"},
-	"impact/repository": {"internal/accept", "internal/doubt", "internal/dbttarget", "impact", "ingest", "internal/mention", "ingest/dbt", "ingest/scan", "ingest/sql", "ingest/sql/syntax", "internal/usertext"},
+	"impact/repository": {"internal/accept", "internal/doubt", "internal/identity/dbttarget", "impact", "ingest", "internal/mention", "ingest/dbt", "ingest/scan", "ingest/sql", "ingest/sql/syntax", "internal/usertext"},
 
 	// The history of runs, and what follows from it.
-	"ingest/runs":       {"internal/skipped", "graph", "graph/codec", "ingest", "internal/mention", "internal/runuse"},
-	"analysis/health":   {"internal/phrase", "internal/jobstate", "graph", "graph/view", "ingest", "ingest/runs", "internal/runuse"},
+	"ingest/runs":       {"internal/jobs/skipped", "graph", "graph/codec", "ingest", "internal/mention", "internal/jobs/runuse"},
+	"analysis/health":   {"internal/phrase", "internal/jobs/jobstate", "graph", "graph/view", "ingest", "ingest/runs", "internal/jobs/runuse"},
 	"analysis/upstream": {"graph", "graph/view"},
 	"analysis/change":   {"internal/phrase", "internal/columntype", "internal/mention", "graph", "graph/plan", "graph/view", "ingest/derive", "ingest/sql", "ingest/sql/syntax", "ingest/task"},
 	"analysis/cause":    {"internal/phrase", "analysis/change", "analysis/health", "analysis/upstream", "graph", "graph/view", "graph/walk", "ingest/runs"},
-	"analysis/deadline": {"internal/phrase", "internal/jobstate", "analysis/health", "analysis/upstream", "graph", "graph/view", "ingest/runs"},
-	"gateway/core":      {"internal/reported", "analysis/deadline", "analysis/health", "gateway/catalog", "graph", "graph/view", "ingest/runs"},
+	"analysis/deadline": {"internal/phrase", "internal/jobs/jobstate", "analysis/health", "analysis/upstream", "graph", "graph/view", "ingest/runs"},
+	"gateway/core":      {"internal/identity/reported", "analysis/deadline", "analysis/health", "gateway/catalog", "graph", "graph/view", "ingest/runs"},
 
 	// What a change affects, and what must run again.
 	"analysis/script":   {"internal/mention", "internal/columntype", "graph", "graph/plan", "graph/view", "ingest/derive", "ingest/sql", "ingest/sql/syntax", "ingest/task"},
-	"analysis/affected": {"internal/phrase", "internal/fieldpath", "internal/jobstate", "analysis/script", "graph", "graph/view", "graph/walk", "ingest/derive", "ingest/sql", "ingest/sql/syntax", "ingest/metadata"},
+	"analysis/affected": {"internal/phrase", "internal/fieldpath", "internal/jobs/jobstate", "analysis/script", "graph", "graph/view", "graph/walk", "ingest/derive", "ingest/sql", "ingest/sql/syntax", "ingest/metadata"},
 	"analysis/rewrite":  {"ingest/redact", "ingest/sql", "ingest/sql/syntax"},
-	"analysis/backfill": {"internal/jobstate", "internal/runuse", "analysis/affected", "analysis/script", "graph", "graph/view", "ingest/derive", "ingest/sql", "ingest/sql/syntax"},
+	"analysis/backfill": {"internal/jobs/jobstate", "internal/jobs/runuse", "analysis/affected", "analysis/script", "graph", "graph/view", "ingest/derive", "ingest/sql", "ingest/sql/syntax"},
 
 	// Reports on the whole graph.
-	"analysis/quality":       {"internal/keysort", "analysis/report", "graph/snapshot"},
-	"graph/snapshot":         {"internal/parallel", "internal/keysort", "internal/cachefile", "graph", "graph/view"},
-	"analysis/report":        {"internal/noderows", "graph", "graph/snapshot", "graph/view", "internal/doubt"},
-	"internal/keysort":       {},
-	"internal/noderows":      {"graph/snapshot"},
-	"internal/idlist":        {"graph"},
-	"internal/inventory":     {"gateway/border", "gateway/federation", "gateway/feed", "graph", "graph/codec", "graph/plan", "graph/snapshot", "graph/view", "internal/call", "internal/idlist", "internal/keysort"},
-	"analysis/dag":           {"graph/snapshot"},
-	"analysis/heat":          {"internal/keysort", "analysis/report", "graph", "graph/snapshot", "graph/view"},
-	"analysis/cost":          {"internal/parallel", "internal/keysort", "internal/phrase", "analysis/dag", "analysis/report", "graph/snapshot", "internal/doubt"},
-	"analysis/layers":        {"internal/parallel", "internal/keysort", "analysis/dag", "analysis/report", "graph", "graph/snapshot", "ingest/sql", "internal/wildcard"},
-	"gateway/reports":        {"internal/parallel", "internal/keysort", "internal/noderows", "internal/touched", "gateway/border", "gateway/internal/derived", "internal/phrase", "internal/jobstate", "gateway/feed", "internal/cachefile", "gateway/internal/drift", "gateway/core", "analysis/quality", "graph/plan", "ingest/runs", "ingest/task", "region", "region/cdc", "analysis/tags", "gateway/tagging", "analysis/cost", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/script", "gateway/catalog", "graph", "graph/snapshot", "graph/view", "ingest/application", "ingest/derive", "ingest/usage", "internal/doubt"},
-	"gateway/internal/drift": {"analysis/script", "ingest/sql", "analysis/report", "graph", "graph/plan", "graph/snapshot", "ingest/naming", "internal/columntype", "internal/sqlshape"},
+	"analysis/quality":           {"internal/keysort", "analysis/report", "graph/snapshot"},
+	"graph/snapshot":             {"internal/parallel", "internal/keysort", "internal/cachefile", "graph", "graph/view"},
+	"analysis/report":            {"internal/noderows", "graph", "graph/snapshot", "graph/view", "internal/doubt"},
+	"internal/keysort":           {},
+	"internal/noderows":          {"graph/snapshot"},
+	"internal/cluster/idlist":    {"graph"},
+	"internal/service/inventory": {"gateway/border", "gateway/federation", "gateway/feed", "graph", "graph/codec", "graph/plan", "graph/snapshot", "graph/view", "internal/cluster/call", "internal/cluster/idlist", "internal/keysort"},
+	"analysis/dag":               {"graph/snapshot"},
+	"analysis/heat":              {"internal/keysort", "analysis/report", "graph", "graph/snapshot", "graph/view"},
+	"analysis/cost":              {"internal/parallel", "internal/keysort", "internal/phrase", "analysis/dag", "analysis/report", "graph/snapshot", "internal/doubt"},
+	"analysis/layers":            {"internal/parallel", "internal/keysort", "analysis/dag", "analysis/report", "graph", "graph/snapshot", "ingest/sql", "internal/identity/wildcard"},
+	"gateway/reports":            {"internal/parallel", "internal/keysort", "internal/noderows", "internal/cluster/touched", "gateway/border", "gateway/internal/derived", "internal/phrase", "internal/jobs/jobstate", "gateway/feed", "internal/cachefile", "gateway/internal/drift", "gateway/core", "analysis/quality", "graph/plan", "ingest/runs", "ingest/task", "region", "region/cdc", "analysis/tags", "gateway/tagging", "analysis/cost", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/script", "gateway/catalog", "graph", "graph/snapshot", "graph/view", "ingest/application", "ingest/derive", "ingest/usage", "internal/doubt"},
+	"gateway/internal/drift":     {"analysis/script", "ingest/sql", "analysis/report", "graph", "graph/plan", "graph/snapshot", "ingest/naming", "internal/columntype", "internal/sqlshape"},
 	// The budget for caches, which any package may import.
 	"internal/memory": {},
 	// The names of a node, those in a text, and those that a token may change.
-	"internal/bounds":   {"graph"},
-	"internal/nametext": {"internal/dated"},
-	"internal/reported": {"internal/jobstate", "ingest/naming", "graph/view", "graph"},
+	"internal/bounds":            {"graph"},
+	"internal/identity/nametext": {"internal/identity/dated"},
+	"internal/identity/reported": {"internal/jobs/jobstate", "ingest/naming", "graph/view", "graph"},
 	// Patterns with *.
-	"internal/wildcard":        {},
-	"internal/columntype":      {"graph", "internal/budget"},
-	"internal/dbttarget":       {},
-	"internal/sqlshape":        {"ingest/sql/syntax"},
-	"gateway/internal/pattern": {"internal/reported", "graph/view", "internal/dated", "graph", "ingest/naming", "internal/wildcard"},
+	"internal/identity/wildcard":  {},
+	"internal/columntype":         {"graph", "internal/budget"},
+	"internal/identity/dbttarget": {},
+	"internal/sqlshape":           {"ingest/sql/syntax"},
+	"gateway/internal/pattern":    {"internal/identity/reported", "graph/view", "internal/identity/dated", "graph", "ingest/naming", "internal/identity/wildcard"},
 	// Pauses before trying again.
 	"internal/retry":                {},
-	"internal/call":                 {},
+	"internal/cluster/call":         {},
 	"internal/cachefile":            {},
-	"gateway/internal/crossaliases": {"graph", "graph/plan", "graph/view", "internal/shared"},
-	"gateway/internal/crossjobs":    {"gateway/border", "graph", "graph/plan", "graph/view", "internal/jobs", "internal/shared"},
-	"internal/touched":              {"graph", "graph/plan", "internal/call"},
-	"internal/shared":               {"graph/plan", "graph", "internal/call", "internal/doubt"},
+	"gateway/internal/crossaliases": {"graph", "graph/plan", "graph/view", "internal/cluster/shared"},
+	"gateway/internal/crossjobs":    {"gateway/border", "graph", "graph/plan", "graph/view", "internal/jobs", "internal/cluster/shared"},
+	"internal/cluster/touched":      {"graph", "graph/plan", "internal/cluster/call"},
+	"internal/cluster/shared":       {"graph/plan", "graph", "internal/cluster/call", "internal/doubt"},
 	// Previews and retractions.
-	"internal/arrival":        {"ingest", "internal/undo"},
-	"internal/undo":           {"graph", "internal/call"},
-	"region/internal/journal": {"graph", "graph/codec", "ingest", "internal/undo"},
+	"internal/arrival":        {"ingest", "internal/cluster/undo"},
+	"internal/cluster/undo":   {"graph", "internal/cluster/call"},
+	"region/internal/journal": {"graph", "graph/codec", "ingest", "internal/cluster/undo"},
 
 	// It removes secrets from the folders of earlier releases.
-	"internal/scrub": {"graph", "graph/pebble", "graph/plan", "ingest/redact", "region/bus", "region/log"},
+	"internal/service/scrub": {"graph", "graph/pebble", "graph/plan", "ingest/redact", "region/bus", "region/log"},
 
 	// Tags that follow the data.
-	"analysis/tags":   {"internal/nametext", "internal/reported", "internal/fieldpath", "internal/columntype", "analysis/report", "graph", "graph/plan", "graph/view"},
-	"gateway/tagging": {"internal/dated", "ingest/naming", "internal/cachefile", "analysis/tags", "gateway/catalog", "gateway/feed", "graph", "graph/view", "gateway/internal/pattern", "gateway/border", "gateway/internal/derived", "internal/call", "internal/retry"},
+	"analysis/tags":   {"internal/identity/nametext", "internal/identity/reported", "internal/fieldpath", "internal/columntype", "analysis/report", "graph", "graph/plan", "graph/view"},
+	"gateway/tagging": {"internal/identity/dated", "ingest/naming", "internal/cachefile", "analysis/tags", "gateway/catalog", "gateway/feed", "graph", "graph/view", "gateway/internal/pattern", "gateway/border", "gateway/internal/derived", "internal/cluster/call", "internal/retry"},
 
 	// Searches by words.
-	"gateway/search": {"internal/cachefile", "gateway/border", "gateway/feed", "gateway/internal/derived", "graph", "graph/view", "internal/call"},
+	"gateway/search": {"internal/cachefile", "gateway/border", "gateway/feed", "gateway/internal/derived", "graph", "graph/view", "internal/cluster/call"},
 
-	"gateway/internal/derived": {"internal/cachefile", "gateway/feed", "graph", "graph/view", "internal/call"},
+	"gateway/internal/derived": {"internal/cachefile", "gateway/feed", "graph", "graph/view", "internal/cluster/call"},
 
 	// Tools for agents. They are clients of GraphQL.
 	"gateway/mcp": {"internal/apiclient", "internal/usertime"},
 	// Times as people write them.
 	"internal/usertime": {},
 	// The generated client of these tools and of the commands.
-	"internal/apiclient": {"internal/undo", "internal/usertime"},
+	"internal/apiclient": {"internal/cluster/undo", "internal/usertime"},
 	// The page as static files.
 	"internal/site": {"internal/retry"},
 
 	// What names show.
-	"internal/dated":       {"internal/wildcard", "graph"},
-	"internal/phrase":      {},
-	"internal/environment": {"graph"},
+	"internal/identity/dated":       {"internal/identity/wildcard", "graph"},
+	"internal/phrase":               {},
+	"internal/identity/environment": {"graph"},
 
 	// A region.
-	"region":                    {"internal/bounds", "internal/arrival", "internal/touched", "internal/accept", "internal/columntype", "internal/undo", "region/internal/journal", "internal/jobstate", "internal/calendar", "ingest/runs", "region/lifetime", "region/internal/variants", "region/internal/reconcile", "graph", "graph/plan", "graph/view", "ingest", "ingest/declared", "ingest/naming", "ingest/redact", "region/bus", "region/log", "internal/retry", "internal/scrub", "internal/doubt", "internal/mention", "internal/call", "internal/shared", "internal/environment", "internal/wildcard", "internal/dated", "internal/remote"},
-	"region/internal/reconcile": {"internal/reported", "internal/shared", "internal/skipped", "graph", "graph/plan", "graph/view", "ingest/declared", "internal/doubt", "internal/retry", "internal/calendar", "region/internal/activity", "region/internal/variants", "internal/jobs", "region/lifetime", "region/log", "internal/dated", "region/internal/jobs"},
+	"region":                    {"internal/bounds", "internal/arrival", "internal/cluster/touched", "internal/accept", "internal/columntype", "internal/cluster/undo", "region/internal/journal", "internal/jobs/jobstate", "internal/jobs/calendar", "ingest/runs", "region/lifetime", "region/internal/variants", "region/internal/reconcile", "graph", "graph/plan", "graph/view", "ingest", "ingest/declared", "ingest/naming", "ingest/redact", "region/bus", "region/log", "internal/retry", "internal/service/scrub", "internal/doubt", "internal/mention", "internal/cluster/call", "internal/cluster/shared", "internal/identity/environment", "internal/identity/wildcard", "internal/identity/dated", "internal/cluster/remote"},
+	"region/internal/reconcile": {"internal/identity/reported", "internal/cluster/shared", "internal/jobs/skipped", "graph", "graph/plan", "graph/view", "ingest/declared", "internal/doubt", "internal/retry", "internal/jobs/calendar", "region/internal/activity", "region/internal/variants", "internal/jobs", "region/lifetime", "region/log", "internal/identity/dated", "region/internal/jobs"},
 	"region/lifetime":           {"graph", "graph/plan", "graph/view"},
-	"internal/jobs":             {"internal/bounds", "internal/mention", "ingest/application", "internal/skipped", "graph", "graph/plan", "ingest/derive", "ingest/querylog", "internal/calendar", "internal/sqlshape"},
-	"region/internal/variants":  {"graph", "graph/plan", "internal/calendar"},
-	"region/internal/activity":  {"graph", "graph/plan", "internal/calendar"},
-	"internal/jobstate":         {"graph", "graph/plan", "graph/view"},
-	"internal/simyear":          {},
-	"internal/skipped":          {"graph"},
-	"internal/calendar":         {"graph/codec"},
+	"internal/jobs":             {"internal/bounds", "internal/mention", "ingest/application", "internal/jobs/skipped", "graph", "graph/plan", "ingest/derive", "ingest/querylog", "internal/jobs/calendar", "internal/sqlshape"},
+	"region/internal/variants":  {"graph", "graph/plan", "internal/jobs/calendar"},
+	"region/internal/activity":  {"graph", "graph/plan", "internal/jobs/calendar"},
+	"internal/jobs/jobstate":    {"graph", "graph/plan", "graph/view"},
+	"internal/testkit/simyear":  {},
+	"internal/jobs/skipped":     {"graph"},
+	"internal/jobs/calendar":    {"graph/codec"},
 	"region/log":                {"graph", "graph/pebble/disk"},
-	"region/bus":                {"internal/remote", "graph", "graph/plan"},
+	"region/bus":                {"internal/cluster/remote", "graph", "graph/plan"},
 	"region/bus/embedded":       {"graph", "region/bus"},
 	"region/bus/kafka":          {"broker", "graph", "region/bus"},
 	"region/cdc":                {"internal/columntype", "graph", "graph/codec", "graph/pebble", "graph/plan", "graph/view", "region/bus"},
 	"region/forward":            {"graph", "graph/pebble", "graph/plan", "graph/view", "ingest/openlineage", "ingest/redact", "region/bus", "internal/retry"},
 	"region/standby":            {"graph", "region/log", "region/term", "internal/retry"},
 	"region/term":               {},
-	"region/rpc":                {"graph/codec", "ingest/runs", "analysis/health", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/usage", "region/rpc/internal/regionpb", "internal/doubt", "internal/call"},
+	"region/rpc":                {"graph/codec", "ingest/runs", "analysis/health", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/usage", "region/rpc/internal/regionpb", "internal/doubt", "internal/cluster/call"},
 	// The messages of region/rpc, and what generates them.
 	"region/rpc/internal/regionpb": {},
 	"region/rpc/internal/protogen": {},
@@ -226,17 +226,17 @@ var layout = map[string][]string{
 	"access":                  {"graph", "internal/usertext"},
 
 	// Gateways over regions.
-	"gateway":              {"internal/columntype", "gateway/internal/crossaliases", "gateway/internal/crossjobs", "internal/undo", "internal/dated", "ingest/naming", "analysis/health", "broker", "gateway/api", "gateway/border", "gateway/catalog", "gateway/federation", "gateway/feed", "graph", "graph/view", "ingest/declared", "ingest/redact", "ingest/usage", "member", "region/bus", "region/bus/embedded", "region/bus/kafka", "region/cdc", "region/rpc", "region/term", "internal/retry", "internal/doubt", "internal/call", "internal/shared", "internal/remote", "internal/tracelink"},
-	"gateway/border":       {"gateway/catalog", "graph", "graph/view", "ingest/naming", "internal/remote"},
+	"gateway":              {"internal/columntype", "gateway/internal/crossaliases", "gateway/internal/crossjobs", "internal/cluster/undo", "internal/identity/dated", "ingest/naming", "analysis/health", "broker", "gateway/api", "gateway/border", "gateway/catalog", "gateway/federation", "gateway/feed", "graph", "graph/view", "ingest/declared", "ingest/redact", "ingest/usage", "member", "region/bus", "region/bus/embedded", "region/bus/kafka", "region/cdc", "region/rpc", "region/term", "internal/retry", "internal/doubt", "internal/cluster/call", "internal/cluster/shared", "internal/cluster/remote", "internal/cluster/tracelink"},
+	"gateway/border":       {"gateway/catalog", "graph", "graph/view", "ingest/naming", "internal/cluster/remote"},
 	"gateway/cache":        {"graph", "graph/view"},
-	"gateway/catalog":      {"internal/accept", "graph", "ingest/naming", "internal/wildcard", "member", "gateway/internal/pattern", "gateway/catalog/internal/gate"},
+	"gateway/catalog":      {"internal/accept", "graph", "ingest/naming", "internal/identity/wildcard", "member", "gateway/internal/pattern", "gateway/catalog/internal/gate"},
 	"gateway/export":       {"gateway/feed", "gateway/internal/parquetfile", "graph"},
-	"gateway/notify":       {"internal/reported", "internal/jobstate", "internal/doubt", "analysis/tags", "gateway/tagging", "analysis/cause", "analysis/change", "analysis/deadline", "analysis/health", "analysis/upstream", "gateway/catalog", "gateway/core", "graph", "graph/view", "gateway/internal/pattern", "internal/retry"},
-	"gateway/feed":         {"internal/parallel", "internal/idlist", "internal/call", "broker", "gateway/border", "gateway/catalog", "gateway/federation", "graph", "graph/plan", "graph/snapshot", "graph/view", "region/bus", "region/cdc", "internal/retry"},
-	"gateway/policy":       {"internal/reported", "internal/dated", "ingest/naming", "internal/nametext", "internal/mention", "internal/fieldpath", "access", "analysis/health", "analysis/report", "analysis/tags", "gateway/border", "gateway/catalog", "graph", "graph/plan", "graph/view", "graph/walk", "ingest/runs", "ingest/usage", "internal/columntype", "ingest/metadata"},
-	"gateway/federation":   {"internal/fieldpath", "gateway/border", "graph", "graph/plan", "graph/view", "graph/walk", "internal/call"},
+	"gateway/notify":       {"internal/identity/reported", "internal/jobs/jobstate", "internal/doubt", "analysis/tags", "gateway/tagging", "analysis/cause", "analysis/change", "analysis/deadline", "analysis/health", "analysis/upstream", "gateway/catalog", "gateway/core", "graph", "graph/view", "gateway/internal/pattern", "internal/retry"},
+	"gateway/feed":         {"internal/parallel", "internal/cluster/idlist", "internal/cluster/call", "broker", "gateway/border", "gateway/catalog", "gateway/federation", "graph", "graph/plan", "graph/snapshot", "graph/view", "region/bus", "region/cdc", "internal/retry"},
+	"gateway/policy":       {"internal/identity/reported", "internal/identity/dated", "ingest/naming", "internal/identity/nametext", "internal/mention", "internal/fieldpath", "access", "analysis/health", "analysis/report", "analysis/tags", "gateway/border", "gateway/catalog", "graph", "graph/plan", "graph/view", "graph/walk", "ingest/runs", "ingest/usage", "internal/columntype", "ingest/metadata"},
+	"gateway/federation":   {"internal/fieldpath", "gateway/border", "graph", "graph/plan", "graph/view", "graph/walk", "internal/cluster/call"},
 	"gateway/api":          {"access", "analysis/affected", "gateway/catalog", "gateway/internal/api", "graph", "ingest/derive", "ingest/sql"},
-	"gateway/internal/api": {"internal/reported", "internal/catalogfile", "internal/inventory", "internal/call", "internal/accept", "internal/phrase", "internal/fieldpath", "internal/undo", "internal/jobstate", "gateway/internal/executor", "gateway/internal/transport", "graph/snapshot", "analysis/change", "gateway/search", "gateway/policy", "analysis/tags", "gateway/tagging", "access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage", "gateway/internal/pattern", "internal/doubt", "internal/mention", "internal/dated", "gateway/internal/runlineage", "internal/runuse", "internal/columntype"},
+	"gateway/internal/api": {"internal/identity/reported", "internal/service/catalogfile", "internal/service/inventory", "internal/cluster/call", "internal/accept", "internal/phrase", "internal/fieldpath", "internal/cluster/undo", "internal/jobs/jobstate", "gateway/internal/executor", "gateway/internal/transport", "graph/snapshot", "analysis/change", "gateway/search", "gateway/policy", "analysis/tags", "gateway/tagging", "access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage", "gateway/internal/pattern", "internal/doubt", "internal/mention", "internal/identity/dated", "gateway/internal/runlineage", "internal/jobs/runuse", "internal/columntype"},
 	// It writes the files of exports.
 	"gateway/internal/parquetfile": {},
 	// GraphQL without a knowledge of the schema.
@@ -263,7 +263,7 @@ var layout = map[string][]string{
 	// Why an answer may be short or wrong.
 	"internal/mention": {},
 	"internal/accept":  {"internal/budget", "internal/usertext"},
-	"internal/doubt":   {"internal/keysort", "internal/wording", "internal/accept", "graph/snapshot", "internal/phrase", "internal/fieldpath", "internal/remote", "graph", "graph/plan", "graph/view", "ingest", "ingest/naming", "internal/mention"},
+	"internal/doubt":   {"internal/keysort", "internal/wording", "internal/accept", "graph/snapshot", "internal/phrase", "internal/fieldpath", "internal/cluster/remote", "graph", "graph/plan", "graph/view", "ingest", "ingest/naming", "internal/mention"},
 
 	// Files as users save them.
 	"internal/usertext": {},
@@ -273,76 +273,82 @@ var layout = map[string][]string{
 	"tracelog": {},
 
 	// The Go client is a module of its own.
-	"clients/go":          {},
-	"clients/go/tracelog": {},
-	"internal/clientgen":  {},
+	"clients/go":             {},
+	"clients/go/tracelog":    {},
+	"internal/dev/clientgen": {},
 
 	// Programs, and what they share.
-	"server":                        {"internal/inventory", "internal/runuse", "*"},
+	"server":                        {"internal/service/inventory", "internal/jobs/runuse", "*"},
 	"server/internal/platformtest":  {},
 	"demo":                          {"*"},
 	"demo/shop":                     {"ingest/sql", "ingest/sql/syntax", "internal/spantext"},
 	"cmd/headwater/internal/screen": {},
 	"cmd/headwater":                 {"*"},
 	// The deprecated headwater sql score needs it.
-	"internal/sqlscore/score": {"ingest/sql"},
+	"internal/score": {"ingest/sql"},
 
 	"server/internal/switchboard": {"internal/retry"},
 
-	"internal/catalogfile": {"ingest/redact", "analysis/health", "analysis/layers", "gateway/catalog", "gateway/core", "graph", "ingest/naming", "internal/budget", "internal/usertext"},
+	"internal/service/catalogfile": {"ingest/redact", "analysis/health", "analysis/layers", "gateway/catalog", "gateway/core", "graph", "ingest/naming", "internal/budget", "internal/usertext"},
 
 	"ingest/internal/gitsource": {"internal/usertext"},
 
 	// Development tools and test helpers, which the product does not import.
-	"internal/bench":       {"internal/simyear", "*"},
-	"internal/bench/probe": {},
-	"internal/bustest":     {"graph", "graph/plan", "graph/view", "region/bus"},
-	"internal/chartgen":    {"ingest/dbcatalog", "ingest/dashboard/tool", "internal/catalogfile", "server"},
-	"internal/rehearse":    {"internal/retry"},
-	"internal/dist":        {},
-	"internal/graphtest":   {"graph", "graph/plan", "graph/view", "graph/walk", "internal/longtest"},
-	"internal/kafkatest":   {"internal/freeport", "internal/longtest"},
-	"internal/freeport":    {},
-	"internal/lint":        {},
-	"internal/longtest":    {},
-	"internal/nebulatest":  {},
-	"internal/reference":   {},
-	"internal/release":     {"internal/freeport", "graph/pebble/disk", "internal/nebulatest"},
-	"internal/sqlproject":  {"ingest/metadata", "ingest/task"},
-	"internal/sqlscore":    {"internal/sqlscore/score"},
-	"internal/spantext":    {},
-	"internal/statetest":   {},
-	"internal/querygen":    {"internal/longtest"},
-	"internal/servertest":  {"*"},
-	"internal/testreport":  {},
-	"internal/synthetic":   {"graph"},
+	"internal/dev/bench":          {"internal/testkit/simyear", "*"},
+	"internal/dev/bench/probe":    {},
+	"internal/testkit/bustest":    {"graph", "graph/plan", "graph/view", "region/bus"},
+	"internal/dev/chartgen":       {"ingest/dbcatalog", "ingest/dashboard/tool", "internal/service/catalogfile", "server"},
+	"internal/dev/rehearse":       {"internal/retry"},
+	"internal/dev/dist":           {},
+	"internal/testkit/graphtest":  {"graph", "graph/plan", "graph/view", "graph/walk", "internal/testkit/longtest"},
+	"internal/testkit/kafkatest":  {"internal/testkit/freeport", "internal/testkit/longtest"},
+	"internal/testkit/freeport":   {},
+	"internal/dev/lint":           {},
+	"internal/testkit/longtest":   {},
+	"internal/testkit/nebulatest": {},
+	"internal/testkit/reference":  {},
+	"internal/dev/release":        {"internal/testkit/freeport", "graph/pebble/disk", "internal/testkit/nebulatest"},
+	"internal/testkit/sqlproject": {"ingest/metadata", "ingest/task"},
+	"internal/dev/sqlscore":       {"internal/score"},
+	"internal/spantext":           {},
+	"internal/testkit/statetest":  {},
+	"internal/testkit/querygen":   {"internal/testkit/longtest"},
+	"internal/testkit/servertest": {"*"},
+	"internal/dev/testreport":     {},
+	"internal/synthetic":          {"graph"},
 	// Jobs with SQL for tests of analyses.
-	"internal/runuse":             {"graph"},
-	"gateway/internal/runlineage": {"internal/reported", "internal/dated", "ingest/naming", "analysis/health", "graph", "graph/view", "ingest/runs", "internal/doubt", "internal/runuse"},
+	"internal/jobs/runuse":        {"graph"},
+	"gateway/internal/runlineage": {"internal/identity/reported", "internal/identity/dated", "ingest/naming", "analysis/health", "graph", "graph/view", "ingest/runs", "internal/doubt", "internal/jobs/runuse"},
 
-	"internal/remote":    {"graph", "ingest/naming"},
-	"internal/tracelink": {"graph", "internal/call"},
+	"internal/cluster/remote":    {"graph", "ingest/naming"},
+	"internal/cluster/tracelink": {"graph", "internal/cluster/call"},
 
-	"analysis/internal/jobtest": {"graph", "graph/view", "ingest/derive", "internal/graphtest"},
+	"analysis/internal/jobtest": {"graph", "graph/view", "ingest/derive", "internal/testkit/graphtest"},
 	// Snapshots for tests of reports.
-	"internal/snapshottest": {"analysis/report", "graph", "graph/snapshot", "graph/view"},
+	"internal/testkit/snapshottest": {"analysis/report", "graph", "graph/snapshot", "graph/view"},
+	// The former paths of development tools.
+	"internal/dev/forward":     {},
+	"internal/bench":           {"internal/dev/forward"},
+	"internal/dist":            {"internal/dev/forward"},
+	"internal/lint":            {"internal/dev/forward"},
+	"internal/rehearse":        {"internal/dev/forward"},
+	"internal/release":         {"internal/dev/forward"},
+	"internal/sqlscore":        {"internal/dev/forward"},
+	"internal/kafkatest/serve": {"internal/dev/forward"},
 	// It runs the broker of the tests by hand.
-	"internal/kafkatest/serve": {"broker", "internal/kafkatest"},
+	"internal/dev/kafka": {"broker", "internal/testkit/kafkatest"},
 }
 
 // core is the part of the layout that imports nothing but the standard library.
 var core = []string{"clients/go", "clients/go/tracelog", "graph", "graph/codec", "graph/plan", "graph/view", "graph/walk"}
 
-// tools are packages for tests and development, which the product must not link.
-var tools = []string{"analysis/internal/jobtest", "ingest/internal/bi/bitest", "ingest/internal/models/modelstest", "internal/bench", "internal/bustest", "internal/chartgen", "internal/rehearse", "internal/clientgen", "internal/dist", "internal/freeport", "internal/graphtest", "internal/kafkatest", "internal/lint", "internal/longtest", "internal/nebulatest", "internal/querygen", "internal/reference", "internal/release", "internal/servertest", "internal/testreport", "internal/snapshottest", "internal/sqlproject", "internal/sqlscore", "internal/statetest"}
-
 // homes lists, for each large dependency, the packages that may import it.
 var homes = map[string][]string{
-	"github.com/cockroachdb/pebble/v2":       {"graph/nebula", "graph/pebble", "graph/pebble/disk", "ingest/atlas/export", "internal/bench", "internal/release", "internal/scrub", "region", "region/log", "region/standby"},
+	"github.com/cockroachdb/pebble/v2":       {"graph/nebula", "graph/pebble", "graph/pebble/disk", "ingest/atlas/export", "internal/dev/bench", "internal/dev/release", "internal/service/scrub", "region", "region/log", "region/standby"},
 	"github.com/dgraph-io/ristretto/v2":      {"gateway/cache", "graph/pebble"},
-	"github.com/jackc/pgx/v5":                {"ingest/dbcatalog", "internal/bench"},
-	"github.com/vesoft-inc/nebula-go/v3":     {"graph/nebula", "internal/nebulatest"},
-	"github.com/vesoft-inc/fbthrift":         {"graph/nebula", "internal/nebulatest"},
+	"github.com/jackc/pgx/v5":                {"ingest/dbcatalog", "internal/dev/bench"},
+	"github.com/vesoft-inc/nebula-go/v3":     {"graph/nebula", "internal/testkit/nebulatest"},
+	"github.com/vesoft-inc/fbthrift":         {"graph/nebula", "internal/testkit/nebulatest"},
 	"github.com/99designs/gqlgen":            {"gateway/api", "gateway/internal/api", "gateway/internal/executor", "gateway/internal/transport", "gateway/internal/writergen"},
 	"github.com/hashicorp/raft":              {"gateway/catalog", "gateway/catalog/internal/gate"},
 	"github.com/hashicorp/raft-boltdb/v2":    {"gateway/catalog"},
@@ -351,10 +357,10 @@ var homes = map[string][]string{
 	"github.com/go-json-experiment/json":     {"gateway/export", "ingest", "ingest/application", "ingest/atlas", "ingest/atlas/export", "ingest/internal/httpsql", "ingest/internal/program", "ingest/metadata", "ingest/openlineage", "ingest/querylog", "ingest/source", "ingest/task"},
 	"github.com/dop251/goja":                 {"ingest/internal/javascript"},
 	"github.com/go-git/go-git/v5":            {"ingest/internal/gitsource"},
-	"go.yaml.in/yaml/v3":                     {"internal/catalogfile", "internal/chartgen", "internal/rehearse", "internal/accept", "ingest/dbt", "ingest/internal/dataform", "ingest/internal/jinja", "ingest/scan", "ingest/sql/syntax", "ingest/task/parser", "ingest/task/parser/config", "internal/budget", "server"},
+	"go.yaml.in/yaml/v3":                     {"internal/service/catalogfile", "internal/dev/chartgen", "internal/dev/rehearse", "internal/accept", "ingest/dbt", "ingest/internal/dataform", "ingest/internal/jinja", "ingest/scan", "ingest/sql/syntax", "ingest/task/parser", "ingest/task/parser/config", "internal/budget", "server"},
 	"github.com/prometheus/client_golang":    {"server"},
-	"github.com/twmb/franz-go":               {"broker", "gateway/feed", "ingest/source", "ingest/trace", "internal/kafkatest", "region/bus/kafka"},
-	"github.com/vektah/gqlparser/v2":         {"gateway/internal/api", "gateway/internal/executor", "gateway/internal/transport", "gateway/internal/writergen", "internal/apiclient", "internal/bench", "internal/clientgen", "internal/querygen"},
+	"github.com/twmb/franz-go":               {"broker", "gateway/feed", "ingest/source", "ingest/trace", "internal/testkit/kafkatest", "region/bus/kafka"},
+	"github.com/vektah/gqlparser/v2":         {"gateway/internal/api", "gateway/internal/executor", "gateway/internal/transport", "gateway/internal/writergen", "internal/apiclient", "internal/dev/bench", "internal/dev/clientgen", "internal/testkit/querygen"},
 	"github.com/Khan/genqlient":              {"cmd/headwater", "internal/apiclient"},
 	"github.com/klauspost/compress":          {"backup", "gateway/internal/transport", "graph/nebula", "ingest/internal/packed", "internal/cachefile", "internal/purezstd", "region/internal/journal", "region/rpc", "server"},
 	"github.com/jcmturner/gokrb5/v8":         {"broker"},
@@ -362,18 +368,18 @@ var homes = map[string][]string{
 	"github.com/sijms/go-ora/v2":             {"ingest/dbcatalog"},
 	"github.com/apache/thrift":               {"ingest/dbcatalog"},
 	"github.com/go-sql-driver/mysql":         {"ingest/dbcatalog"},
-	"mvdan.cc/sh/v3":                         {"cmd/headwater", "internal/release", "ingest/task/shell"},
+	"mvdan.cc/sh/v3":                         {"cmd/headwater", "internal/dev/release", "ingest/task/shell"},
 	"github.com/modelcontextprotocol/go-sdk": {"cmd/headwater", "gateway/mcp"},
 	"github.com/parquet-go/parquet-go":       {"gateway/internal/parquetfile"},
 	"github.com/cenkalti/backoff/v5":         {"internal/retry"},
 	"github.com/rs/cors":                     {"server"},
 	"connectrpc.com/connect":                 {"ingest/trace", "region/rpc", "region/rpc/internal/regionpb"},
 	"google.golang.org/protobuf":             {"ingest/internal/otlp", "ingest/metadata", "ingest/trace", "region/rpc/internal/protogen", "region/rpc/internal/regionpb"},
-	"go.opentelemetry.io/collector/pdata":    {"demo/shop", "ingest/trace", "internal/bench", "internal/spantext"},
+	"go.opentelemetry.io/collector/pdata":    {"demo/shop", "ingest/trace", "internal/dev/bench", "internal/spantext"},
 	"github.com/bufbuild/protocompile":       {"ingest/metadata", "region/rpc/internal/protogen"},
 	"github.com/coreos/go-oidc/v3":           {"access"},
-	"github.com/google/go-cmp":               {"internal/bustest"},
-	"pgregory.net/rapid":                     {"internal/bustest", "internal/longtest"},
+	"github.com/google/go-cmp":               {"internal/testkit/bustest"},
+	"pgregory.net/rapid":                     {"internal/testkit/bustest", "internal/testkit/longtest"},
 	"go.uber.org/goleak":                     {},
 }
 
@@ -411,8 +417,11 @@ func TestLayout(t *testing.T) {
 				return err
 			}
 			if in, ok := strings.CutPrefix(imp, module); ok {
-				if in != "internal/memory" && !slices.Contains(allowed, in) && (!slices.Contains(allowed, "*") || slices.Contains(tools, in) && !slices.Contains(tools, pkg)) {
+				if in != "internal/memory" && !slices.Contains(allowed, in) && !slices.Contains(allowed, "*") {
 					t.Errorf("%s imports %s, which the layout does not allow", file, in)
+				}
+				if problem := crossesGroups(pkg, in); problem != "" {
+					t.Errorf("%s imports %s, but %s", file, in, problem)
 				}
 				continue
 			}
@@ -439,7 +448,7 @@ func TestLayout(t *testing.T) {
 
 // TestNewPackagesAreInternal keeps the exported API from growing by accident, since it can never shrink.
 func TestNewPackagesAreInternal(t *testing.T) {
-	surface, err := os.ReadFile("../../internal/release/testdata/releases/25457b2/surface.txt")
+	surface, err := os.ReadFile("../../internal/dev/release/testdata/releases/25457b2/surface.txt")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"headwater/graph/nebula"
-	"headwater/internal/nebulatest"
+	"headwater/internal/testkit/nebulatest"
 	"headwater/server"
 )
 

@@ -116,7 +116,7 @@ func jobs(out, log io.Writer) []job {
 	other := []command{
 		{"sample", "eu=URL us=URL [ap=URL]", "load the demo's sample platform into running regions and gateways", sampleCommand(plain)},
 		{"generate", "", "generate synthetic events for load tests", generateCommand(out, log)},
-		{"bench", "[FIGURE ...]", "deprecated: has moved to go run ./internal/bench", benchCommand},
+		{"bench", "[FIGURE ...]", "deprecated: has moved to go run ./internal/dev/bench", benchCommand},
 		{"completion", "bash|zsh|fish", "print a shell completion script for commands, verbs and flags", completionCommand(out)},
 		{"version", "", "print the version and the commit", versionCommand(out)},
 	}

@@ -9,8 +9,8 @@ import (
 
 	"headwater/demo"
 	"headwater/demo/shop"
-	"headwater/internal/longtest"
-	"headwater/internal/nebulatest"
+	"headwater/internal/testkit/longtest"
+	"headwater/internal/testkit/nebulatest"
 )
 
 // recordSpaces returns a function that returns the spaces created and dropped since, in order.

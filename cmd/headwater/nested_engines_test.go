@@ -13,8 +13,8 @@ import (
 
 	"headwater/ingest/task"
 	"headwater/internal/apiclient"
-	"headwater/internal/longtest"
-	"headwater/internal/sqlproject"
+	"headwater/internal/testkit/longtest"
+	"headwater/internal/testkit/sqlproject"
 )
 
 func TestNestedLineageAgreesWithDuckDB(t *testing.T) {

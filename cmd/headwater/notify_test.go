@@ -10,7 +10,7 @@ import (
 
 	"headwater/server"
 
-	"headwater/internal/servertest"
+	"headwater/internal/testkit/servertest"
 )
 
 // serveWithInbox runs a server that has the inbox as a receiver.

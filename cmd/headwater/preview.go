@@ -9,7 +9,7 @@ import (
 
 	"headwater/ingest/pull"
 	"headwater/ingest/source"
-	"headwater/internal/undo"
+	"headwater/internal/cluster/undo"
 )
 
 const previewUsage = "print what would be added, changed and deleted, and store nothing"

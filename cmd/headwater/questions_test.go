@@ -13,7 +13,7 @@ import (
 
 	"mvdan.cc/sh/v3/shell"
 
-	"headwater/internal/longtest"
+	"headwater/internal/testkit/longtest"
 )
 
 // runLine runs a command line, as a shell would split it, against a server.

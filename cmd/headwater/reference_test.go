@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"headwater/internal/reference"
+	"headwater/internal/testkit/reference"
 )
 
 func TestReferenceOfCommands(t *testing.T) {

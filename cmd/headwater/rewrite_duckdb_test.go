@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"headwater/analysis/rewrite"
-	"headwater/internal/sqlproject"
+	"headwater/internal/testkit/sqlproject"
 )
 
 // rewritten runs shadow or switch, which must leave nothing out. It returns a step for each day of each file, by role.

@@ -14,9 +14,9 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"headwater/graph"
-	"headwater/internal/freeport"
-	"headwater/internal/longtest"
-	"headwater/internal/nebulatest"
+	"headwater/internal/testkit/freeport"
+	"headwater/internal/testkit/longtest"
+	"headwater/internal/testkit/nebulatest"
 	"headwater/region/log"
 )
 

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"headwater/demo"
-	"headwater/internal/servertest"
+	"headwater/internal/testkit/servertest"
 )
 
 // stopSharedDemo is replaced when the demo starts.

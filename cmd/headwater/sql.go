@@ -17,7 +17,7 @@ import (
 	"headwater/ingest/derive"
 	"headwater/ingest/sql"
 	"headwater/ingest/sql/syntax"
-	"headwater/internal/sqlscore/score"
+	"headwater/internal/score"
 	"headwater/internal/usertext"
 )
 
@@ -46,7 +46,7 @@ func sqlCommand(in io.Reader, out io.Writer) func(*flag.FlagSet) func(context.Co
 		f.Usage = func() {
 			usage()
 			fmt.Fprintln(f.Output(), "\nheadwater sql FILE prints the lineage of a script, without a server; - reads standard input."+
-				"\nheadwater sql score FILE measures the analysis on labelled cases. Deprecated: use go run ./internal/sqlscore.")
+				"\nheadwater sql score FILE measures the analysis on labelled cases. Deprecated: use go run ./internal/dev/sqlscore.")
 		}
 		return func(ctx context.Context, args []string) error {
 			if (len(args) == 2 || len(args) == 3) && args[0] == "chain" {

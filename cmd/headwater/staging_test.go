@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"headwater/ingest/temporary"
-	"headwater/internal/servertest"
+	"headwater/internal/testkit/servertest"
 	"headwater/server"
 )
 

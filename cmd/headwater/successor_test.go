@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"headwater/internal/servertest"
+	"headwater/internal/testkit/servertest"
 )
 
 // nightlyRuns returns a run for each night from so many days ago through another number.

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"headwater/internal/apiclient"
-	"headwater/internal/longtest"
+	"headwater/internal/testkit/longtest"
 )
 
 // A tagModel is a small platform whose tags are computed naively. Tables are numbers, and nodes are written TABLE or

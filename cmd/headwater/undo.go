@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"headwater/internal/apiclient"
-	"headwater/internal/undo"
+	"headwater/internal/cluster/undo"
 )
 
 // undoOptions are the flags that retract and retire share.

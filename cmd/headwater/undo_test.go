@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"headwater/ingest/source"
-	"headwater/internal/servertest"
+	"headwater/internal/testkit/servertest"
 )
 
 func TestPreviewAndRetract(t *testing.T) {

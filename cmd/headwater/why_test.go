@@ -9,7 +9,7 @@ import (
 
 	"headwater/graph"
 	"headwater/internal/apiclient"
-	"headwater/internal/longtest"
+	"headwater/internal/testkit/longtest"
 	"headwater/server"
 )
 

@@ -16,7 +16,7 @@ import (
 	"headwater/graph/walk"
 	"headwater/ingest"
 	"headwater/ingest/openlineage"
-	"headwater/internal/graphtest"
+	"headwater/internal/testkit/graphtest"
 )
 
 // namespaces has the namespaces of the shop's systems by the short names that the tests use.

@@ -1,4 +1,4 @@
-# The Debian package. go run ./internal/dist sets the variables; STAGE is the folder that also becomes the archive.
+# The Debian package. go run ./internal/dev/dist sets the variables; STAGE is the folder that also becomes the archive.
 name: headwater
 arch: ${ARCH}
 version: ${VERSION}

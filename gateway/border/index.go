@@ -25,7 +25,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/ingest/naming"
-	"headwater/internal/remote"
+	"headwater/internal/cluster/remote"
 )
 
 // GlobalNamespace is the namespace under which every region may name a global table. The table itself is in no region.

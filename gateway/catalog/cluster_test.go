@@ -15,7 +15,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"headwater/internal/longtest"
+	"headwater/internal/testkit/longtest"
 )
 
 // A cluster runs gateways in one process, with raft's in-memory transport and

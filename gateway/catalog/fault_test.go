@@ -10,7 +10,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"headwater/internal/longtest"
+	"headwater/internal/testkit/longtest"
 )
 
 // withCluster runs a test with n gateways in virtual time.

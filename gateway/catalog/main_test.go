@@ -6,7 +6,7 @@ import (
 
 	"go.uber.org/goleak"
 
-	"headwater/internal/longtest"
+	"headwater/internal/testkit/longtest"
 )
 
 func TestMain(m *testing.M) {

@@ -17,7 +17,7 @@ import (
 	"testing"
 	"time"
 
-	"headwater/internal/freeport"
+	"headwater/internal/testkit/freeport"
 	"headwater/member"
 )
 

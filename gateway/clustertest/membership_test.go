@@ -16,7 +16,7 @@ import (
 	"time"
 
 	"headwater/gateway/catalog"
-	"headwater/internal/longtest"
+	"headwater/internal/testkit/longtest"
 )
 
 // TestMembershipHistories draws joins, leaves, wrong addresses, emptied disks, cuts and restarts, while at most a

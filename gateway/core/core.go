@@ -16,7 +16,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/ingest/runs"
-	"headwater/internal/reported"
+	"headwater/internal/identity/reported"
 )
 
 // DefaultPriority is that of a core without one.

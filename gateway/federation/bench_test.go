@@ -11,8 +11,8 @@ import (
 	"headwater/graph/pebble"
 	"headwater/graph/view"
 	"headwater/graph/walk"
-	"headwater/internal/graphtest"
 	"headwater/internal/synthetic"
+	"headwater/internal/testkit/graphtest"
 )
 
 // BenchmarkLineage walks 3 hops both ways by column and reads the details of all nodes: over two regions with half of a

@@ -14,7 +14,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/pebble"
 	"headwater/graph/view"
-	"headwater/internal/graphtest"
+	"headwater/internal/testkit/graphtest"
 )
 
 // A comparison has regions with random data, and a single store to which the same data was reported. compare_test.go

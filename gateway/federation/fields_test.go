@@ -10,7 +10,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/pebble"
 	"headwater/graph/view"
-	"headwater/internal/graphtest"
+	"headwater/internal/testkit/graphtest"
 )
 
 func TestFieldsAreFollowedAcrossRegions(t *testing.T) {

@@ -13,8 +13,8 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/graph/walk"
-	"headwater/internal/graphtest"
-	"headwater/internal/longtest"
+	"headwater/internal/testkit/graphtest"
+	"headwater/internal/testkit/longtest"
 )
 
 // pages returns all pages of a lineage, without what depends on the revisions of regions.

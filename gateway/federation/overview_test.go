@@ -11,7 +11,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/pebble"
 	"headwater/graph/view"
-	"headwater/internal/graphtest"
+	"headwater/internal/testkit/graphtest"
 )
 
 // A region's tables are shown in the region that owns them, and those of global tables in place of the global table.

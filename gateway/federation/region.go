@@ -13,7 +13,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/graph/walk"
-	"headwater/internal/call"
+	"headwater/internal/cluster/call"
 )
 
 // A region is a region within one view.

@@ -16,7 +16,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/graph/walk"
-	"headwater/internal/graphtest"
+	"headwater/internal/testkit/graphtest"
 )
 
 // A slowRegion takes its time to answer, and counts requests.

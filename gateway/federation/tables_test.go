@@ -12,7 +12,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/graph/walk"
-	"headwater/internal/graphtest"
+	"headwater/internal/testkit/graphtest"
 )
 
 // The random data has a table memberName in each region, which may be a member of the global table, and one called

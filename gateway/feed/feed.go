@@ -31,7 +31,7 @@ import (
 	"headwater/gateway/border"
 	"headwater/gateway/federation"
 	"headwater/graph/view"
-	"headwater/internal/call"
+	"headwater/internal/cluster/call"
 	"headwater/internal/retry"
 	"headwater/region/cdc"
 )

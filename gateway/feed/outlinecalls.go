@@ -11,8 +11,8 @@ import (
 	"headwater/gateway/border"
 	"headwater/graph"
 	"headwater/graph/snapshot"
-	"headwater/internal/call"
-	"headwater/internal/idlist"
+	"headwater/internal/cluster/call"
+	"headwater/internal/cluster/idlist"
 	"headwater/region/cdc"
 )
 

@@ -14,7 +14,7 @@ import (
 	"headwater/graph/plan"
 	"headwater/graph/snapshot"
 	"headwater/graph/view"
-	"headwater/internal/graphtest"
+	"headwater/internal/testkit/graphtest"
 	"headwater/region/cdc"
 )
 

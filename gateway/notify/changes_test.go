@@ -9,7 +9,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/pebble"
-	"headwater/internal/graphtest"
+	"headwater/internal/testkit/graphtest"
 )
 
 func TestAnalyzingAgainIsNoChange(t *testing.T) {

@@ -15,7 +15,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/internal/doubt"
-	"headwater/internal/reported"
+	"headwater/internal/identity/reported"
 )
 
 // A Detector finds what rules ask for in a graph and its history of runs. Only one live query may run at a time, beside any

@@ -15,7 +15,7 @@ import (
 	"unicode/utf8"
 
 	"headwater/gateway/catalog"
-	"headwater/internal/freeport"
+	"headwater/internal/testkit/freeport"
 )
 
 // messageAbout returns the message about a failure of a job, with as many consequences as are listed.

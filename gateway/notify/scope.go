@@ -13,7 +13,7 @@ import (
 	"headwater/gateway/internal/pattern"
 	"headwater/graph"
 	"headwater/graph/view"
-	"headwater/internal/reported"
+	"headwater/internal/identity/reported"
 )
 
 // A scope is a rule with the nodes that it selects.

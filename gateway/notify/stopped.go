@@ -7,7 +7,7 @@ import (
 	"headwater/gateway/catalog"
 	"headwater/graph"
 	"headwater/graph/view"
-	"headwater/internal/jobstate"
+	"headwater/internal/jobs/jobstate"
 )
 
 // A stop is why a node has had no open problems since some time, although nothing was repaired.

@@ -15,8 +15,8 @@ import (
 	"headwater/graph/view"
 	"headwater/ingest/naming"
 	"headwater/internal/columntype"
-	"headwater/internal/dated"
-	"headwater/internal/nametext"
+	"headwater/internal/identity/dated"
+	"headwater/internal/identity/nametext"
 )
 
 // namespace is that of placeholders.

@@ -5,7 +5,7 @@ import (
 
 	"headwater/analysis/report"
 	"headwater/graph"
-	"headwater/internal/nametext"
+	"headwater/internal/identity/nametext"
 )
 
 // Select is r.Select for the reader. Rows are concealed before they are filtered and sorted, so that neither tells what they had.

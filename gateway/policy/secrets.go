@@ -8,8 +8,8 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
-	"headwater/internal/nametext"
-	"headwater/internal/reported"
+	"headwater/internal/identity/nametext"
+	"headwater/internal/identity/reported"
 )
 
 // The secrets of a data store or process are what is hidden of it and of its neighbours: the nodes that its contributions name,

@@ -6,8 +6,8 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/internal/fieldpath"
-	"headwater/internal/nametext"
-	"headwater/internal/reported"
+	"headwater/internal/identity/nametext"
+	"headwater/internal/identity/reported"
 )
 
 // addTerms adds all ways to refer to what is hidden of a data store or process.

@@ -8,7 +8,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/snapshot"
 	"headwater/graph/view"
-	"headwater/internal/jobstate"
+	"headwater/internal/jobs/jobstate"
 )
 
 // inactiveReads returns cost.UnusedQuery.Inactive, which is nil if no job has dormant or one-off flows.

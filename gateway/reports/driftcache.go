@@ -11,7 +11,7 @@ import (
 	"headwater/gateway/internal/drift"
 	"headwater/graph"
 	"headwater/graph/snapshot"
-	"headwater/internal/touched"
+	"headwater/internal/cluster/touched"
 )
 
 // A touchedFunc is region.Node.Touched.

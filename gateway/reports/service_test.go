@@ -15,7 +15,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/snapshot"
 	"headwater/graph/view"
-	"headwater/internal/snapshottest"
+	"headwater/internal/testkit/snapshottest"
 )
 
 // A fakeGraph has as many data stores as its revision says, and takes some time to scan.

@@ -9,7 +9,7 @@ import (
 	"headwater/gateway/internal/derived"
 	"headwater/graph"
 	"headwater/graph/view"
-	"headwater/internal/call"
+	"headwater/internal/cluster/call"
 )
 
 // propose asks a region for the best matches in its index.

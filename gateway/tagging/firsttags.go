@@ -19,7 +19,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/internal/cachefile"
-	"headwater/internal/call"
+	"headwater/internal/cluster/call"
 )
 
 // FirstTags knows which data stores and processes of a region have tags of their own, or get some from rules. Stores have no

@@ -10,7 +10,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/ingest/naming"
-	"headwater/internal/dated"
+	"headwater/internal/identity/dated"
 )
 
 // Regions tell a tracker what the graph does not show.

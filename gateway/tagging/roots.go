@@ -13,7 +13,7 @@ import (
 	"headwater/gateway/internal/derived"
 	"headwater/graph"
 	"headwater/graph/view"
-	"headwater/internal/call"
+	"headwater/internal/cluster/call"
 	"headwater/internal/retry"
 )
 

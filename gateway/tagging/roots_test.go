@@ -6,7 +6,7 @@ import (
 
 	"headwater/gateway/feed"
 	"headwater/graph/view"
-	"headwater/internal/call"
+	"headwater/internal/cluster/call"
 	"headwater/region/bus"
 	"headwater/region/cdc"
 )

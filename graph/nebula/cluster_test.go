@@ -11,8 +11,8 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/plan"
-	"headwater/internal/graphtest"
-	"headwater/internal/nebulatest"
+	"headwater/internal/testkit/graphtest"
+	"headwater/internal/testkit/nebulatest"
 )
 
 // startTwoGraphds starts a cluster with two graphds, and returns options that list both.

@@ -12,8 +12,8 @@ import (
 	client "github.com/vesoft-inc/nebula-go/v3"
 	"go.uber.org/goleak"
 
-	"headwater/internal/longtest"
-	"headwater/internal/nebulatest"
+	"headwater/internal/testkit/longtest"
+	"headwater/internal/testkit/nebulatest"
 )
 
 func TestMain(m *testing.M) {

@@ -12,10 +12,10 @@ import (
 	"headwater/graph/pebble/disk"
 	"headwater/graph/view"
 	"headwater/graph/walk"
-	"headwater/internal/graphtest"
-	"headwater/internal/longtest"
-	"headwater/internal/nebulatest"
 	"headwater/internal/synthetic"
+	"headwater/internal/testkit/graphtest"
+	"headwater/internal/testkit/longtest"
+	"headwater/internal/testkit/nebulatest"
 )
 
 // lineage runs a query and reads the names and brief facts of the nodes that it finds, as the API does.

@@ -15,9 +15,9 @@ import (
 	"headwater/graph"
 	"headwater/graph/pebble"
 	"headwater/graph/view"
-	"headwater/internal/graphtest"
-	"headwater/internal/longtest"
-	"headwater/internal/nebulatest"
+	"headwater/internal/testkit/graphtest"
+	"headwater/internal/testkit/longtest"
+	"headwater/internal/testkit/nebulatest"
 )
 
 // loadFirstLayout fills a space and a directory as the last version with layout 1 did for some random batches, and returns a model

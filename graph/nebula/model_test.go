@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"headwater/graph"
-	"headwater/internal/graphtest"
-	"headwater/internal/longtest"
-	"headwater/internal/nebulatest"
+	"headwater/internal/testkit/graphtest"
+	"headwater/internal/testkit/longtest"
+	"headwater/internal/testkit/nebulatest"
 )
 
 // modelRows returns all rows of the model, once it is current.

@@ -14,9 +14,9 @@ import (
 	"headwater/gateway/api"
 	"headwater/graph"
 	"headwater/ingest/declared"
-	"headwater/internal/graphtest"
-	"headwater/internal/longtest"
-	"headwater/internal/nebulatest"
+	"headwater/internal/testkit/graphtest"
+	"headwater/internal/testkit/longtest"
+	"headwater/internal/testkit/nebulatest"
 	"headwater/region"
 	"headwater/region/log"
 )

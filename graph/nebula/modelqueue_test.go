@@ -7,7 +7,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/ingest/declared"
-	"headwater/internal/graphtest"
+	"headwater/internal/testkit/graphtest"
 )
 
 func tableNamed(name string) graph.Name {

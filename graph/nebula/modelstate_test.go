@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"headwater/graph"
-	"headwater/internal/graphtest"
-	"headwater/internal/nebulatest"
+	"headwater/internal/testkit/graphtest"
+	"headwater/internal/testkit/nebulatest"
 )
 
 // withWrongEdges returns a region whose model claims to be current, but has the edges that version 1 left after an

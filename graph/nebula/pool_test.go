@@ -14,8 +14,8 @@ import (
 	"time"
 
 	"headwater/graph"
-	"headwater/internal/freeport"
-	"headwater/internal/nebulatest"
+	"headwater/internal/testkit/freeport"
+	"headwater/internal/testkit/nebulatest"
 )
 
 func TestParameters(t *testing.T) {

@@ -11,9 +11,9 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/view"
-	"headwater/internal/graphtest"
-	"headwater/internal/longtest"
-	"headwater/internal/nebulatest"
+	"headwater/internal/testkit/graphtest"
+	"headwater/internal/testkit/longtest"
+	"headwater/internal/testkit/nebulatest"
 )
 
 func allPartitions(int) bool { return true }

@@ -12,7 +12,7 @@ import (
 	client "github.com/vesoft-inc/nebula-go/v3"
 
 	"headwater/graph"
-	"headwater/internal/nebulatest"
+	"headwater/internal/testkit/nebulatest"
 )
 
 // Properties of NebulaGraph and its Go client that can cause damage, and how this package copes with them. Tests of

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"headwater/internal/nebulatest"
+	"headwater/internal/testkit/nebulatest"
 )
 
 func TestQuote(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"headwater/graph"
-	"headwater/internal/nebulatest"
+	"headwater/internal/testkit/nebulatest"
 )
 
 func TestEnsureSchemaCreates(t *testing.T) {

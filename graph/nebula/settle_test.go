@@ -11,8 +11,8 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
-	"headwater/internal/graphtest"
-	"headwater/internal/nebulatest"
+	"headwater/internal/testkit/graphtest"
+	"headwater/internal/testkit/nebulatest"
 )
 
 // jobDelta returns what a job reports at a run: it reads the given table and writes another one.

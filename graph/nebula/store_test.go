@@ -15,9 +15,9 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
-	"headwater/internal/graphtest"
-	"headwater/internal/longtest"
-	"headwater/internal/nebulatest"
+	"headwater/internal/testkit/graphtest"
+	"headwater/internal/testkit/longtest"
+	"headwater/internal/testkit/nebulatest"
 )
 
 // readAll returns everything that a view has about all nodes, and the results of some queries.

@@ -12,9 +12,9 @@ import (
 	"headwater/graph"
 	"headwater/graph/pebble"
 	"headwater/graph/view"
-	"headwater/internal/graphtest"
-	"headwater/internal/longtest"
-	"headwater/internal/nebulatest"
+	"headwater/internal/testkit/graphtest"
+	"headwater/internal/testkit/longtest"
+	"headwater/internal/testkit/nebulatest"
 )
 
 // feed extends a history by n batches and applies them.

@@ -7,7 +7,7 @@ import (
 	"syscall"
 	"testing"
 
-	"headwater/internal/nebulatest"
+	"headwater/internal/testkit/nebulatest"
 )
 
 func TestTLSIsSuggestedOnlyIfNoGraphdHasAnswered(t *testing.T) {

@@ -10,8 +10,8 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
-	"headwater/internal/graphtest"
-	"headwater/internal/longtest"
+	"headwater/internal/testkit/graphtest"
+	"headwater/internal/testkit/longtest"
 )
 
 var (

@@ -11,8 +11,8 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/graph/walk"
-	"headwater/internal/graphtest"
 	"headwater/internal/synthetic"
+	"headwater/internal/testkit/graphtest"
 )
 
 // platform returns a store with one run of all tasks of a generated platform.

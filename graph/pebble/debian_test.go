@@ -14,8 +14,8 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/graph/walk"
-	"headwater/internal/graphtest"
-	"headwater/internal/longtest"
+	"headwater/internal/testkit/graphtest"
+	"headwater/internal/testkit/longtest"
 )
 
 // inputsDir returns the directory of shared test data, or skips the test.

@@ -7,7 +7,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
-	"headwater/internal/graphtest"
+	"headwater/internal/testkit/graphtest"
 )
 
 // The cache holds one version of a node's facts and of a task's contribution, however often they change and are read,

@@ -7,8 +7,8 @@ import (
 
 	"headwater/graph/pebble"
 	"headwater/graph/view"
-	"headwater/internal/graphtest"
 	"headwater/internal/synthetic"
+	"headwater/internal/testkit/graphtest"
 )
 
 func TestCheckpointAboveTheLimitIsNotLoaded(t *testing.T) {

@@ -10,7 +10,7 @@ import (
 	"headwater/graph/pebble"
 	"headwater/graph/view"
 	"headwater/graph/walk"
-	"headwater/internal/graphtest"
+	"headwater/internal/testkit/graphtest"
 )
 
 // withStore opens the store in a file system for the duration of a call.

@@ -8,7 +8,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"headwater/internal/graphtest"
+	"headwater/internal/testkit/graphtest"
 )
 
 // openWith opens a new store with a block cache of the given size.

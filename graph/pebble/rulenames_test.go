@@ -5,7 +5,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/view"
-	"headwater/internal/graphtest"
+	"headwater/internal/testkit/graphtest"
 )
 
 func TestANameFromARuleEndsWithTheRule(t *testing.T) {

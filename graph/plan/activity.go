@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"headwater/graph"
-	"headwater/internal/calendar"
+	"headwater/internal/jobs/calendar"
 )
 
 // RunDays returns the days on which runs have reported anything. Of a record that an earlier release has stored, only

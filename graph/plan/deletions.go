@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"headwater/graph"
-	"headwater/internal/calendar"
+	"headwater/internal/jobs/calendar"
 )
 
 // Deletions are the periods during which a data store did not exist, in order: it had been dropped or renamed, and

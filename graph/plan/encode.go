@@ -5,7 +5,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/codec"
-	"headwater/internal/calendar"
+	"headwater/internal/jobs/calendar"
 )
 
 // AppendRecord appends the binary form of r to dst.

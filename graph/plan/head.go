@@ -4,7 +4,7 @@ import (
 	"slices"
 	"sort"
 
-	"headwater/internal/calendar"
+	"headwater/internal/jobs/calendar"
 )
 
 // The record of a job whose runs all differ has thousands of them. It is therefore cut in two: the older runs go to an

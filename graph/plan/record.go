@@ -7,7 +7,7 @@ import (
 	"sort"
 
 	"headwater/graph"
-	"headwater/internal/calendar"
+	"headwater/internal/jobs/calendar"
 )
 
 // A Record lists the runs of one contribution. It is a join semilattice: adding the same deltas in any order, any

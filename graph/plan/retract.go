@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"headwater/graph"
-	"headwater/internal/calendar"
+	"headwater/internal/jobs/calendar"
 )
 
 // Key returns what identifies the run in its record.

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"headwater/graph"
-	"headwater/internal/dated"
+	"headwater/internal/identity/dated"
 )
 
 // HasOwnRuns reports whether the runs of the record are those of a job. What the region derives from them only borrows

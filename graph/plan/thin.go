@@ -1,6 +1,6 @@
 package plan
 
-import "headwater/internal/calendar"
+import "headwater/internal/jobs/calendar"
 
 // detailedRuns is how many of its newest runs a record keeps although they only repeat variants.
 const detailedRuns = 128

@@ -9,7 +9,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/snapshot"
-	"headwater/internal/snapshottest"
+	"headwater/internal/testkit/snapshottest"
 )
 
 func names(s *snapshot.Snapshot, nodes []snapshot.Node) string {

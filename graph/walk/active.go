@@ -6,7 +6,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/view"
-	"headwater/internal/jobstate"
+	"headwater/internal/jobs/jobstate"
 )
 
 // An activeGraph leaves out dormant and one-off flows. It belongs to one collector.

@@ -14,7 +14,7 @@ import (
 	"headwater/graph/pebble"
 	"headwater/graph/view"
 	"headwater/graph/walk"
-	"headwater/internal/graphtest"
+	"headwater/internal/testkit/graphtest"
 )
 
 // A listID identifies a list of flows by the ID of its node.

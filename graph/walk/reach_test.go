@@ -10,7 +10,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/graph/walk"
-	"headwater/internal/graphtest"
+	"headwater/internal/testkit/graphtest"
 )
 
 // forRandomGraphs calls check with views of random histories, and some distinct nodes of each.

@@ -16,7 +16,7 @@ import (
 	"headwater/impact"
 	"headwater/ingest/dbt"
 	"headwater/ingest/scan"
-	"headwater/internal/dbttarget"
+	"headwater/internal/identity/dbttarget"
 )
 
 // addProjects adds the projects of dbt in a revision. other are the files of the revision that it is compared with.

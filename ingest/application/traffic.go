@@ -7,7 +7,7 @@ import (
 
 	"headwater/graph"
 	"headwater/internal/arrival"
-	"headwater/internal/tracelink"
+	"headwater/internal/cluster/tracelink"
 )
 
 // Traffic is what traces showed of one operation of a service: how often it was used, and what it used itself. It is

@@ -14,7 +14,7 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest"
-	"headwater/internal/statetest"
+	"headwater/internal/testkit/statetest"
 )
 
 var now = time.Date(2026, 3, 1, 0, 0, 0, 0, time.UTC)

@@ -3,7 +3,7 @@ package atlas
 import (
 	"headwater/graph"
 	"headwater/ingest"
-	"headwater/internal/undo"
+	"headwater/internal/cluster/undo"
 )
 
 // Retracted resets the descriptions in a state to what a retraction has left in the graph. Otherwise retracted tags and

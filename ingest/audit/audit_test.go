@@ -11,8 +11,8 @@ import (
 	"headwater/ingest"
 	"headwater/ingest/querylog"
 	"headwater/ingest/usage"
-	"headwater/internal/graphtest"
-	"headwater/internal/statetest"
+	"headwater/internal/testkit/graphtest"
+	"headwater/internal/testkit/statetest"
 )
 
 var now = time.Date(2026, 3, 10, 12, 0, 0, 0, time.UTC)

@@ -19,7 +19,7 @@ import (
 	"headwater/ingest/task"
 	"headwater/ingest/temporary"
 	"headwater/internal/arrival"
-	"headwater/internal/dated"
+	"headwater/internal/identity/dated"
 )
 
 // An execution is a query whose statement has no values. Hash tells it from others of its millisecond.

@@ -13,7 +13,7 @@ import (
 	"headwater/ingest/internal/namescope"
 	"headwater/ingest/internal/pgsession"
 	"headwater/internal/arrival"
-	"headwater/internal/undo"
+	"headwater/internal/cluster/undo"
 )
 
 // A session is what later queries of a connection need to know of the earlier ones.

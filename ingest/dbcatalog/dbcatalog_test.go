@@ -21,7 +21,7 @@ import (
 	"headwater/ingest/derive"
 	"headwater/ingest/metadata"
 	"headwater/ingest/task"
-	"headwater/internal/freeport"
+	"headwater/internal/testkit/freeport"
 )
 
 var update = flag.Bool("update", false, "rewrite the golden files")

@@ -16,8 +16,8 @@ import (
 
 	_ "github.com/jackc/pgx/v5/stdlib"
 
-	"headwater/internal/freeport"
-	"headwater/internal/longtest"
+	"headwater/internal/testkit/freeport"
+	"headwater/internal/testkit/longtest"
 )
 
 // A server is a database server of a test, on loopback.

@@ -12,7 +12,7 @@ import (
 
 	"headwater/ingest/internal/jinja"
 	"headwater/ingest/sql/syntax"
-	"headwater/internal/dbttarget"
+	"headwater/internal/identity/dbttarget"
 )
 
 // A Target is the database that a project is built in. All fields are empty if the project has no profile.

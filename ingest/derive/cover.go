@@ -9,7 +9,7 @@ import (
 	"headwater/graph"
 	"headwater/ingest/sql"
 	"headwater/ingest/sql/syntax"
-	"headwater/internal/dated"
+	"headwater/internal/identity/dated"
 	"headwater/internal/memory"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest/naming"
-	"headwater/internal/dated"
+	"headwater/internal/identity/dated"
 )
 
 // datasetNames are names of datasets, with the parts of what SQL calls them.

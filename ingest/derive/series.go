@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"headwater/graph"
-	"headwater/internal/dated"
+	"headwater/internal/identity/dated"
 )
 
 // inSeries returns the data store among those of the process that a dated name is a partition of, or else the name.

@@ -8,8 +8,8 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest/sql"
-	"headwater/internal/dated"
-	"headwater/internal/runuse"
+	"headwater/internal/identity/dated"
+	"headwater/internal/jobs/runuse"
 )
 
 // Uses returns what the SQL of one run reads and writes, with the partitions that it names by constants.

@@ -10,7 +10,7 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest/redact"
-	"headwater/internal/dated"
+	"headwater/internal/identity/dated"
 )
 
 // Version changes whenever a name gets another canonical one. Regions then join their stored names with the new ones.

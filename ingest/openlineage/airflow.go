@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"headwater/graph"
-	"headwater/internal/skipped"
+	"headwater/internal/jobs/skipped"
 )
 
 // An airflowTask holds facet airflow.

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"headwater/graph"
+	"headwater/internal/cluster/undo"
 	"headwater/internal/retry"
-	"headwater/internal/undo"
 )
 
 // A Schedule says how often a source is pulled.

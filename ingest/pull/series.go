@@ -6,7 +6,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
-	"headwater/internal/dated"
+	"headwater/internal/identity/dated"
 )
 
 // keepSeries removes from some vanished names those of a data store with many dates, unless nothing reads or writes it,

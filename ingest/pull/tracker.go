@@ -18,8 +18,8 @@ import (
 	"headwater/ingest"
 	"headwater/ingest/internal/packed"
 	"headwater/ingest/redact"
+	"headwater/internal/cluster/undo"
 	"headwater/internal/doubt"
-	"headwater/internal/undo"
 )
 
 // A Store durably keeps values by name.

@@ -8,7 +8,7 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest"
-	"headwater/internal/undo"
+	"headwater/internal/cluster/undo"
 )
 
 // Preview returns the events that Accept would append for a listing, with its deletions. It stores nothing.

@@ -22,7 +22,7 @@ import (
 	"slices"
 
 	"headwater/graph"
-	"headwater/internal/runuse"
+	"headwater/internal/jobs/runuse"
 )
 
 // A History is what has been reported about one name within the retention. It is shared, and must not be modified.

@@ -8,7 +8,7 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest"
-	"headwater/internal/runuse"
+	"headwater/internal/jobs/runuse"
 )
 
 // maxLineageEvents is how many events of a process ReadLineage reads: five weeks of a run every five minutes.

@@ -11,7 +11,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/codec"
 	"headwater/ingest"
-	skips "headwater/internal/skipped"
+	skips "headwater/internal/jobs/skipped"
 )
 
 const (

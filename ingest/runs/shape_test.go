@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"headwater/graph"
-	"headwater/internal/statetest"
+	"headwater/internal/testkit/statetest"
 )
 
 func TestDatesAreRestored(t *testing.T) {

@@ -18,8 +18,8 @@ import (
 	"headwater/ingest/internal/offsets"
 	"headwater/ingest/redact"
 	"headwater/internal/budget"
+	"headwater/internal/cluster/undo"
 	"headwater/internal/retry"
-	"headwater/internal/undo"
 )
 
 // KafkaOptions configure a Kafka. All fields but Log are required.

@@ -12,7 +12,7 @@ import (
 	"headwater/ingest"
 	"headwater/ingest/internal/footprint"
 	"headwater/internal/budget"
-	"headwater/internal/undo"
+	"headwater/internal/cluster/undo"
 )
 
 // PreviewPath is where a listing is sent to learn what it would change. It is a path of its own, and no parameter,

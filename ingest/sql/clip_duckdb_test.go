@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"headwater/internal/longtest"
+	"headwater/internal/testkit/longtest"
 )
 
 // TestClipsRunOnDuckDB runs the queries of TPC-H and TPC-DS and all their clips on DuckDB with random data. Every clip must

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"headwater/internal/longtest"
+	"headwater/internal/testkit/longtest"
 )
 
 // analyzeWithin analyzes a script. It fails if that takes more processor time than limit, which should

@@ -6,7 +6,7 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest"
-	"headwater/internal/undo"
+	"headwater/internal/cluster/undo"
 )
 
 // Retracted removes retracted reports from what a state has of temporary tables. One that waits for a write would

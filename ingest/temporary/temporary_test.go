@@ -11,8 +11,8 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/ingest/derive"
-	"headwater/internal/graphtest"
-	"headwater/internal/statetest"
+	"headwater/internal/testkit/graphtest"
+	"headwater/internal/testkit/statetest"
 )
 
 func tableName(name string) graph.Name {

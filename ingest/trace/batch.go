@@ -9,7 +9,7 @@ import (
 	"headwater/graph"
 	"headwater/ingest"
 	"headwater/internal/arrival"
-	"headwater/internal/undo"
+	"headwater/internal/cluster/undo"
 )
 
 // A batch has the spans of one request, or of one poll of Kafka.

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"headwater/ingest/application"
-	"headwater/internal/remote"
-	"headwater/internal/tracelink"
+	"headwater/internal/cluster/remote"
+	"headwater/internal/cluster/tracelink"
 )
 
 const (

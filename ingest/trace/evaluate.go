@@ -6,8 +6,8 @@ import (
 	"headwater/ingest/application"
 	"headwater/ingest/internal/pgsession"
 	"headwater/ingest/internal/scanned"
+	"headwater/internal/cluster/tracelink"
 	"headwater/internal/memory"
-	"headwater/internal/tracelink"
 )
 
 // An evaluator finds out which operation each span of a trace belongs to, and adds what the operations do to the flows.

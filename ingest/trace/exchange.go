@@ -8,8 +8,8 @@ import (
 	"slices"
 
 	"headwater/ingest/application"
-	"headwater/internal/call"
-	"headwater/internal/tracelink"
+	"headwater/internal/cluster/call"
+	"headwater/internal/cluster/tracelink"
 )
 
 // Share lets gateways link the region's calls and messages with those of other regions. They get names and hashes of

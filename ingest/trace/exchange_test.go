@@ -16,9 +16,9 @@ import (
 	"go.opentelemetry.io/collector/pdata/ptrace"
 
 	"headwater/graph"
-	"headwater/internal/call"
-	"headwater/internal/graphtest"
-	"headwater/internal/tracelink"
+	"headwater/internal/cluster/call"
+	"headwater/internal/cluster/tracelink"
+	"headwater/internal/testkit/graphtest"
 )
 
 // A testRegion is a receiver as a gateway reaches it.

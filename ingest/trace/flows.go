@@ -7,7 +7,7 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest/application"
-	"headwater/internal/undo"
+	"headwater/internal/cluster/undo"
 )
 
 // The limits of what is kept. Operations beyond them are added up as otherOperations; everything else beyond them is counted and dropped.

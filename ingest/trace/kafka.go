@@ -13,7 +13,7 @@ import (
 	"headwater/broker"
 	"headwater/ingest"
 	"headwater/ingest/internal/offsets"
-	"headwater/internal/undo"
+	"headwater/internal/cluster/undo"
 )
 
 // Consume reads traces from a topic until ctx ends. Messages are OTLP in protobuf or JSON, as the exporter of the

@@ -5,8 +5,8 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest/application"
-	"headwater/internal/remote"
-	"headwater/internal/tracelink"
+	"headwater/internal/cluster/remote"
+	"headwater/internal/cluster/tracelink"
 )
 
 // called returns the endpoints that a call reaches: those that it is linked to, and the one that its spans name

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"headwater/ingest/application"
-	"headwater/internal/tracelink"
+	"headwater/internal/cluster/tracelink"
 )
 
 // role returns the role of an access as an end, or false if it is none.

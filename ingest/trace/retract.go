@@ -10,7 +10,7 @@ import (
 	"headwater/graph/view"
 	"headwater/ingest/application"
 	"headwater/internal/arrival"
-	"headwater/internal/undo"
+	"headwater/internal/cluster/undo"
 )
 
 // Pause reports what has been evaluated, and then calls f while nothing is reported. Spans are accepted meanwhile. f

@@ -12,7 +12,7 @@ import (
 	"headwater/graph"
 	"headwater/ingest/application"
 	"headwater/ingest/naming"
-	"headwater/internal/tracelink"
+	"headwater/internal/cluster/tracelink"
 )
 
 // A span is what lineage needs of an OpenTelemetry span. There are many in memory at a time.

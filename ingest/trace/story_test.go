@@ -16,8 +16,8 @@ import (
 	"headwater/ingest"
 	"headwater/ingest/application"
 	"headwater/ingest/openlineage"
-	"headwater/internal/graphtest"
 	"headwater/internal/spantext"
+	"headwater/internal/testkit/graphtest"
 )
 
 // TestStories runs testdata/stories. These are the commands:

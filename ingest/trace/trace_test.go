@@ -16,7 +16,7 @@ import (
 	"headwater/graph/view"
 	"headwater/ingest"
 	"headwater/ingest/application"
-	"headwater/internal/graphtest"
+	"headwater/internal/testkit/graphtest"
 
 	"go.opentelemetry.io/collector/pdata/ptrace"
 )

@@ -9,7 +9,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/ingest/application"
-	"headwater/internal/tracelink"
+	"headwater/internal/cluster/tracelink"
 )
 
 // maxURLSearches is the number of endpoints whose URLs one report looks for, and maxURLs how many it finds for an address.

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"headwater/graph"
-	"headwater/internal/statetest"
+	"headwater/internal/testkit/statetest"
 )
 
 // The pages of two regions together have each name once, with its reads on all days.

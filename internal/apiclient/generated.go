@@ -5,7 +5,7 @@ package apiclient
 import (
 	"context"
 	"encoding/json"
-	"headwater/internal/undo"
+	"headwater/internal/cluster/undo"
 	"time"
 
 	"github.com/Khan/genqlient/graphql"

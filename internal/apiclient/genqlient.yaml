@@ -18,7 +18,7 @@ bindings:
   Doubt: {type: headwater/internal/apiclient.Doubt}
   Finding: {type: headwater/internal/apiclient.Finding}
   Gap: {type: headwater/internal/apiclient.Gap}
-  GraphChange: {type: headwater/internal/undo.Change}
+  GraphChange: {type: headwater/internal/cluster/undo.Change}
   RankedDoubtCause: {type: headwater/internal/apiclient.RankedCause}
   ReportedName: {type: headwater/internal/apiclient.ReportedName}
   Tag: {type: headwater/internal/apiclient.Tag}

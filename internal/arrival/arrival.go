@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"headwater/ingest"
-	"headwater/internal/undo"
+	"headwater/internal/cluster/undo"
 )
 
 // A SenderID has hashes of the names of a sender. That of an empty name is 0.

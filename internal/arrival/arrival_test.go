@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"headwater/internal/statetest"
-	"headwater/internal/undo"
+	"headwater/internal/cluster/undo"
+	"headwater/internal/testkit/statetest"
 )
 
 func TestMessagesAreClassifiedByTheirCopies(t *testing.T) {

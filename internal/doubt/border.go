@@ -6,9 +6,9 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/internal/cluster/remote"
 	"headwater/internal/mention"
 	"headwater/internal/phrase"
-	"headwater/internal/remote"
 )
 
 // Unruled has the namespaces that several regions report while no rule says whose they are, each with these regions.

@@ -21,7 +21,7 @@ import (
 	"headwater/graph/plan"
 	"headwater/ingest/querylog"
 	"headwater/internal/bounds"
-	"headwater/internal/skipped"
+	"headwater/internal/jobs/skipped"
 )
 
 // A Graph has the stored reports. After an error its methods return zero values; the caller must then discard all conclusions.

@@ -11,7 +11,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/ingest/querylog"
-	"headwater/internal/calendar"
+	"headwater/internal/jobs/calendar"
 	"headwater/internal/sqlshape"
 )
 

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"headwater/graph"
-	"headwater/internal/calendar"
-	"headwater/internal/skipped"
+	"headwater/internal/jobs/calendar"
+	"headwater/internal/jobs/skipped"
 )
 
 // A job that is renamed, or moved to another scheduler, reports neither. Its runs stop, and those of a new job begin

@@ -1,31 +1,6 @@
-// Command sqlscore measures the SQL analyzer against labelled cases.
-//
-// Usage:
-//
-//	go run ./internal/sqlscore [-json] [-misses N] cases.jsonl
-//
-// A line of the file is a case: a JSON object with id, dialect, sql, schema, expected_tables and expected_columns. A file
-// whose objects have "steps" instead has sessions: scripts in order, which share temporary tables.
+// Command sqlscore runs internal/dev/sqlscore under the path that earlier releases documented.
 package main
 
-import (
-	"flag"
-	"fmt"
-	"os"
+import "headwater/internal/dev/forward"
 
-	"headwater/internal/sqlscore/score"
-)
-
-func main() {
-	asJSON := flag.Bool("json", false, "print JSON")
-	misses := flag.Int("misses", 20, "how many misses to print; -1 prints all")
-	flag.Parse()
-	if flag.NArg() != 1 {
-		flag.Usage()
-		os.Exit(2)
-	}
-	if err := score.File(os.Stdout, flag.Arg(0), *asJSON, *misses); err != nil {
-		fmt.Fprintln(os.Stderr, "sqlscore:", err)
-		os.Exit(1)
-	}
-}
+func main() { forward.To("sqlscore") }

@@ -6,7 +6,7 @@
 // entries in a Store, from which ReadAfter reads them.
 //
 // Package embedded serves the stream from the region's own store, in process and over HTTP. Package kafka carries it
-// over a topic. Package internal/bustest has the tests that both must pass.
+// over a topic. Package internal/testkit/bustest has the tests that both must pass.
 package bus
 
 import (

@@ -14,7 +14,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/plan"
-	"headwater/internal/graphtest"
+	"headwater/internal/testkit/graphtest"
 )
 
 func table(namespace, name string) graph.Name {

@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"headwater/graph"
-	"headwater/internal/bustest"
-	"headwater/internal/graphtest"
+	"headwater/internal/testkit/bustest"
+	"headwater/internal/testkit/graphtest"
 	"headwater/region/bus"
 	"headwater/region/bus/embedded"
 )

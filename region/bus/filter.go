@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"headwater/graph"
-	"headwater/internal/remote"
+	"headwater/internal/cluster/remote"
 )
 
 // A Filter selects the names that a follower receives; the zero value selects none. It only affects Entry.Names:

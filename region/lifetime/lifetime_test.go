@@ -10,7 +10,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/view"
-	"headwater/internal/graphtest"
+	"headwater/internal/testkit/graphtest"
 )
 
 func table(name string) graph.Name {

@@ -10,7 +10,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"headwater/graph"
-	"headwater/internal/statetest"
+	"headwater/internal/testkit/statetest"
 )
 
 func openInMemory(t *testing.T, fs vfs.FS) *Log {

@@ -17,8 +17,8 @@ import (
 	"headwater/graph/pebble"
 	"headwater/graph/view"
 	"headwater/graph/walk"
-	"headwater/internal/graphtest"
 	"headwater/internal/synthetic"
+	"headwater/internal/testkit/graphtest"
 	pb "headwater/region/rpc/internal/regionpb"
 )
 

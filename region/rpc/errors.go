@@ -12,7 +12,7 @@ import (
 	"connectrpc.com/connect"
 
 	"headwater/graph"
-	"headwater/internal/call"
+	"headwater/internal/cluster/call"
 )
 
 // ErrExpired is returned by a view that the region has closed: because it was idle for too long, because too many

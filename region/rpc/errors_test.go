@@ -20,7 +20,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/graph/walk"
-	"headwater/internal/freeport"
+	"headwater/internal/testkit/freeport"
 )
 
 func TestErrorsKeepTheirKind(t *testing.T) {

@@ -23,7 +23,7 @@ import (
 	"headwater/graph/plan"
 	"headwater/graph/view"
 	"headwater/graph/walk"
-	"headwater/internal/graphtest"
+	"headwater/internal/testkit/graphtest"
 )
 
 // A switchingReader reads the store that a test has set.

@@ -9,7 +9,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/ingest/derive"
-	"headwater/internal/graphtest"
+	"headwater/internal/testkit/graphtest"
 )
 
 // Table returns the name of a table, or that of a column if it is written as TABLE#COLUMN.

@@ -79,9 +79,9 @@ import (
 	"headwater/ingest/declared"
 	"headwater/ingest/derive"
 	"headwater/ingest/usage"
+	"headwater/internal/cluster/undo"
 	"headwater/internal/doubt"
-	"headwater/internal/inventory"
-	"headwater/internal/undo"
+	"headwater/internal/service/inventory"
 )
 
 // Options configure the API. Only Reader is required.

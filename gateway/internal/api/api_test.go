@@ -18,7 +18,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
-	"headwater/internal/graphtest"
+	"headwater/internal/testkit/graphtest"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }

@@ -16,8 +16,8 @@ import (
 	"headwater/graph/plan"
 	"headwater/graph/view"
 	"headwater/graph/walk"
-	"headwater/internal/graphtest"
 	"headwater/internal/synthetic"
+	"headwater/internal/testkit/graphtest"
 )
 
 // A discardingWriter discards a response but counts its bytes.
@@ -199,7 +199,7 @@ func BenchmarkAnswers(b *testing.B) {
 	}
 	for _, q := range queries {
 		b.Run(q.name, func(b *testing.B) {
-			query, err := os.ReadFile(filepath.Join("../../../internal/bench/queries", q.name+".graphql"))
+			query, err := os.ReadFile(filepath.Join("../../../internal/dev/bench/queries", q.name+".graphql"))
 			if err != nil {
 				b.Fatal(err)
 			}

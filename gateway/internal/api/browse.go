@@ -9,7 +9,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/view"
-	"headwater/internal/inventory"
+	"headwater/internal/service/inventory"
 )
 
 // A branch is an entry of a folder: a node, or a folder with the number of the nodes below it.

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"headwater/graph"
-	"headwater/internal/inventory"
+	"headwater/internal/service/inventory"
 )
 
 // everyInventoryField selects all fields of the lists of the whole graph.

@@ -10,7 +10,7 @@ import (
 	"headwater/gateway/catalog"
 	"headwater/graph"
 	"headwater/graph/view"
-	"headwater/internal/catalogfile"
+	"headwater/internal/service/catalogfile"
 )
 
 // CatalogFile implements the GraphQL field Query.catalogFile.

@@ -11,7 +11,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/view"
-	"headwater/internal/graphtest"
+	"headwater/internal/testkit/graphtest"
 )
 
 // A waitingReader waits for positions until the context ends, as the storage engines do.

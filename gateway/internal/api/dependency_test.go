@@ -14,7 +14,7 @@ import (
 	"headwater/access"
 	"headwater/gateway/cache"
 	"headwater/internal/doubt"
-	"headwater/internal/graphtest"
+	"headwater/internal/testkit/graphtest"
 )
 
 // TestSourcesAreTracked keeps resolvers from reading something that can change without the cache's knowledge.

@@ -9,7 +9,7 @@ import (
 	"headwater/graph/plan"
 	"headwater/graph/view"
 	"headwater/graph/walk"
-	"headwater/internal/jobstate"
+	"headwater/internal/jobs/jobstate"
 )
 
 // A lineageEdge implements the GraphQL type LineageEdge.

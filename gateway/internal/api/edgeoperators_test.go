@@ -7,7 +7,7 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest/derive"
-	"headwater/internal/graphtest"
+	"headwater/internal/testkit/graphtest"
 )
 
 func TestCachedOperatorsFollowSQLAndSchemas(t *testing.T) {

@@ -13,7 +13,7 @@ import (
 	"headwater/gateway/cache"
 	"headwater/graph"
 	"headwater/graph/view"
-	"headwater/internal/graphtest"
+	"headwater/internal/testkit/graphtest"
 )
 
 // A gatedReader has views of a graph that never changes, so that responses can be cached. Each read of flows waits

@@ -12,7 +12,7 @@ import (
 	"headwater/graph/view"
 	"headwater/graph/walk"
 	"headwater/internal/doubt"
-	"headwater/internal/jobstate"
+	"headwater/internal/jobs/jobstate"
 )
 
 const (

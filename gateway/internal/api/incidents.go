@@ -13,7 +13,7 @@ import (
 	"headwater/gateway/catalog"
 	"headwater/graph"
 	"headwater/graph/view"
-	"headwater/internal/inventory"
+	"headwater/internal/service/inventory"
 )
 
 const (

@@ -9,9 +9,9 @@ import (
 	"headwater/graph"
 	"headwater/graph/snapshot"
 	"headwater/graph/view"
-	"headwater/internal/call"
+	"headwater/internal/cluster/call"
 	"headwater/internal/doubt"
-	"headwater/internal/inventory"
+	"headwater/internal/service/inventory"
 )
 
 // An extent says how much of the graph the lists behind an answer have had.

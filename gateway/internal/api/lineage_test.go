@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"headwater/graph"
-	"headwater/internal/graphtest"
+	"headwater/internal/testkit/graphtest"
 )
 
 const lineageOf = `query($of: NodeRef!, $direction: Direction = BOTH, $granularity: Granularity = DATASTORE, $depth: Int = 3, $dependencies: [DependencyKind!],

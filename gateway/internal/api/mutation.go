@@ -8,7 +8,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/ingest/naming"
-	"headwater/internal/dated"
+	"headwater/internal/identity/dated"
 )
 
 // A mutation has the resolvers of the fields of Mutation.

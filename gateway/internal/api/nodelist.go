@@ -10,7 +10,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
-	"headwater/internal/jobstate"
+	"headwater/internal/jobs/jobstate"
 )
 
 // A nodeList is a list of nodes that are loaded together: those of one answer, or all nodes that a field leads to from

@@ -10,7 +10,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/graph/walk"
-	"headwater/internal/graphtest"
+	"headwater/internal/testkit/graphtest"
 )
 
 // hubAndJobs returns a table that n jobs read. Each job writes a table of its own and has its own parent.

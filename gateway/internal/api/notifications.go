@@ -13,7 +13,7 @@ import (
 	"headwater/gateway/notify"
 	"headwater/graph"
 	"headwater/graph/view"
-	"headwater/internal/reported"
+	"headwater/internal/identity/reported"
 )
 
 // Limits of questions about notifications.

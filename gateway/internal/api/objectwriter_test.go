@@ -21,7 +21,7 @@ import (
 	"headwater/graph/view"
 	"headwater/graph/walk"
 	"headwater/ingest/derive"
-	"headwater/internal/graphtest"
+	"headwater/internal/testkit/graphtest"
 )
 
 // A queryGenerator generates random queries that are valid for the schema.

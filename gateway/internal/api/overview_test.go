@@ -7,7 +7,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/pebble"
-	"headwater/internal/graphtest"
+	"headwater/internal/testkit/graphtest"
 )
 
 // serveStore returns the API over a store that has its flows in memory, which overviews need.

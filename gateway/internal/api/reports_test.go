@@ -12,7 +12,7 @@ import (
 	"headwater/analysis/report"
 	"headwater/graph"
 	"headwater/graph/view"
-	"headwater/internal/snapshottest"
+	"headwater/internal/testkit/snapshottest"
 )
 
 const everyReportField = `

@@ -10,7 +10,7 @@ import (
 	"headwater/gateway/internal/runlineage"
 	"headwater/graph"
 	"headwater/internal/doubt"
-	"headwater/internal/runuse"
+	"headwater/internal/jobs/runuse"
 )
 
 // RunLineage implements the GraphQL field Query.runLineage.

@@ -9,7 +9,7 @@ import (
 	"headwater/graph/view"
 	"headwater/ingest"
 	"headwater/ingest/trace"
-	"headwater/internal/graphtest"
+	"headwater/internal/testkit/graphtest"
 )
 
 // A feedSink applies deltas to a store at once.

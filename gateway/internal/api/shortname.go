@@ -14,7 +14,7 @@ import (
 	"headwater/gateway/search"
 	"headwater/graph"
 	"headwater/graph/view"
-	"headwater/internal/dated"
+	"headwater/internal/identity/dated"
 )
 
 // isShortName reports whether a NodeRef has a name without a namespace. That of a mutation is never read as one: what a short

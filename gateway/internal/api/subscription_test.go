@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"headwater/graph"
-	"headwater/internal/graphtest"
+	"headwater/internal/testkit/graphtest"
 )
 
 // A subscriber is the response to a subscription.

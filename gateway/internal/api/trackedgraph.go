@@ -17,7 +17,7 @@ import (
 	"headwater/graph/plan"
 	"headwater/graph/view"
 	"headwater/internal/doubt"
-	"headwater/internal/jobstate"
+	"headwater/internal/jobs/jobstate"
 )
 
 // A viewTracker opens the current view of a session, and records what is read from it.

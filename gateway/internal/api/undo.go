@@ -9,7 +9,7 @@ import (
 
 	"headwater/gateway/catalog"
 	"headwater/graph/view"
-	"headwater/internal/undo"
+	"headwater/internal/cluster/undo"
 )
 
 // maxUndoListed is how many changes or jobs a result can list.

@@ -12,7 +12,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
-	"headwater/internal/shared"
+	"headwater/internal/cluster/shared"
 )
 
 // A network has the aliases of all regions between the nodes of the catalog. It implements view.AliasReader.

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"headwater/graph"
-	"headwater/internal/shared"
+	"headwater/internal/cluster/shared"
 )
 
 // An alias is written as its region, its name, > if it is the region's own or ~ if it is learned, and its target. No

@@ -16,8 +16,8 @@ import (
 	"headwater/gateway/border"
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/internal/cluster/shared"
 	"headwater/internal/jobs"
-	"headwater/internal/shared"
 )
 
 // A Cluster gives access to the regions.

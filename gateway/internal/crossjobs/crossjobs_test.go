@@ -10,7 +10,7 @@ import (
 	"headwater/gateway/catalog"
 	"headwater/graph"
 	"headwater/graph/view"
-	"headwater/internal/shared"
+	"headwater/internal/cluster/shared"
 )
 
 type emptyView struct{ view.View }

@@ -10,7 +10,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
-	"headwater/internal/shared"
+	"headwater/internal/cluster/shared"
 )
 
 // A remoteGraph implements jobs.Graph over all regions. What has not been fetched seems not to exist, and is noted for

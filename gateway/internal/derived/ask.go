@@ -7,7 +7,7 @@ import (
 
 	"headwater/gateway/feed"
 	"headwater/graph/view"
-	"headwater/internal/call"
+	"headwater/internal/cluster/call"
 )
 
 // AskAll calls a method of all regions of a graph, and returns their answers in any order.

@@ -15,7 +15,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/pebble"
 	"headwater/graph/view"
-	"headwater/internal/graphtest"
+	"headwater/internal/testkit/graphtest"
 	"headwater/region/bus"
 	"headwater/region/cdc"
 )

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"headwater/internal/dated"
+	"headwater/internal/identity/dated"
 )
 
 // A trigram is three bytes in a row.

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"headwater/internal/wildcard"
+	"headwater/internal/identity/wildcard"
 )
 
 func TestIndexMissesNoPattern(t *testing.T) {

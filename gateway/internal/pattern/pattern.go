@@ -9,9 +9,9 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/ingest/naming"
-	"headwater/internal/dated"
-	"headwater/internal/reported"
-	"headwater/internal/wildcard"
+	"headwater/internal/identity/dated"
+	"headwater/internal/identity/reported"
+	"headwater/internal/identity/wildcard"
 )
 
 // A Pattern has the fields of a catalog.Pattern. Those that are empty match everything.

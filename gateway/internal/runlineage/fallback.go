@@ -8,7 +8,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/view"
-	"headwater/internal/runuse"
+	"headwater/internal/jobs/runuse"
 )
 
 // maxPastViews bounds the views of the past that one search opens. Further runs get today's lineage of their jobs.

@@ -8,7 +8,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/view"
-	"headwater/internal/runuse"
+	"headwater/internal/jobs/runuse"
 )
 
 // An access is a use with its run.

@@ -11,9 +11,9 @@ import (
 	"headwater/graph/view"
 	"headwater/ingest/naming"
 	"headwater/ingest/runs"
-	"headwater/internal/dated"
-	"headwater/internal/reported"
-	"headwater/internal/runuse"
+	"headwater/internal/identity/dated"
+	"headwater/internal/identity/reported"
+	"headwater/internal/jobs/runuse"
 )
 
 // A window caches the runs that overlap a span of time, by job. through is 0 for the present.

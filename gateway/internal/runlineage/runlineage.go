@@ -16,7 +16,7 @@ import (
 	"headwater/graph/view"
 	"headwater/ingest/runs"
 	"headwater/internal/doubt"
-	"headwater/internal/runuse"
+	"headwater/internal/jobs/runuse"
 )
 
 // Sources are what the search reads. Reader opens views of the past.

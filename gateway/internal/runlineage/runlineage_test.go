@@ -11,9 +11,9 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/ingest/derive"
-	"headwater/internal/graphtest"
-	"headwater/internal/runuse"
-	"headwater/internal/statetest"
+	"headwater/internal/jobs/runuse"
+	"headwater/internal/testkit/graphtest"
+	"headwater/internal/testkit/statetest"
 )
 
 type state struct{ statetest.Map }

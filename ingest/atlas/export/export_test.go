@@ -16,7 +16,7 @@ import (
 	"headwater/graph"
 	"headwater/ingest"
 	"headwater/ingest/atlas"
-	"headwater/internal/statetest"
+	"headwater/internal/testkit/statetest"
 )
 
 func entity(guid, typeName, name, status string, updated int, more string) string {

@@ -13,8 +13,8 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/pebble"
-	"headwater/internal/bustest"
-	"headwater/internal/graphtest"
+	"headwater/internal/testkit/bustest"
+	"headwater/internal/testkit/graphtest"
 	"headwater/region/bus"
 )
 

@@ -17,8 +17,8 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/plan"
-	"headwater/internal/freeport"
-	"headwater/internal/graphtest"
+	"headwater/internal/testkit/freeport"
+	"headwater/internal/testkit/graphtest"
 	"headwater/region/bus"
 )
 

@@ -14,9 +14,9 @@ import (
 	"go.uber.org/goleak"
 
 	"headwater/broker"
-	"headwater/internal/bustest"
-	"headwater/internal/graphtest"
-	"headwater/internal/kafkatest"
+	"headwater/internal/testkit/bustest"
+	"headwater/internal/testkit/graphtest"
+	"headwater/internal/testkit/kafkatest"
 	"headwater/region/bus"
 	"headwater/region/bus/embedded"
 )

@@ -14,8 +14,8 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 
 	"headwater/graph"
-	"headwater/internal/bustest"
-	"headwater/internal/graphtest"
+	"headwater/internal/testkit/bustest"
+	"headwater/internal/testkit/graphtest"
 	"headwater/region/bus"
 	"headwater/region/bus/embedded"
 )

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"headwater/graph"
-	"headwater/internal/calendar"
+	"headwater/internal/jobs/calendar"
 )
 
 const (

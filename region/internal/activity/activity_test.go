@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"headwater/graph"
-	"headwater/internal/calendar"
+	"headwater/internal/jobs/calendar"
 )
 
 const firstDay = 20_000

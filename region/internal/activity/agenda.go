@@ -7,7 +7,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/plan"
-	"headwater/internal/calendar"
+	"headwater/internal/jobs/calendar"
 )
 
 // An Agenda has the days of all reporters, and knows which jobs must be judged when one gains a day. It takes about 150

@@ -21,7 +21,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/codec"
 	"headwater/ingest"
-	"headwater/internal/undo"
+	"headwater/internal/cluster/undo"
 )
 
 const (

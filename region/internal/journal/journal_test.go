@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"headwater/graph"
-	"headwater/internal/statetest"
-	"headwater/internal/undo"
+	"headwater/internal/cluster/undo"
+	"headwater/internal/testkit/statetest"
 )
 
 func TestReplayKeepsTheHashesOfOneWeek(t *testing.T) {

@@ -9,8 +9,8 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
-	"headwater/internal/calendar"
-	"headwater/internal/skipped"
+	"headwater/internal/jobs/calendar"
+	"headwater/internal/jobs/skipped"
 	"headwater/region/internal/activity"
 )
 

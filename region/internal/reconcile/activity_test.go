@@ -5,7 +5,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/plan"
-	"headwater/internal/calendar"
+	"headwater/internal/jobs/calendar"
 )
 
 func TestRecoveryDoesNotTurnBackTheAgenda(t *testing.T) {

@@ -11,8 +11,8 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
+	"headwater/internal/cluster/shared"
 	"headwater/internal/jobs"
-	"headwater/internal/shared"
 	"headwater/region/log"
 )
 

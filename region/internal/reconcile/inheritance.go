@@ -7,7 +7,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
-	"headwater/internal/reported"
+	"headwater/internal/identity/reported"
 )
 
 // The owners, descriptions and tags that editors have declared for a job are copied to its successor. A copy has the

@@ -11,7 +11,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
-	"headwater/internal/dated"
+	"headwater/internal/identity/dated"
 	"headwater/region/lifetime"
 )
 

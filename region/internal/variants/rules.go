@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"headwater/graph/plan"
-	"headwater/internal/calendar"
+	"headwater/internal/jobs/calendar"
 )
 
 const (

@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"headwater/graph"
-	"headwater/internal/calendar"
-	"headwater/internal/longtest"
+	"headwater/internal/jobs/calendar"
+	"headwater/internal/testkit/longtest"
 )
 
 // randomJob returns a job that goes through phases: steady, alternating, always new, and idle.

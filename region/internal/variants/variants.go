@@ -19,7 +19,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/plan"
-	"headwater/internal/calendar"
+	"headwater/internal/jobs/calendar"
 )
 
 // The limits of one job. Each run that differs costs time in proportion to the variants.

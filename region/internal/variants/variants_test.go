@@ -8,7 +8,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/plan"
-	"headwater/internal/calendar"
+	"headwater/internal/jobs/calendar"
 )
 
 // jobOf returns a job with runs like "a,b>t" at equal intervals. "-" is a turn without a run.

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"headwater/internal/servertest"
+	"headwater/internal/testkit/servertest"
 )
 
 // copies returns the events of a job that copies a column on each night from so many days ago through another number.

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"headwater/internal/longtest"
+	"headwater/internal/testkit/longtest"
 )
 
 func TestBorderWithoutARuleIsNotSilent(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"headwater/internal/longtest"
+	"headwater/internal/testkit/longtest"
 )
 
 // twoRegions returns a cluster in which eu owns the platform east, and us the platform west.

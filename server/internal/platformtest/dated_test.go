@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"headwater/internal/servertest"
+	"headwater/internal/testkit/servertest"
 	"headwater/server"
 )
 

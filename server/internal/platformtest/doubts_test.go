@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"headwater/internal/servertest"
+	"headwater/internal/testkit/servertest"
 )
 
 func TestDoubtsSurviveRestarts(t *testing.T) {

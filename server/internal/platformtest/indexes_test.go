@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"headwater/internal/servertest"
+	"headwater/internal/testkit/servertest"
 	"headwater/server"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"headwater/internal/longtest"
+	"headwater/internal/testkit/longtest"
 )
 
 // truth is the picture after the last night.

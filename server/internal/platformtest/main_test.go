@@ -3,7 +3,7 @@ package platformtest
 import (
 	"testing"
 
-	"headwater/internal/longtest"
+	"headwater/internal/testkit/longtest"
 )
 
 func TestMain(m *testing.M) {

@@ -16,8 +16,8 @@ import (
 	"time"
 
 	"headwater/demo/shop"
-	"headwater/internal/longtest"
-	"headwater/internal/querygen"
+	"headwater/internal/testkit/longtest"
+	"headwater/internal/testkit/querygen"
 )
 
 var regionNames = []string{"eu", "us", "ap"}

@@ -10,9 +10,9 @@ import (
 	"testing"
 	"time"
 
-	"headwater/internal/longtest"
-	"headwater/internal/querygen"
-	"headwater/internal/servertest"
+	"headwater/internal/testkit/longtest"
+	"headwater/internal/testkit/querygen"
+	"headwater/internal/testkit/servertest"
 	"headwater/server"
 )
 

@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"headwater/internal/servertest"
+	"headwater/internal/testkit/servertest"
 )
 
 // intercept puts a proxy before a region, which refuses the requests for whose paths allow returns false.

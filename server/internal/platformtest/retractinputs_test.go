@@ -15,7 +15,7 @@ import (
 	"headwater/access"
 	"headwater/ingest/audit"
 	"headwater/ingest/usage"
-	"headwater/internal/servertest"
+	"headwater/internal/testkit/servertest"
 	"headwater/server"
 )
 

@@ -12,8 +12,8 @@ import (
 	"testing"
 	"time"
 
-	"headwater/internal/longtest"
-	"headwater/internal/servertest"
+	"headwater/internal/testkit/longtest"
+	"headwater/internal/testkit/servertest"
 	"headwater/server"
 )
 

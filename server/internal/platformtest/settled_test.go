@@ -12,9 +12,9 @@ import (
 	"testing"
 
 	gatewaycatalog "headwater/gateway/catalog"
-	"headwater/internal/freeport"
-	"headwater/internal/longtest"
-	"headwater/internal/servertest"
+	"headwater/internal/testkit/freeport"
+	"headwater/internal/testkit/longtest"
+	"headwater/internal/testkit/servertest"
 	"headwater/server"
 )
 

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"headwater/internal/servertest"
+	"headwater/internal/testkit/servertest"
 )
 
 // awaitAnswer waits until the answer to a query, as fmt prints it, contains a text.

@@ -18,9 +18,9 @@ import (
 	"headwater/gateway/reports"
 	"headwater/graph"
 	"headwater/graph/snapshot"
-	"headwater/internal/inventory"
-	"headwater/internal/longtest"
-	"headwater/internal/servertest"
+	"headwater/internal/service/inventory"
+	"headwater/internal/testkit/longtest"
+	"headwater/internal/testkit/servertest"
 )
 
 func linesOf(s *snapshot.Snapshot) (lines []string) {

@@ -16,8 +16,8 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
-	"headwater/internal/longtest"
-	"headwater/internal/servertest"
+	"headwater/internal/testkit/longtest"
+	"headwater/internal/testkit/servertest"
 	"headwater/region/cdc"
 )
 

@@ -10,8 +10,8 @@ import (
 
 	"go.opentelemetry.io/collector/pdata/ptrace"
 
-	"headwater/internal/longtest"
 	"headwater/internal/spantext"
+	"headwater/internal/testkit/longtest"
 )
 
 // libraryTraces have a call of each kind. Every service has its own database.

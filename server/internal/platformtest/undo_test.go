@@ -12,7 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"headwater/ingest"
-	"headwater/internal/servertest"
+	"headwater/internal/testkit/servertest"
 )
 
 const auditQuery = `{ catalog { audit { nodes { what of after } } } }`

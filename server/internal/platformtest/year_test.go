@@ -8,9 +8,9 @@ import (
 	"testing"
 	"time"
 
-	"headwater/internal/longtest"
-	"headwater/internal/servertest"
-	"headwater/internal/simyear"
+	"headwater/internal/testkit/longtest"
+	"headwater/internal/testkit/servertest"
+	"headwater/internal/testkit/simyear"
 	"headwater/server"
 )
 

@@ -192,7 +192,7 @@ test('a graph shows only what its token allows', async () => {
 })
 
 test('the portals of earlier releases work', async () => {
-  const releases = '../../internal/release/testdata/releases'
+  const releases = '../../internal/dev/release/testdata/releases'
   const files = readdirSync(releases).map(name => join(releases, name, 'programs/portal.html'))
   expect.hasAssertions()
   for (const file of files.filter(existsSync)) {

@@ -21,10 +21,10 @@ import (
 
 	"headwater/gateway"
 	"headwater/gateway/catalog"
-	"headwater/internal/freeport"
-	"headwater/internal/longtest"
+	"headwater/internal/testkit/freeport"
+	"headwater/internal/testkit/longtest"
 
-	"headwater/internal/servertest"
+	"headwater/internal/testkit/servertest"
 )
 
 // A member is a process of a cluster.

@@ -21,9 +21,9 @@ import (
 	"time"
 
 	"headwater/graph"
-	"headwater/internal/freeport"
-	"headwater/internal/longtest"
-	"headwater/internal/servertest"
+	"headwater/internal/testkit/freeport"
+	"headwater/internal/testkit/longtest"
+	"headwater/internal/testkit/servertest"
 )
 
 var (

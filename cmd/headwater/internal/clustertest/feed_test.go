@@ -19,12 +19,12 @@ import (
 	"headwater/broker"
 	"headwater/gateway/export"
 	"headwater/gateway/feed"
-	"headwater/internal/freeport"
-	"headwater/internal/kafkatest"
-	"headwater/internal/longtest"
+	"headwater/internal/testkit/freeport"
+	"headwater/internal/testkit/kafkatest"
+	"headwater/internal/testkit/longtest"
 	"headwater/server"
 
-	"headwater/internal/servertest"
+	"headwater/internal/testkit/servertest"
 )
 
 func TestFeedOfOneServer(t *testing.T) {

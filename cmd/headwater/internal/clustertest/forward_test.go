@@ -21,10 +21,10 @@ import (
 
 	"headwater/demo"
 	"headwater/gateway/feed"
-	"headwater/internal/freeport"
+	"headwater/internal/testkit/freeport"
 	"headwater/server"
 
-	"headwater/internal/servertest"
+	"headwater/internal/testkit/servertest"
 )
 
 var forwardQueue = regexp.MustCompile(`(?m)^headwater_forward_queue\S* (\S+)$`)

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"headwater/internal/servertest"
+	"headwater/internal/testkit/servertest"
 )
 
 func TestMain(m *testing.M) { servertest.Main(m) }

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"headwater/demo"
-	"headwater/internal/kafkatest"
-	"headwater/internal/longtest"
+	"headwater/internal/testkit/kafkatest"
+	"headwater/internal/testkit/longtest"
 	"headwater/server"
 )
 

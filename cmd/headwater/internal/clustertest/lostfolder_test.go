@@ -10,10 +10,10 @@ import (
 	"sync"
 	"testing"
 
-	"headwater/internal/freeport"
-	"headwater/internal/longtest"
+	"headwater/internal/testkit/freeport"
+	"headwater/internal/testkit/longtest"
 
-	"headwater/internal/servertest"
+	"headwater/internal/testkit/servertest"
 )
 
 // While events arrive, the primary is killed and its folder deleted. Its standby takes over with the log, and rebuilds the rest from

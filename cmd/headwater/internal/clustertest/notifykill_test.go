@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"headwater/gateway/notify"
-	"headwater/internal/longtest"
+	"headwater/internal/testkit/longtest"
 )
 
 // awaitLeader returns the gateway that leads.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"headwater/internal/servertest"
+	"headwater/internal/testkit/servertest"
 )
 
 func TestBackupAndRecoveryWithoutAQuorum(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"headwater/internal/longtest"
+	"headwater/internal/testkit/longtest"
 )
 
 func mustSettle(t *testing.T, base string, event int) {

@@ -18,10 +18,10 @@ import (
 	"time"
 
 	"headwater/graph"
-	"headwater/internal/freeport"
-	"headwater/internal/longtest"
+	"headwater/internal/testkit/freeport"
+	"headwater/internal/testkit/longtest"
 
-	"headwater/internal/servertest"
+	"headwater/internal/testkit/servertest"
 )
 
 var takeovers = flag.Int("takeovers", longtest.Size(9, 3), "how many takeovers TestTakeovers makes")

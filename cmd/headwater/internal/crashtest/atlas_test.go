@@ -8,7 +8,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 
 	"headwater/broker"
-	"headwater/internal/kafkatest"
+	"headwater/internal/testkit/kafkatest"
 )
 
 // TestKilledBetweenPartsOfAtlasMessages sends two split messages, interleaved and out of order, and kills the server after each part.

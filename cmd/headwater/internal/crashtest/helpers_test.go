@@ -4,7 +4,7 @@ package crashtest
 import (
 	"testing"
 
-	"headwater/internal/servertest"
+	"headwater/internal/testkit/servertest"
 )
 
 func TestMain(m *testing.M) { servertest.Main(m) }

@@ -13,8 +13,8 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 
 	"headwater/broker"
-	"headwater/internal/kafkatest"
-	"headwater/internal/longtest"
+	"headwater/internal/testkit/kafkatest"
+	"headwater/internal/testkit/longtest"
 	"headwater/region/log"
 )
 

@@ -18,12 +18,12 @@ import (
 	"time"
 
 	"headwater/graph"
-	"headwater/internal/graphtest"
-	"headwater/internal/longtest"
+	"headwater/internal/testkit/graphtest"
+	"headwater/internal/testkit/longtest"
 	"headwater/region/log"
 	"headwater/server"
 
-	"headwater/internal/servertest"
+	"headwater/internal/testkit/servertest"
 )
 
 // startServer starts a server process and returns its URL. store is the URL of a NebulaGraph, or empty.

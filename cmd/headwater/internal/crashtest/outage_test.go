@@ -15,8 +15,8 @@ import (
 
 	"headwater/demo"
 	"headwater/graph"
-	"headwater/internal/longtest"
-	"headwater/internal/nebulatest"
+	"headwater/internal/testkit/longtest"
+	"headwater/internal/testkit/nebulatest"
 	"headwater/server"
 )
 
