@@ -15,8 +15,21 @@ const (
 	tabColumns = 4
 )
 
+// A ruleSet is the rules that existed when a file was written. Each includes those before it.
+type ruleSet int
+
+const (
+	noRules ruleSet = iota
+	// lineRules are about the width of lines and assignments in if statements.
+	lineRules
+	allRules
+)
+
 // check returns the problems of one file. A generated file has none.
-func check(name string, source []byte) (problems []string, err error) {
+func check(name string, source []byte, rules ruleSet) (problems []string, err error) {
+	if rules == noRules {
+		return nil, nil
+	}
 	positions := token.NewFileSet()
 	file, err := parser.ParseFile(positions, name, source, parser.ParseComments|parser.SkipObjectResolution)
 	if err != nil || ast.IsGenerated(file) {
@@ -30,11 +43,16 @@ func check(name string, source []byte) (problems []string, err error) {
 		}
 	}
 
+	report := func(node ast.Node, problem string) {
+		problems = append(problems, fmt.Sprintf("%s:%d: %s", name, positions.Position(node.Pos()).Line, problem))
+	}
 	for node := range ast.Preorder(file) {
 		if statement, ok := node.(*ast.IfStmt); ok && ignoresAssignment(statement) {
-			const advice = "the condition does not use the assignment; put that on a line of its own"
-			problems = append(problems, fmt.Sprintf("%s:%d: %s", name, positions.Position(node.Pos()).Line, advice))
+			report(node, "the condition does not use the assignment; put that on a line of its own")
 		}
+	}
+	if rules == allRules {
+		checkComplexity(file, positions, report)
 	}
 	return problems, nil
 }

@@ -36,7 +36,7 @@ func TestAssignmentsInIf(t *testing.T) {
 		"m[k] = v; k > 3":                      true,
 		"a {} else if x = y; other":            true,
 	} {
-		problems, err := check("a.go", []byte("package a\nfunc _() {\nif "+header+" {}\n}"))
+		problems, err := check("a.go", []byte("package a\nfunc _() {\nif "+header+" {}\n}"), allRules)
 		if err != nil || (len(problems) > 0) != wantProblem {
 			t.Errorf("if %s: got %q, %v", header, problems, err)
 		}
@@ -52,7 +52,7 @@ func TestWidthOfLines(t *testing.T) {
 		"\t\t" + comment(112): "",
 		"\t\t" + comment(113): "a.go:2: the line has 121 columns, and may have 120",
 	} {
-		problems, err := check("a.go", []byte("package a\n"+line+"\n"))
+		problems, err := check("a.go", []byte("package a\n"+line+"\n"), allRules)
 		if got := strings.Join(problems, "\n"); got != want || err != nil {
 			t.Errorf("%q: got %q, %v; want %q", line, got, err, want)
 		}

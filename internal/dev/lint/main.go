@@ -1,11 +1,12 @@
-// Command lint checks the style of Go files: the width of lines, and assignments in if statements.
+// Command lint checks the style of Go files: the width of lines, assignments in if statements, long conditions, and
+// long functions without comments.
 //
 // Usage, in the root of the repository:
 //
 //	go run ./internal/dev/lint
 //
-// It checks the files that git has or would add, except for generated files and those in .ci/old-files, which were
-// written before these rules. That list stands in for the history, which a shallow clone lacks.
+// It checks the files that git has or would add, except for generated files. Those in .ci/old-files are exempt from
+// the rules that came after them. That list stands in for the history, which a shallow clone lacks.
 package main
 
 import (
@@ -18,7 +19,8 @@ import (
 	"strings"
 )
 
-const oldFiles = ".ci/old-files"
+// oldFiles lists the files with noRules, and after the line laterFiles those with lineRules.
+const oldFiles, laterFiles = ".ci/old-files", "[line rules only]"
 
 func main() {
 	problems, err := run()
@@ -49,21 +51,26 @@ func lint(root fs.FS, files []string) (problems []string, err error) {
 	}
 
 	// An old file that has left its folder may be in another one.
-	isOld, moved := map[string]bool{}, map[string]int{}
+	listed, moved, section := map[string]ruleSet{}, map[string][]ruleSet{}, noRules
 	for line := range strings.Lines(string(list)) {
 		file := strings.TrimSpace(line)
 		if file == "" || strings.HasPrefix(file, "#") {
 			continue
 		}
-		isOld[file] = true
+		if file == laterFiles {
+			section = lineRules
+			continue
+		}
+		listed[file] = section
 		if _, err := fs.Stat(root, file); err != nil {
-			moved[path.Base(file)]++
+			moved[path.Base(file)] = append(moved[path.Base(file)], section)
 		}
 	}
 
 	for _, file := range files {
-		if isOld[file] {
-			continue
+		rules, isListed := listed[file]
+		if !isListed {
+			rules = allRules
 		}
 		source, err := fs.ReadFile(root, file)
 		if errors.Is(err, fs.ErrNotExist) { // git lists a deleted file until the deletion is staged
@@ -71,15 +78,15 @@ func lint(root fs.FS, files []string) (problems []string, err error) {
 		} else if err != nil {
 			return nil, err
 		}
-		found, err := check(file, source)
+		found, err := check(file, source, rules)
+
+		// Each file that has left passes its exemption to one of its name.
+		if name := path.Base(file); len(found) > 0 && !isListed && len(moved[name]) > 0 {
+			found, err = check(file, source, moved[name][0])
+			moved[name] = moved[name][1:]
+		}
 		if err != nil {
 			return nil, err
-		}
-
-		// Each file that has left excuses one of its name.
-		if name := path.Base(file); len(found) > 0 && moved[name] > 0 {
-			moved[name]--
-			continue
 		}
 		problems = append(problems, found...)
 	}
