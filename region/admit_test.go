@@ -12,6 +12,8 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
 
 	"headwater/graph"
+	"headwater/region/internal/derivation"
+	"headwater/region/internal/namer"
 	"headwater/region/internal/reconcile"
 	"headwater/region/log"
 )
@@ -31,7 +33,8 @@ func TestStalledLogRefusesEvents(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer l.Close()
-		n := &Node{log: l, reconciler: new(reconcile.Reconciler), options: Options{MinFree: -1}}
+		n := &Node{log: l, options: Options{MinFree: -1}}
+		n.reconciler, n.names, n.derivation = new(reconcile.Reconciler), new(namer.Namer), new(derivation.Engine)
 		n.options.defaults()
 		full.Store(true)
 		go n.Append(t.Context(), [][]graph.Delta{{{Origin: "test"}}})

@@ -11,6 +11,9 @@ import (
 	"headwater/graph/plan"
 	"headwater/internal/retry"
 	"headwater/region/bus"
+	"headwater/region/internal/derivation"
+	"headwater/region/internal/fault"
+	"headwater/region/internal/forget"
 	"headwater/region/internal/reconcile"
 	"headwater/region/log"
 )
@@ -59,7 +62,7 @@ func (n *Node) apply(ctx context.Context) error {
 		n.moved = make(chan struct{})
 	}()
 	always := context.WithoutCancel(ctx)
-	defer func() { _ = n.derivations.release() }() // it was only read from
+	defer func() { _ = n.derivation.Release() }() // it was only read from
 	w := n.resume()
 	for {
 		// This comes first, since entries may still arrive while the last batch is being written.
@@ -141,20 +144,20 @@ const batchesPerState = 4
 // planNext plans entries while the batch before is being written, then starts to write them.
 func (n *Node) planNext(ctx context.Context, w *pendingWrite, entries []log.Entry) error {
 	began := time.Now()
-	entries, settled := splitAtRederive(entries)
-	entries, isForget := splitAtForget(entries)
+	entries, settled := derivation.SplitAtRederive(entries)
+	entries, isForget := forget.Split(entries)
 	if w.done == nil || w.batches == batchesPerState || settled || isForget {
 		if err := w.wait(); err != nil {
 			return err
 		}
-		if err := n.derivations.batchesWritten(); err != nil {
+		if err := n.derivation.BatchesWritten(); err != nil {
 			return err
 		}
 		w.state, w.batches = plan.NewBatchState(), 0
 	}
 	b, err := n.planBatch(ctx, w, entries)
 	if err == nil {
-		err = n.appendScheduled(ctx)
+		err = n.derivation.AppendScheduled(ctx)
 	}
 	if err != nil {
 		return err
@@ -274,12 +277,8 @@ func (n *Node) planBatch(ctx context.Context, w *pendingWrite, entries []log.Ent
 		return b, err
 	}
 	if !w.throttled {
-		n.derivations.ahead = n.startLookahead(ctx, w.state, entries)
+		defer n.derivation.BeginBatch(ctx, w.state, entries)()
 	}
-	defer func() {
-		n.derivations.ahead.stop()
-		n.derivations.ahead = nil
-	}()
 	planned := 0
 	add := func(p plan.Planned) {
 		b.Add(p)
@@ -288,17 +287,21 @@ func (n *Node) planBatch(ctx context.Context, w *pendingWrite, entries []log.Ent
 	causes := n.reconciler.Causes(entries[0].Offset, len(entries))
 	for i, flows := 0, 0; i < len(entries) && flows < batchFlows; i++ {
 		e := &entries[i]
-		n.derivations.cause = causes[i]
-		n.derivations.ahead.advance(e.Offset)
+		n.derivation.BeginEntry(e.Offset, causes[i])
 		before, changes := b.Mark.Revision, len(b.Changes)
-		if forgets(*e) {
-			if b.Expired, err = n.planForget(ctx, w.state, e.Deltas, add); err != nil {
-				return b, err
-			}
+		switch {
+		case !forget.IsEntry(*e):
+		case e.Deltas[0].Task == graph.Unobserve:
+			b.Expired, err = n.retractor.PlanUnobserve(ctx, e.Deltas)
+		default:
+			b.Expired, err = n.forgetter.PlanEntry(ctx, w.state, e.Deltas, add)
+		}
+		if err != nil {
+			return b, err
 		}
 		for j := range e.Deltas {
 			err := n.planOne(ctx, w.state, &e.Deltas[j], add)
-			if err != nil && isDeltaError(err) {
+			if err != nil && fault.IsOfDelta(err) {
 				err = n.setAside(e, j, err)
 			}
 			if err != nil {
@@ -329,14 +332,13 @@ func (n *Node) planBatch(ctx context.Context, w *pendingWrite, entries []log.Ent
 // planOne plans a delta and the lineage derived from it, and calls planned with the results.
 func (n *Node) planOne(ctx context.Context, s *plan.State, d *graph.Delta, planned func(plan.Planned)) error {
 	switch d.Task {
-	case graph.Rederive:
-		return n.rederive(ctx, s, d, planned)
-	case graph.Forget: // see planForget
+	case graph.Rederive, graph.RederiveUsers, graph.Retract:
+		return n.derivation.PlanTask(ctx, s, d, planned)
+	case graph.Forget, graph.Unobserve: // planBatch plans their entry as a whole
 		return nil
-	case graph.Retract, graph.Observe, graph.Unobserve:
-		return n.planUndo(ctx, s, d, planned)
-	case graph.RederiveUsers:
-		return n.scheduleUsers(ctx, d.Node, d.Time)
+	case graph.Observe:
+		planned(plan.Planned{Refresh: plan.Refresh{Key: d.Key(), Time: d.Time, Observed: d.Observed}})
+		return nil
 	}
 	if d.Content.Declaration.RemovesFlow() {
 		if err := n.reconciler.Removals.Activate(); err != nil {
@@ -349,21 +351,12 @@ func (n *Node) planOne(ctx context.Context, s *plan.State, d *graph.Delta, plann
 	}
 	planned(p)
 	if p.Change != nil {
-		if err := n.joinDefaultSchemas(ctx, p.Change); err != nil {
+		if err := n.derivation.NoteNames(ctx, p.Change); err != nil {
 			return err
 		}
-		if err := n.ruleNewNames(p.Change); err != nil {
-			return err
-		}
-		if err := n.keepLeftTags(ctx, s, d, p.Change, planned); err != nil {
-			return err
-		}
-		if err := n.keepDroppedTags(ctx, s, d, p.Change, planned); err != nil {
+		if err := n.tags.Keep(ctx, s, d, p.Change, planned); err != nil {
 			return err
 		}
 	}
-	if err := n.derive(ctx, s, d, p, planned); err != nil {
-		return err
-	}
-	return n.deriveRerun(ctx, s, d, planned)
+	return n.derivation.PlanAfter(ctx, s, d, p, planned)
 }

@@ -37,7 +37,7 @@ func (n *Node) Declare(ctx context.Context, list []graph.Declaration) (ingest.Re
 		}
 	}
 	if len(delegated) > 0 {
-		if _, err := n.concludeJobs(ctx, shared.JobConclusions{Standings: delegated}); err != nil {
+		if _, err := n.learner.ConcludeJobs(ctx, shared.JobConclusions{Standings: delegated}); err != nil {
 			return ingest.Receipt{}, err
 		}
 	}

@@ -75,15 +75,15 @@ func (n *Node) prepare(ctx context.Context, events [][]graph.Delta, state *log.T
 			events[e] = n.options.Splicer.Splice(state, deltas)
 		}
 	}
-	n.foldDates(ctx, events) // before jobs are named, which compares what their runs read and write
+	n.names.Fold(ctx, events) // before jobs are named, which compares what their runs read and write
 	if n.options.Name != nil {
 		for e, deltas := range events {
 			events[e] = n.options.Name(ctx, deltas)
 		}
 	}
 	n.addPartitions(events)
-	n.markCovered(events) // first, so that the names of subqueries get no aliases
-	events = n.withRules(events)
+	n.derivation.MarkCovered(events) // first, so that the names of subqueries get no aliases
+	events = n.names.WithRules(events)
 	return events
 }
 

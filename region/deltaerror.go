@@ -4,35 +4,25 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"runtime/debug"
 
 	"headwater/graph"
 	"headwater/graph/plan"
+	"headwater/region/internal/fault"
 	"headwater/region/internal/reconcile"
 	"headwater/region/log"
 )
 
-// A deltaError is an error of one delta, not of the store.
-type deltaError struct{ error }
-
-func (f deltaError) Unwrap() error { return f.error }
-
-func isDeltaError(err error) bool {
-	var f deltaError
-	return errors.As(err, &f)
-}
-
-// plan plans one delta. Errors and panics that are due to the delta are deltaErrors.
+// plan plans one delta. Errors and panics that are due to the delta are marked by fault.OfDelta.
 func (n *Node) plan(ctx context.Context, s *plan.State, d *graph.Delta) (p plan.Planned, err error) {
 	defer func() {
 		if r := recover(); r != nil {
-			n.logPanic("planning", d, r)
-			err = deltaError{fmt.Errorf("planning panicked: %v", r)}
+			fault.LogPanic(n.options.Log, "planning", d, r)
+			err = fault.OfDelta(fmt.Errorf("planning panicked: %v", r))
 		}
 	}()
 	if err := plan.LoadFor(ctx, n.store, s, d); err != nil {
 		if reconcile.IsDamaged(err) {
-			return p, deltaError{err}
+			return p, fault.OfDelta(err)
 		}
 		return p, err
 	}
@@ -40,21 +30,15 @@ func (n *Node) plan(ctx context.Context, s *plan.State, d *graph.Delta) (p plan.
 		if _, ofStore := errors.AsType[*plan.ReadError](err); ofStore {
 			return p, err
 		}
-		return p, deltaError{err}
+		return p, fault.OfDelta(err)
 	}
 	for _, seen := range d.Observed {
 		// Facets are split by the store, which cannot set a delta aside, so check them here.
 		if err := graph.EachFacet(seen.Facets, func(string, []byte) {}); err != nil {
-			return p, deltaError{err}
+			return p, fault.OfDelta(err)
 		}
 	}
 	return p, nil
-}
-
-// logPanic logs a panic that a delta caused.
-func (n *Node) logPanic(what string, d *graph.Delta, v any) {
-	n.options.Log.Error(what+" panicked", "subject", d.Subject.String(), "origin", d.Origin,
-		"panic", v, "stack", string(debug.Stack()))
 }
 
 // setAside stores a delta as a dead letter.

@@ -1,6 +1,7 @@
 package region
 
 import (
+	"context"
 	"fmt"
 	"strings"
 	"testing"
@@ -10,6 +11,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
+	"headwater/region/internal/kepttags"
 )
 
 func TestTagsOutliveWhatIsDropped(t *testing.T) {
@@ -86,13 +88,13 @@ func TestTagsOutliveWhatIsDropped(t *testing.T) {
 // withDroppedTags returns a delta, and those that a region adds to it in the state of a store, for comparisons with that store.
 func withDroppedTags(t *testing.T, store view.Store, d graph.Delta) []graph.Delta {
 	deltas, s := []graph.Delta{d}, plan.NewState()
-	n := &Node{store: store, options: Options{Plan: func(s *plan.State, added *graph.Delta) (plan.Planned, error) {
+	keeper := kepttags.Keeper{Store: store, Plan: func(ctx context.Context, s *plan.State, added *graph.Delta) (plan.Planned, error) {
 		deltas = append(deltas, *added)
-		return plan.Plan(s, added)
-	}}}
+		return plan.LoadAndPlan(ctx, store, s, added)
+	}}
 	p, err := plan.LoadAndPlan(t.Context(), store, s, &d)
 	if err == nil && p.Change != nil {
-		err = n.keepDroppedTags(t.Context(), s, &d, p.Change, func(plan.Planned) {})
+		err = keeper.Keep(t.Context(), s, &d, p.Change, func(plan.Planned) {})
 	}
 	if err != nil {
 		t.Fatal(err)

@@ -21,7 +21,7 @@ func (n *Node) Fingerprint(d graph.Delta) uint64 {
 		return 0
 	}
 	d = naming.Delta(redact.Delta(d))
-	_, _, isDated := n.splitDated(subject)
+	isDated := n.names.IsDated(subject)
 	if d.Subject != subject || isDated || n.needsState([][]graph.Delta{{d}}) {
 		return 0
 	}
@@ -68,7 +68,7 @@ func (n *Node) findUnchanged(ctx context.Context, outlines []*graph.Delta, hashe
 	defer func() { err = errors.Join(err, v.Close()) }()
 
 	for i, d := range outlines {
-		if !lastReportIs(stored.Contribution(keys[i]), hashes[i], d.Time) || n.awaitsAlias(d.Subject) {
+		if !lastReportIs(stored.Contribution(keys[i]), hashes[i], d.Time) || n.names.AwaitsAlias(d.Subject) {
 			continue
 		}
 		matters, err := timeMatters(ctx, v, d)
@@ -88,15 +88,4 @@ func lastReportIs(c *plan.Contribution, content uint64, before int64) bool {
 	last := &c.Record.Runs[len(c.Record.Runs)-1]
 	return last.State() == graph.Declared && last.Start < before &&
 		len(last.Parts) == 1 && last.Parts[0].Hash == content
-}
-
-// awaitsAlias reports whether a naming rule would add an alias to the next report about a data store.
-func (n *Node) awaitsAlias(name graph.Name) bool {
-	rules := n.rules.all.Load()
-	if rules == nil || len(rules.Naming) == 0 {
-		return false
-	}
-	_, applies := rules.apply(name)
-	_, done := n.ruledNames.Load(name.ID())
-	return applies && !done
 }

@@ -87,13 +87,8 @@ func (r *testNode) sizes() map[string]int {
 	dead, err := r.log.DeadLetters("", 100)
 	topology, _ := r.store.FlowStats()
 	r.stop()
-	sizes := map[string]int{
-		"dead letters": len(dead), "sources": len(n.derivations.sources),
-		"series": len(n.series.patterns) + len(n.series.patternOf),
-	}
-	for range n.ruledNames.Range {
-		sizes["ruled names"]++
-	}
+	sizes := map[string]int{"dead letters": len(dead), "sources": n.derivation.Size()}
+	sizes["series"], sizes["ruled names"] = n.names.Sizes()
 
 	db, failed := rawpebble.Open(filepath.Join(r.dir, "graph"), &rawpebble.Options{FS: r.fs, ReadOnly: true})
 	if err := errors.Join(err, failed); err != nil {

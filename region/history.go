@@ -12,6 +12,7 @@ import (
 	"headwater/internal/arrival"
 	"headwater/internal/cluster/undo"
 	"headwater/region/internal/journal"
+	"headwater/region/internal/retract"
 	"headwater/region/log"
 )
 
@@ -61,7 +62,7 @@ func (n *Node) openJournal() error {
 		began = math.MaxInt64
 	}
 	state := n.log.BeginBeside()
-	n.journal = journal.Open(state, began, isRetractable)
+	n.journal = journal.Open(state, began, retract.IsRetractable)
 	return state.Err()
 }
 

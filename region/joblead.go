@@ -16,6 +16,8 @@ import (
 	"headwater/internal/accept"
 	"headwater/internal/doubt"
 	"headwater/internal/mention"
+	"headwater/region/internal/derivation"
+	"headwater/region/internal/fault"
 )
 
 // leadOf returns the lead for what is reported under one name of a process. It has no reason if all of that was
@@ -47,7 +49,7 @@ func (n *Node) leadOf(
 	}
 
 	lead.OfDefinition = lead.Reason != "" && onlyDefinition
-	if unknown := n.waiting.tablesOf(id); lead.Reason == "" && unknown != nil &&
+	if unknown := n.derivation.UnknownTables(id); lead.Reason == "" && unknown != nil &&
 		slices.ContainsFunc(scripts, reliesOnSQL) {
 		lead.Reason = "no data store is known for " + strings.Join(unknown[:min(len(unknown), doubt.MaxNodes)], ", ")
 	}
@@ -131,7 +133,7 @@ func (n *Node) deriveAttempt(
 ) (_ *graph.Content, failed error) {
 	defer func() {
 		if r := recover(); r != nil {
-			n.logPanic("reading SQL", &graph.Delta{Subject: job}, r)
+			fault.LogPanic(n.options.Log, "reading SQL", &graph.Delta{Subject: job}, r)
 		}
 	}()
 	noColumns := func(graph.Name) ([]string, bool) { return nil, false }
@@ -140,7 +142,7 @@ func (n *Node) deriveAttempt(
 		failed = cmp.Or(failed, err)
 		return name, ok
 	})
-	return confine(derived, c.Writable), failed
+	return derivation.Confine(derived, c.Writable), failed
 }
 
 // reliesOnSQL reports whether only its SQL says what a job reads. A producer that lists inputs, or a rename or a

@@ -87,7 +87,7 @@ func (n *Node) noteLeads(b *plan.Batch) {
 	for i := range b.Changes {
 		c := &b.Changes[i]
 		_, known := l.tagged[c.Key.Subject]
-		if known || c.Key.Subject.Kind() == graph.ProcessKind && (slices.ContainsFunc(c.Facts, addsDoubt) || n.waiting.tablesOf(c.Key.Subject) != nil) {
+		if known || c.Key.Subject.Kind() == graph.ProcessKind && (slices.ContainsFunc(c.Facts, addsDoubt) || n.derivation.UnknownTables(c.Key.Subject) != nil) {
 			l.tagged[c.Key.Subject], ofJobs = true, append(append(ofJobs, c.Key.Subject), c.Nodes()...)
 		}
 
@@ -249,7 +249,7 @@ func (n *Node) findTagged(ctx context.Context) error {
 		if err := n.inBackgroundView(ctx, func(v view.View) error {
 			_, err := v.Nodes(ctx, batch, view.WantUncached, func(job view.Node) error {
 				for _, name := range append([]graph.Name{job.Name}, job.Aliases...) {
-					if isDoubtful(&job.Facts) || job.Facts.Kind == "" || n.waiting.tablesOf(name.ID()) != nil {
+					if isDoubtful(&job.Facts) || job.Facts.Kind == "" || n.derivation.UnknownTables(name.ID()) != nil {
 						found = append(found, name.ID())
 					}
 				}

@@ -10,9 +10,9 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"headwater/graph"
-	"headwater/graph/plan"
 	"headwater/graph/view"
 	"headwater/internal/testkit/longtest"
+	"headwater/region/internal/namer"
 )
 
 func (r *testNode) identitiesAt(minute int, tables ...string) []string {
@@ -53,7 +53,7 @@ func TestLongHistoryIsTheSameInAnyOrder(t *testing.T) {
 
 func TestManyVariantsKeepTheirHistory(t *testing.T) {
 	longtest.SkipShortRace(t)
-	const variants, day = 2 * minPiecedRuns, 24 * 60
+	const variants, day = 32, 24 * 60 // enough for their sum to be stored in pieces
 	var tables []string
 	var schemas, events, withOutputs []graph.Delta
 	for i := range variants {
@@ -87,30 +87,6 @@ func TestManyVariantsKeepTheirHistory(t *testing.T) {
 	}
 }
 
-func TestPiecesFoldToTheSum(t *testing.T) {
-	rnd, state := rand.New(rand.NewPCG(1, 2)), plan.NewState()
-	var sum piecewiseSum
-	var all []*graph.Content
-	for range 100 {
-		sql := []string{
-			"create table t%d as select a, b from t%d", "insert into t%d select *, a + 1 as c from t%d",
-			"drop table t%d; insert into t%d select a from s", "alter table t%d rename to t%d",
-		}[rnd.IntN(4)]
-		d := sqlJob("j", 0, fmt.Sprintf(sql, rnd.IntN(30), 30+rnd.IntN(9)))
-		derived, _ := deriving().Derive.Content(d.Subject, &d.Content,
-			func(graph.Name) ([]string, bool) { return nil, false },
-			func([]string) (graph.Name, bool) { return graph.Name{}, false })
-		all = append(all[max(len(all)-20, 0):], derived)
-		if len(all) == 1 {
-			continue
-		}
-		got, want := graph.Fold(piecesBeyond(sum.of(state, all), nil)...), graph.Fold(sumOf(all))
-		if !got.Equal(want) {
-			t.Fatalf("after %s:\ngot  %+v\nwant %+v", d.Content.SQL, got, want)
-		}
-	}
-}
-
 // A region that has followed a long job run by run must judge it like one that reads all runs at once.
 func TestCachedVariantsFollowChangesOfThePast(t *testing.T) {
 	longtest.SkipShortRace(t)
@@ -123,7 +99,7 @@ func TestCachedVariantsFollowChangesOfThePast(t *testing.T) {
 		"nothing":  {job("other", 0, "a", "b"), "t < s_last"},
 		"returned": {hourly(runs, "s3x"), "t < s3x s_last"},
 		"late_run": {job("j", 90, "s_again", "t"), "t < s_again s_last"},
-		"alias":    {aliasDelta(table("s3x"), table("s_again"), atMinute(0).UnixNano()), "t < s_again s_last"},
+		"alias":    {namer.AliasDelta(table("s3x"), table("s_again"), atMinute(0).UnixNano()), "t < s_again s_last"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var events []graph.Delta

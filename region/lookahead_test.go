@@ -3,17 +3,13 @@ package region
 import (
 	"fmt"
 	"math/rand/v2"
-	"runtime"
 	"slices"
-	"sync/atomic"
 	"testing"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"headwater/graph"
-	"headwater/graph/plan"
 	"headwater/internal/testkit/longtest"
-	"headwater/region/log"
 )
 
 // jobWithSchema returns a run that copies a table and reports the columns of its output.
@@ -76,44 +72,5 @@ func TestDerivedLineageDoesNotDependOnBatches(t *testing.T) {
 			}
 			r.stop()
 		}
-	}
-}
-
-func TestLookaheadIsUsedOnlyIfItsGuessesHold(t *testing.T) {
-	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(2))
-	r := start(t, vfs.NewMem(), "data", deriving())
-	defer r.stop()
-	var analyses atomic.Int32
-	started := make(chan struct{})
-	n := &Node{store: r.store, options: rewriting(func(sql string) string {
-		if analyses.Add(1) == 2 {
-			close(started)
-		}
-		return sql
-	})}
-	defer n.derivations.release()
-	var entries []log.Entry
-	for i, d := range []graph.Delta{
-		schema("s0", 0, "a"), jobWithSchema(1, "s0", "t0", "a"), jobWithSchema(2, "t0", "t1", "a"),
-	} {
-		entries = append(entries, log.Entry{Offset: uint64(i), Deltas: []graph.Delta{d}})
-	}
-	l := n.startLookahead(t.Context(), plan.NewState(), entries)
-	defer l.stop()
-	l.advance(0)
-	<-started
-
-	first, second := &entries[1].Deltas[0], &entries[2].Deltas[0]
-	only := func(column string) func(graph.Name) ([]string, bool) {
-		return func(graph.Name) ([]string, bool) { return []string{column}, true }
-	}
-	if l.take(first, &second.Content, only("a")) != nil || l.take(first, &first.Content, only("b")) != nil {
-		t.Error("an analysis was used for another content or another schema")
-	}
-	if a := l.take(second, &second.Content, only("a")); a == nil || a.derived.Writes[0].Name != table("t1") {
-		t.Errorf("with the announced schemas: got %+v", a)
-	}
-	if l.take(second, &second.Content, only("a")) != nil {
-		t.Error("a result was handed out twice")
 	}
 }

@@ -197,11 +197,11 @@ func TestSQLStillWaitsForItsTablesAfterACrash(t *testing.T) {
 	r := start(t, vfs.NewCrashableMem(), "data", o)
 	unknown := sqlJob("load", 1, "INSERT INTO shop.b SELECT x FROM shop.a")
 	r.wait(r.append(unknown))
-	waited := r.node.waiting.tablesOf(unknown.Subject.ID())
+	waited := r.node.derivation.UnknownTables(unknown.Subject.ID())
 
 	r = r.crash(o, true)
 	r.settle()
-	if got := r.node.waiting.tablesOf(unknown.Subject.ID()); len(got) == 0 || !slices.Equal(got, waited) {
+	if got := r.node.derivation.UnknownTables(unknown.Subject.ID()); len(got) == 0 || !slices.Equal(got, waited) {
 		t.Errorf("the job waits for %q, and before the crash for %q", got, waited)
 	}
 }

@@ -24,8 +24,7 @@
 //  4. A request to recompute derived lineage is in the log before the change that caused it is applied, so a crash
 //     cannot lose it. Carrying it out twice changes nothing.
 //
-// A retraction (retract.go) selects reports in the journal, which is written together with the log. It appends tasks
-// that remove their runs from the records and restore the runs that they had displaced (graph/plan/retract.go).
+// The node only appends, applies and opens views. Its other work is done by the parts that parts.go connects.
 package region
 
 import (
@@ -46,8 +45,6 @@ import (
 	"headwater/internal/cluster/touched"
 	"headwater/internal/service/scrub"
 	"headwater/region/bus"
-	"headwater/region/internal/journal"
-	"headwater/region/internal/reconcile"
 	"headwater/region/log"
 )
 
@@ -77,21 +74,13 @@ type Node struct {
 	redactViews bool
 	Stats       Stats
 
-	inFlight    atomic.Int64
-	lastQuery   atomic.Int64 // when a view was last opened, in nanoseconds since 1970
-	free        freeSpace
-	ruledNames  sync.Map // IDs of the names that naming rules have been applied to
-	rules       currentRules
-	series      seriesIndex
-	derivations derivations
-	waiting     waitingJobs
-	pruned      prunedUses
-	reconciler  *reconcile.Reconciler
-	listings    listings
-	touched     touched.Log
-	leads       leads
-	learning    learning
-	journal     *journal.Journal
+	inFlight  atomic.Int64
+	lastQuery atomic.Int64 // when a view was last opened, in nanoseconds since 1970
+	free      freeSpace
+	listings  listings
+	touched   touched.Log
+	leads     leads
+	parts
 	// stateTurn has a value while a transaction runs.
 	stateTurn chan struct{}
 
@@ -125,16 +114,7 @@ func New(store view.Store, l *log.Log, o Options) (*Node, error) {
 	if err := n.openStream(); err != nil {
 		return nil, fmt.Errorf("region %q: %w", o.Region, err)
 	}
-	derives, err := l.Meta(derivesKey)
-	if err != nil {
-		return nil, err
-	}
-	n.derivations.active = derives != nil
-	if mark.Position > 0 {
-		n.derivations.clock.others = time.Now().UnixNano()
-	}
-	if err := cmp.Or(n.waiting.load(l, waitingKey), n.pruned.load(l, prunedKey),
-		n.loadRules(), n.openLeads(), n.openLearned(), n.openJournal()); err != nil {
+	if err := cmp.Or(n.openLeads(), n.openJournal()); err != nil {
 		return nil, err
 	}
 	first, last := l.Bounds()
@@ -150,11 +130,8 @@ func New(store view.Store, l *log.Log, o Options) (*Node, error) {
 	if n.redactViews, err = scrub.Needed(l); err != nil {
 		return nil, err
 	}
-	if err := n.openSeries(context.Background()); err != nil {
-		return nil, fmt.Errorf("region %q: read the names with dates: %w", o.Region, err)
-	}
 	n.startOffset = last
-	if err := n.openReconciler(); err != nil {
+	if err := n.openParts(); err != nil {
 		return nil, fmt.Errorf("region %q: %w", o.Region, err)
 	}
 	return n, l.BeginTimeline()
@@ -192,6 +169,12 @@ func (n *Node) append(ctx context.Context, events [][]graph.Delta) (ingest.Recei
 		n.Stats.Deltas.Add(uint64(len(e)))
 	}
 	return ingest.Receipt{Region: n.options.Region, LogPosition: n.log.Position(offset)}, nil
+}
+
+// appendOwn appends events that the region has made itself.
+func (n *Node) appendOwn(ctx context.Context, events [][]graph.Delta) error {
+	_, err := n.append(ctx, events)
+	return err
 }
 
 // Receipt returns the receipt of the newest entry in the log.

@@ -3,6 +3,7 @@ package region
 import (
 	"fmt"
 	"math/rand/v2"
+	"net/http/httptest"
 	"strings"
 	"testing"
 
@@ -10,6 +11,8 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/internal/cluster/call"
+	"headwater/internal/cluster/shared"
 )
 
 func foldingDates() Options {
@@ -124,7 +127,12 @@ func TestSeriesOfStoredNamesFollowTheOptions(t *testing.T) {
 func TestLearnedSeriesSurviveARestart(t *testing.T) {
 	r := start(t, vfs.NewMem(), "data", foldingDates())
 	r.wait(r.append(job("import", 1, feesOf(1), "ads")))
-	_, err := r.node.learnSeries(t.Context(), []graph.ID{table(feesOf(1)).ID(), table("t_{date}").ID()})
+	calls := &call.Server{Region: "eu"}
+	r.node.Share(calls)
+	server := httptest.NewServer(calls)
+	defer server.Close()
+	client := &call.Client{Region: "eu", HTTP: server.Client(), URLs: []string{server.URL}}
+	_, err := shared.LearnSeries.Call(t.Context(), client, []graph.ID{table(feesOf(1)).ID(), table("t_{date}").ID()})
 	if err != nil {
 		t.Fatal(err)
 	}

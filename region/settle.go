@@ -7,48 +7,7 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest"
-	"headwater/region/internal/reconcile"
 )
-
-// openReconciler prepares the reconciler, with the stages that the options ask for.
-func (n *Node) openReconciler() (err error) {
-	o := reconcile.Options{
-		Store: n.store, Log: n.log, Logger: n.options.Log.With("region", n.options.Region), Applied: n.applied.Position,
-		Report: func(ctx context.Context, events [][]graph.Delta) (uint64, error) {
-			receipt, err := n.append(ctx, events)
-			return receipt.Offset, err
-		},
-		Pace:       n.paceReconciler,
-		ApplyRules: n.applyRules,
-		Jobs:       n.options.Jobs, Derives: n.options.Derive != nil, Retention: n.options.Retention,
-		Tables: n.tablesOfSQL, Interval: n.options.Interval, Environment: n.environmentOf,
-		RetireAfter: n.options.RetireAfter, SameAs: n.sameAs, Region: n.options.Region, Analyzer: n.analyzer(),
-	}
-	o.StabilityChanged = func(job graph.ID) { n.leads.jobs.invalidate([]graph.ID{job}, nil) }
-	for _, r := range n.options.Renamings {
-		o.Renamings = append(o.Renamings, reconcile.Renaming(r))
-	}
-	if n.options.Lifetimes {
-		o.Replaces = n.replaces
-	}
-	n.reconciler, err = reconcile.New(o)
-	return err
-}
-
-// replaces implements lifetime.Replaces with the deriver, if that can tell.
-func (n *Node) replaces(subject graph.Name, c *graph.Content) []graph.Name {
-	defer func() {
-		if r := recover(); r != nil {
-			n.logPanic("reading SQL", &graph.Delta{Subject: subject}, r)
-		}
-	}()
-	if d, ok := n.options.Derive.(interface {
-		Replaces(graph.Name, *graph.Content) []graph.Name
-	}); ok {
-		return d.Replaces(subject, c)
-	}
-	return nil
-}
 
 // WaitSettled blocks until all that follows from the events up to a receipt can be read: lineage that is derived again,
 // joined jobs, tables that have had one name, removed flows, and doubts. Later events do not hold it up.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"math/rand/v2"
 	"slices"
 	"testing"
@@ -44,12 +45,12 @@ func (r *testNode) follow(c bus.Cursor, position uint64) ([]bus.Entry, error) {
 				r.t.Errorf("after %s: got %s: %s", c, e.Cursor(), v)
 			}
 			if e.Mark.Position >= position {
-				return errStop
+				return io.EOF
 			}
 		}
 		return nil
 	})
-	if errors.Is(err, errStop) {
+	if errors.Is(err, io.EOF) {
 		return entries, nil
 	}
 	return entries, err

@@ -79,3 +79,9 @@ func (n *Node) SweepOnce(ctx context.Context, before time.Time) error {
 	}
 	return flush()
 }
+
+// ForgetOnce removes, at the time now, what Options.ForgetAfter lists if it is from a horizon or earlier. It does not
+// wait until its tasks have been applied.
+func (n *Node) ForgetOnce(ctx context.Context, now, horizon time.Time) error {
+	return n.forgetter.Once(ctx, now, horizon)
+}

@@ -1,7 +1,6 @@
 package region
 
 import (
-	"errors"
 	"time"
 
 	"headwater/graph"
@@ -70,9 +69,7 @@ func (n *Node) trim(mode trimMode) (err error) {
 	if n.options.Standbys != nil {
 		through = n.options.Standbys.Trimmable(through)
 	}
-	settled, err := n.reconciler.Checkpoint(mode == syncAndStop, func() error {
-		return errors.Join(n.waiting.save(n.log, waitingKey), n.pruned.save(n.log, prunedKey))
-	})
+	settled, err := n.reconciler.Checkpoint(mode == syncAndStop, n.derivation.Save)
 	if err != nil {
 		return err
 	}

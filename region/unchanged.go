@@ -10,6 +10,7 @@ import (
 	"headwater/graph/plan"
 	"headwater/graph/view"
 	"headwater/ingest"
+	"headwater/region/internal/retract"
 )
 
 // AppendChanges is Append for a source that lists all it has again and again. It leaves out the reports that would
@@ -137,11 +138,6 @@ func timeMatters(ctx context.Context, v view.View, d *graph.Delta) (bool, error)
 	return false, nil
 }
 
-// An observationReader is a store that lists its facets and partitions with their times.
-type observationReader interface {
-	Observations(ctx context.Context, names []graph.ID, emit func(plan.Observed) error) error
-}
-
 // removeNewlyObserved removes from a set the deltas with a facet or a partition that the store lacks.
 func (n *Node) removeNewlyObserved(ctx context.Context, deltas map[*graph.Delta]bool) error {
 	var names []graph.ID
@@ -156,7 +152,7 @@ func (n *Node) removeNewlyObserved(ctx context.Context, deltas map[*graph.Delta]
 		isFacet bool
 	}
 	stored := map[key]plan.Observed{}
-	if store, ok := n.store.(observationReader); ok {
+	if store, ok := n.store.(retract.ObservationReader); ok {
 		if err := store.Observations(ctx, graph.SortedSet(names), func(o plan.Observed) error {
 			stored[key{o.Node, o.Name, o.Facet != nil}] = o
 			return nil

@@ -46,9 +46,9 @@ func (n *Node) update(ctx context.Context, build func(ingest.State) (ingest.Deli
 	}
 	state := n.log.Begin()
 	txn := &arrival.Txn{State: state, Sender: undo.SenderOf(ctx), Time: time.Now().UnixNano()}
-	n.series.writable.Store(new(bounds.Stores(ctx)))
-	d, err := build(txn)
-	n.series.writable.Store(nil)
+	var d ingest.Delivery
+	var err error
+	n.names.Within(bounds.Stores(ctx), func() { d, err = build(txn) })
 	if err != nil {
 		return d, ingest.Receipt{}, err
 	}

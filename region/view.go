@@ -40,7 +40,7 @@ func (n *Node) View(ctx context.Context, at view.At) (view.View, error) {
 		}
 	}
 	v, err := n.store.View(ctx, at)
-	v = view.Annotate(view.JoinJobs(v), n.annotate)
+	v = view.Annotate(view.JoinJobs(v), n.names.Annotate)
 	if err == nil && n.redactViews {
 		v = redactedView{v}
 	}

@@ -188,8 +188,8 @@ var layout = map[string][]string{
 	"internal/identity/environment": {"graph"},
 
 	// A region.
-	"region":                    {"internal/bounds", "internal/arrival", "internal/cluster/touched", "internal/accept", "internal/columntype", "internal/cluster/undo", "region/internal/journal", "internal/jobs/jobstate", "internal/jobs/calendar", "ingest/runs", "region/lifetime", "region/internal/variants", "region/internal/reconcile", "graph", "graph/plan", "graph/view", "ingest", "ingest/declared", "ingest/naming", "ingest/redact", "region/bus", "region/log", "internal/retry", "internal/service/scrub", "internal/doubt", "internal/mention", "internal/cluster/call", "internal/cluster/shared", "internal/identity/environment", "internal/identity/wildcard", "internal/identity/dated", "internal/cluster/remote"},
-	"region/internal/reconcile": {"internal/identity/reported", "internal/cluster/shared", "internal/jobs/skipped", "graph", "graph/plan", "graph/view", "ingest/declared", "internal/doubt", "internal/retry", "internal/jobs/calendar", "region/internal/activity", "region/internal/variants", "internal/jobs", "region/lifetime", "region/log", "internal/identity/dated", "region/internal/jobs"},
+	"region":                    {"graph", "graph/plan", "graph/view", "ingest", "ingest/declared", "ingest/naming", "ingest/redact", "internal/accept", "internal/arrival", "internal/bounds", "internal/cluster/call", "internal/cluster/shared", "internal/cluster/touched", "internal/cluster/undo", "internal/doubt", "internal/identity/dated", "internal/mention", "internal/retry", "internal/service/scrub", "region/bus", "region/internal/derivation", "region/internal/fault", "region/internal/forget", "region/internal/journal", "region/internal/kepttags", "region/internal/learning", "region/internal/namer", "region/internal/reconcile", "region/internal/retract", "region/internal/variants", "region/log"},
+	"region/internal/reconcile": {"graph", "graph/plan", "graph/view", "ingest/declared", "internal/cluster/shared", "internal/doubt", "internal/identity/dated", "internal/identity/reported", "internal/jobs", "internal/jobs/calendar", "internal/jobs/skipped", "internal/retry", "region/internal/activity", "region/internal/variants", "region/lifetime", "region/log"},
 	"region/lifetime":           {"graph", "graph/plan", "graph/view"},
 	"internal/jobs":             {"internal/bounds", "internal/mention", "ingest/application", "internal/jobs/skipped", "graph", "graph/plan", "ingest/derive", "ingest/querylog", "internal/jobs/calendar", "internal/sqlshape"},
 	"region/internal/variants":  {"graph", "graph/plan", "internal/jobs/calendar"},
@@ -211,6 +211,16 @@ var layout = map[string][]string{
 	"region/rpc/internal/regionpb": {},
 	"region/rpc/internal/protogen": {},
 
+	// The parts of a region and of a gateway. None imports the package that connects them.
+	"region/internal/fault":      {"graph"},
+	"region/internal/namer":      {"graph", "graph/plan", "graph/view", "ingest", "ingest/naming", "ingest/redact", "internal/bounds", "internal/cluster/remote", "internal/identity/dated", "internal/identity/environment", "internal/identity/wildcard", "region/internal/reconcile", "region/log"},
+	"region/internal/derivation": {"graph", "graph/plan", "graph/view", "ingest/naming", "ingest/redact", "internal/columntype", "internal/doubt", "internal/identity/dated", "region/internal/fault", "region/internal/namer", "region/internal/reconcile", "region/log"},
+	"region/internal/learning":   {"graph", "graph/plan", "graph/view", "ingest", "internal/cluster/call", "internal/cluster/shared", "internal/columntype", "region/internal/derivation", "region/internal/namer", "region/internal/reconcile", "region/log"},
+	"region/internal/kepttags":   {"graph", "graph/plan", "internal/identity/dated"},
+	"region/internal/forget":     {"graph", "graph/plan", "graph/view", "internal/identity/dated", "region/internal/derivation", "region/internal/fault", "region/internal/namer", "region/internal/reconcile", "region/log"},
+	"region/internal/retract":    {"graph", "graph/plan", "graph/view", "ingest", "ingest/naming", "ingest/redact", "ingest/runs", "internal/arrival", "internal/cluster/undo", "internal/identity/dated", "internal/identity/wildcard", "internal/jobs/calendar", "internal/jobs/jobstate", "region/internal/derivation", "region/internal/forget", "region/internal/journal", "region/internal/namer", "region/internal/reconcile", "region/lifetime", "region/log"},
+	"gateway/internal/sharing":   {"gateway/border", "gateway/catalog", "gateway/internal/crossaliases", "gateway/internal/crossjobs", "gateway/internal/fanout", "graph", "graph/view", "ingest/naming", "internal/cluster/call", "internal/cluster/shared", "internal/cluster/tracelink", "internal/columntype", "internal/doubt", "internal/identity/dated", "internal/retry", "region/bus"},
+	"gateway/internal/fanout":    {"gateway/federation", "graph/view"},
 	// The check of raft's messages.
 	"gateway/catalog/internal/gate": {},
 
@@ -226,7 +236,7 @@ var layout = map[string][]string{
 	"access":                  {"graph", "internal/usertext"},
 
 	// Gateways over regions.
-	"gateway":              {"internal/columntype", "gateway/internal/crossaliases", "gateway/internal/crossjobs", "internal/cluster/undo", "internal/identity/dated", "ingest/naming", "analysis/health", "broker", "gateway/api", "gateway/border", "gateway/catalog", "gateway/federation", "gateway/feed", "graph", "graph/view", "ingest/declared", "ingest/redact", "ingest/usage", "member", "region/bus", "region/bus/embedded", "region/bus/kafka", "region/cdc", "region/rpc", "region/term", "internal/retry", "internal/doubt", "internal/cluster/call", "internal/cluster/shared", "internal/cluster/remote", "internal/cluster/tracelink"},
+	"gateway":              {"analysis/health", "broker", "gateway/api", "gateway/border", "gateway/catalog", "gateway/federation", "gateway/feed", "gateway/internal/fanout", "gateway/internal/sharing", "graph", "graph/view", "ingest/declared", "ingest/naming", "ingest/redact", "ingest/usage", "internal/cluster/call", "internal/cluster/remote", "internal/cluster/shared", "internal/cluster/undo", "internal/doubt", "internal/retry", "member", "region/bus", "region/bus/embedded", "region/bus/kafka", "region/cdc", "region/rpc", "region/term"},
 	"gateway/border":       {"gateway/catalog", "graph", "graph/view", "ingest/naming", "internal/cluster/remote"},
 	"gateway/cache":        {"graph", "graph/view"},
 	"gateway/catalog":      {"internal/accept", "graph", "ingest/naming", "internal/identity/wildcard", "member", "gateway/internal/pattern", "gateway/catalog/internal/gate"},

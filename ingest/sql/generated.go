@@ -212,7 +212,9 @@ func (r *resolver) refersTo(alias, column string, call *syntax.Call) (found bool
 		switch x := n.(type) {
 		case *syntax.Select:
 			// The other items of the same list cannot see its columns.
-			return !slices.ContainsFunc(x.Items, func(it syntax.SelectItem) bool { return it.Expr == syntax.Expr(call) })
+			return !slices.ContainsFunc(x.Items, func(it syntax.SelectItem) bool {
+				return it.Expr == syntax.Expr(call)
+			})
 		case *syntax.Ref:
 			for i, part := range x.Parts[:min(len(x.Parts), 2)] {
 				isVisible := i == 0 || alias == "" || strings.EqualFold(x.Parts[0].Text, alias)

@@ -1,8 +1,8 @@
 // Package shared has what regions learn from each other, through the gateways, about the data stores that several of them report.
 //
 // A region needs two things that it may not know: the columns of a table, to analyze the SQL that uses it, and whether the table
-// exists. The gateway that leads reads both from all regions and tells them (gateway/sharer.go). A region keeps what it has
-// learned in its log (region/learned.go), and never reports it back, so nothing sustains itself.
+// exists. The gateway that leads reads both from all regions and tells them (gateway/internal/sharing/sharer.go). A region keeps what it has
+// learned in its log (region/internal/learning/schemas.go), and never reports it back, so nothing sustains itself.
 package shared
 
 import (

@@ -319,7 +319,12 @@ func storesUsedBy(ctx context.Context, v view.View, nodes []graph.ID) (stores []
 
 // read calls a function with a view of the store.
 func (r *Reconciler) read(ctx context.Context, f func(view.View) error) error {
-	v, err := r.options.Store.View(ctx, view.At{})
+	return Read(ctx, r.options.Store, f)
+}
+
+// Read calls a function with a view of the present, and closes that afterwards.
+func Read(ctx context.Context, from view.Reader, f func(view.View) error) error {
+	v, err := from.View(ctx, view.At{})
 	if err != nil {
 		return err
 	}

@@ -1,0 +1,100 @@
+package derivation
+
+import (
+	"context"
+	"errors"
+	"strings"
+
+	"headwater/graph"
+	"headwater/graph/view"
+	"headwater/ingest/naming"
+)
+
+// maxCandidates is how many data stores with a similar name FindTable looks at, and how many of their users.
+const maxCandidates = 100
+
+// FindTable returns the data store that a job means by the name of a table, if the graph has one whose name ends with it.
+// Of several, that one counts which jobs close to this one use: those with the same parent come first, by their names, then
+// those of the same namespace. It returns false if none or several are left.
+func FindTable(ctx context.Context, v view.View, job graph.Name, dialect string, table []string) (graph.Name, bool, error) {
+	page, err := v.Search(ctx, view.SearchQuery{Text: strings.Join(table, "."), DataStores: true, Limit: maxCandidates})
+	if err != nil {
+		return graph.Name{}, false, err
+	}
+	var names []graph.Name
+	if _, err := v.Nodes(ctx, page.IDs, 0, func(n view.Node) error {
+		if endsWith(naming.Parts(n.Name.Name), table) && runsOn(n.Name.Namespace, dialect) {
+			names = append(names, n.Name)
+		}
+		return nil
+	}); err != nil {
+		return graph.Name{}, false, err
+	}
+	best, most, several := graph.Name{}, -1, false
+	for _, n := range names {
+		near, err := nearness(ctx, v, job, n.ID())
+		if err != nil {
+			return graph.Name{}, false, err
+		}
+		if near == 0 && len(table) == 1 {
+			continue // too many tables have a name like this one
+		}
+		if near == most {
+			several = true
+		} else if near > most {
+			best, most, several = n, near, false
+		}
+	}
+	return best, most >= 0 && !several, nil
+}
+
+// endsWith reports whether the name of a data store ends with the parts of a table's name.
+func endsWith(name, table []string) bool {
+	from := len(name) - len(table)
+	if from < 0 {
+		return false
+	}
+	for i := range table {
+		if !strings.EqualFold(name[from+i], table[i]) {
+			return false
+		}
+	}
+	return true
+}
+
+// runsOn reports whether SQL in a dialect may read tables of a namespace. An empty dialect may read all.
+func runsOn(namespace, dialect string) bool {
+	own := naming.PlatformOf(namespace).Dialect
+	shared := own == "" || own == "hive" || own == "trino" // other engines read these tables too
+	return dialect == "" || shared || own == dialect || own == naming.PlatformOf(dialect).Dialect
+}
+
+// nearness says how close the jobs that use a data store are to another job: 2 if one of them has the same parent, 1 if one
+// is in the same namespace, otherwise 0. The names of jobs with a common parent begin with its name: shop.load, shop.report.
+func nearness(ctx context.Context, v view.View, job graph.Name, store graph.ID) (near int, err error) {
+	var users []graph.ID
+	for _, dir := range [...]graph.Direction{graph.Upstream, graph.Downstream} {
+		_, err := v.Flows(ctx, []graph.ID{store}, view.FlowQuery{Layer: graph.UseLayer, Dir: dir}, func(flows []view.Flow) error {
+			for _, f := range flows {
+				if users = append(users, f.To); len(users) >= maxCandidates {
+					return errStop
+				}
+			}
+			return nil
+		})
+		if err != nil && !errors.Is(err, errStop) {
+			return 0, err
+		}
+	}
+	parent, _, _ := strings.Cut(job.Name, ".")
+	_, err = v.Nodes(ctx, users, 0, func(n view.Node) error {
+		if n.Name.Namespace == job.Namespace {
+			near = max(near, 1)
+			if other, _, _ := strings.Cut(n.Name.Name, "."); other == parent {
+				near = 2
+			}
+		}
+		return nil
+	})
+	return near, err
+}

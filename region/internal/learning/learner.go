@@ -1,0 +1,114 @@
+// Package learning stores what a region learns from the others through the gateways: schemas, aliases, series, and
+// whether tables exist. Package shared describes the calls.
+package learning
+
+import (
+	"context"
+	"sync"
+	"sync/atomic"
+
+	"headwater/graph/view"
+	"headwater/ingest"
+	"headwater/internal/cluster/call"
+	"headwater/internal/cluster/shared"
+	"headwater/region/internal/derivation"
+	"headwater/region/internal/namer"
+	"headwater/region/internal/reconcile"
+	"headwater/region/log"
+)
+
+// Options configure a Learner.
+type Options struct {
+	Store      view.Store
+	Log        *log.Log
+	Sink       Sink
+	Names      *namer.Namer
+	Derivation *derivation.Engine
+}
+
+// A Sink is the write path of a region.
+type Sink interface {
+	ingest.Sink
+	CanAppend() error
+	Receipt() ingest.Receipt
+}
+
+// A Learner is that of one region. It is safe for concurrent use.
+type Learner struct {
+	Options
+	// Reconciler must be set before Handle is called.
+	Reconciler *reconcile.Reconciler
+
+	// turn is held while schemas are learned.
+	turn sync.Mutex
+	// any is set once the state of the log has a learned schema.
+	any atomic.Bool
+	// offset is that of the last entry with something that was learned.
+	offset atomic.Uint64
+}
+
+// Open returns a learner with what the log has.
+func Open(o Options) (*Learner, error) {
+	x := &Learner{Options: o}
+	return x, x.openLearned()
+}
+
+// Handle makes a server answer the calls from which the region learns, or by which it teaches.
+func (x *Learner) Handle(s *call.Server) {
+	shared.Learn.Handle(s, x.learn)
+	shared.Learned.Handle(s, x.learnedNames)
+	shared.FindSeries.Handle(s, x.Names.FindSeries)
+	shared.LearnSeries.Handle(s, x.learnSeries)
+	shared.StoreDates.Handle(s, x.storeDates)
+	shared.AliasesAround.Handle(s, x.aliasesAround)
+	shared.LearnAliases.Handle(s, x.learnAliases)
+	shared.Lives.Handle(s, x.lives)
+	shared.Settle.Handle(s, x.settle)
+	if d := x.Reconciler.Delegation; d != nil {
+		shared.ChangedJobs.Handle(s, d.Changed)
+		shared.ReadJobs.Handle(s, d.Read)
+		shared.ConcludeJobs.Handle(s, x.ConcludeJobs)
+	}
+}
+
+// Offset returns that of the last entry with something that was learned.
+func (x *Learner) Offset() uint64 { return x.offset.Load() }
+
+// NoteLatest records that the latest entry is such an entry.
+func (x *Learner) NoteLatest() { x.offset.Store(x.Sink.Receipt().Offset) }
+
+// ConcludeJobs implements shared.ConcludeJobs.
+func (x *Learner) ConcludeJobs(ctx context.Context, c shared.JobConclusions) (bool, error) {
+	if err := x.Sink.CanAppend(); err != nil {
+		return false, err
+	}
+	offset, err := x.Reconciler.Delegation.Conclude(ctx, c)
+	if offset != 0 {
+		x.offset.Store(offset)
+	}
+	return true, err
+}
+
+// appendLearned appends what has been learned, if anything.
+func (x *Learner) appendLearned(ctx context.Context, d log.Delivery) error {
+	if len(d.Events) == 0 {
+		return nil
+	}
+	x.any.Store(true)
+	return x.append(ctx, d)
+}
+
+// append appends a delivery as a follow-up.
+func (x *Learner) append(ctx context.Context, d log.Delivery) error {
+	if err := x.Sink.CanAppend(); err != nil {
+		return err
+	}
+	write := func() (uint64, error) {
+		offset, err := x.Log.AppendDelivery(ctx, d)
+		if err == nil {
+			x.offset.Store(offset)
+		}
+		return offset, err
+	}
+	return x.Reconciler.Append(d.Events, func(int) uint64 { return reconcile.Now }, write)
+}

@@ -1,0 +1,31 @@
+package region
+
+import (
+	"context"
+
+	"headwater/graph"
+	"headwater/internal/cluster/call"
+	"headwater/internal/cluster/shared"
+	"headwater/internal/cluster/touched"
+)
+
+// Share makes a server answer the methods with which regions learn from each other.
+func (n *Node) Share(s *call.Server) {
+	n.learner.Handle(s)
+	touched.Method.Handle(s, n.Touched)
+	shared.Pending.Handle(s, n.reconciler.Find)
+	shared.OmittedFlows.Handle(s, func(ctx context.Context, _ bool) ([][2][]graph.ID, error) {
+		return n.OmittedFlows(ctx)
+	})
+	shared.GetProgress.Handle(s, func(ctx context.Context, wait bool) (p shared.Progress, err error) {
+		p.Learned = n.learner.Offset()
+		if wait {
+			err = n.Settle(ctx)
+		}
+		p.Revision = n.mark().Revision
+		return p, err
+	})
+}
+
+// NoteLearned records that the latest events follow from what other regions know, so that gateways wait for them too.
+func (n *Node) NoteLearned() { n.learner.NoteLatest() }
