@@ -71,7 +71,7 @@ func (c *apiClient) waitCurrent() {
 			if state.Generation(r.name).Epoch == "" { // the first contact is recorded in the catalog
 				return false
 			}
-			if f == nil || !f.isIndexed() || f.mark() != st.Mark || st.Last != st.Mark.Position {
+			if f == nil || !f.IsIndexed() || f.mark() != st.Mark || st.Last != st.Mark.Position {
 				return false
 			}
 		}

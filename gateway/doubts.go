@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"headwater/gateway/federation"
+	"headwater/gateway/internal/fanout"
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/internal/doubt"
@@ -69,7 +70,7 @@ func (g *Gateway) Doubts(ctx context.Context) *doubt.Knowledge {
 		}
 	}
 	k := doubt.Join(all...)
-	k.Unshared, k.Unruled, k.Alike = g.unshared, g.unruled().regions, g.alike.of(k, g.BorderIndex())
+	k.Unshared, k.Unruled, k.Alike = g.sharer.Unshared, g.unruled().regions, g.alike.of(k, g.BorderIndex())
 	g.accepted.AddTo(k, state)
 	return k
 }
@@ -137,7 +138,7 @@ func (f *follower) askDoubts(last *doubt.Knowledge) {
 func (f *follower) lastDoubts() (*doubt.Knowledge, error) {
 	switch {
 	case f == nil:
-		return nil, errNotFollowed
+		return nil, fanout.ErrNotFollowed
 	case f.link.Doubts == nil:
 		return &doubt.Knowledge{}, nil
 	}

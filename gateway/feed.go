@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"headwater/gateway/feed"
+	"headwater/gateway/internal/fanout"
 	"headwater/graph/view"
 	"headwater/internal/cluster/call"
 )
@@ -30,7 +31,7 @@ func (g *Gateway) FeedGraph() (*feed.Graph, error) {
 
 // callRegions implements feed.Graph.Ask.
 func (g *Gateway) callRegions(ctx context.Context, ask func(context.Context, *call.Client) error) []view.Gap {
-	_, gaps := askRegions(ctx, g, g.regionNames(), g.o.RegionTimeout, func(ctx context.Context, f *follower) (bool, error) {
+	_, gaps := fanout.Ask(ctx, g.follower, g.regionNames(), g.o.RegionTimeout, func(ctx context.Context, f *follower) (bool, error) {
 		if reason := f.Missing(); reason != "" { // it may have other data, and its names can't be resolved
 			return false, errors.New(reason)
 		}

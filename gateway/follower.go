@@ -96,16 +96,16 @@ func (f *follower) mark() graph.Mark {
 	return f.lastMark
 }
 
-// isIndexed reports whether all names of the region are in the border index, as far as the region has sent any over the
+// IsIndexed reports whether all names of the region are in the border index, as far as the region has sent any over the
 // current connection.
-func (f *follower) isIndexed() bool {
+func (f *follower) IsIndexed() bool {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	return f.complete && f.connected
 }
 
-// isFailing reports whether the region can't be followed at present.
-func (f *follower) isFailing() bool {
+// IsFailing reports whether the region can't be followed at present.
+func (f *follower) IsFailing() bool {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	return f.err != nil
@@ -288,7 +288,7 @@ func (f *follower) apply(e *bus.Entry) error {
 	case bus.Next:
 		f.cursor = e.Cursor()
 		f.appendNames(e.Names...)
-		f.g.sharer.note(e)
+		f.g.sharer.Note(e)
 	case bus.Duplicate, bus.Heartbeat:
 	case bus.Diverged:
 		return fmt.Errorf("entry %s after %s: %w", e.Cursor(), f.cursor, bus.ErrDiverged)

@@ -11,9 +11,8 @@
 //	grantor        grants a term to a standby that takes over   grantor.go
 //	follower       reads the change stream of one region       follower.go, checkpoint.go
 //	changeTracker  decides when cached answers are invalid     changetracker.go
-//	sharer         lets regions learn from each other            sharer.go
-//	linkTraces     connects the traces of regions               tracelinks.go
-//	WaitSettled    waits for regions, and for the sharer         settle.go, sharingstate.go
+//	sharer         lets regions learn from each other            sharing.go
+//	WaitSettled    waits for regions, and for the sharer         settle.go
 //	reader         the federation, once the catalog is known   reader.go
 //	forwarder      carries catalog requests to the leader      forward.go
 //	Restriction    tells regions that policies exist           restrict.go
@@ -25,7 +24,7 @@
 // gateway/federation describes how the versions of the catalog, the border index and the regions fit together in an answer.
 //
 // The leader reads the changed tables on the border from all regions, and tells each region their columns and whether
-// they were dropped. A region keeps this in the state of its log and analyzes its SQL again (region/learned.go).
+// they were dropped. A region keeps this in the state of its log and analyzes its SQL again (region/internal/learning/schemas.go).
 // WaitSettled therefore waits for the regions and the leader in turn, until no region has learned anything new.
 //
 // Each gateway keeps a copy of the regions' leads for doubts, and fetches only the lists that have changed (doubts.go).
@@ -52,6 +51,7 @@ import (
 	"headwater/gateway/border"
 	"headwater/gateway/catalog"
 	"headwater/gateway/federation"
+	"headwater/gateway/internal/sharing"
 	"headwater/graph/view"
 	"headwater/internal/doubt"
 	"headwater/member"
@@ -96,9 +96,7 @@ type Gateway struct {
 	o          Options
 	Catalog    *catalog.Replica
 	federation *federation.Federation
-	sharer     sharer
-	// shared is the last state for which the leader has had nothing left to share.
-	shared atomic.Pointer[sharingQuery]
+	sharer     *sharing.Sharer
 	// wasReady is set once the gateway has been found ready, for as long as it has a catalog.
 	wasReady atomic.Bool
 	// accepting counts the followers that record the data of a region in the catalog.
@@ -110,8 +108,6 @@ type Gateway struct {
 	handovers sync.Map
 	// indexHasForgotten is set if index has names that a follower has pruned. That gives relocated a value too.
 	indexHasForgotten atomic.Bool
-	// linkRounds starts a round of linkTraces when it is read. The value is closed when that has ended.
-	linkRounds chan chan struct{}
 	// namespaceChanges counts those of all followers, so that lastUnruled can be reused.
 	namespaceChanges atomic.Uint64
 	lastUnruled      atomic.Pointer[unruledNamespaces]
@@ -158,8 +154,6 @@ func Open(o Options) (*Gateway, error) {
 		o.Catalog.Dir = filepath.Join(o.Dir, "catalog")
 	}
 	g := &Gateway{o: o, followers: map[string]*follower{}, locators: map[string]*locator{}, dials: dials, relocated: make(chan struct{}, 1)}
-	g.linkRounds = make(chan chan struct{})
-	g.sharer.g, g.sharer.next = g, &pass{done: make(chan struct{})}
 	var err error
 	if g.Catalog, err = catalog.Open(o.Catalog); err != nil {
 		return nil, err
@@ -172,6 +166,7 @@ func Open(o Options) (*Gateway, error) {
 	if err != nil {
 		return nil, errors.Join(err, g.Catalog.Close())
 	}
+	g.sharer = g.newSharer()
 	return g, nil
 }
 
@@ -207,8 +202,7 @@ func (g *Gateway) Run(ctx context.Context) error {
 	defer cancel()
 	state, _ := g.Catalog.Now()
 	g.applyCatalog(ctx, &following)
-	following.Go(func() { g.sharer.run(ctx) })
-	following.Go(func() { g.linkTraces(ctx) })
+	following.Go(func() { g.sharer.Run(ctx) })
 	following.Go(func() {
 		for {
 			select {

@@ -169,7 +169,7 @@ func TestFollowRestoredRegion(t *testing.T) {
 	eu.start(t, backup)
 	eu.report(t, job("eu", "d", 3, "hive/a", "hive/d"))
 	eventually(t, "a new generation has begun", func() bool {
-		return f.changes.Generation() > before && f.isIndexed()
+		return f.changes.Generation() > before && f.IsIndexed()
 	})
 	nodes := lineage(t, g, table("eu", "hive/a")).Nodes
 	isNew := func(n walk.AnswerNode) bool { return n.ID == table("eu", "hive/d").ID() }

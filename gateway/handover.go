@@ -34,5 +34,5 @@ func (g *Gateway) awaitHandovers(ctx context.Context) {
 // followsSuccessor reports whether a region can be read from the primary of a later term.
 func (g *Gateway) followsSuccessor(region string, term uint64) bool {
 	f := g.follower(region)
-	return f != nil && f.at.term > term && f.Missing() == "" && f.isIndexed()
+	return f != nil && f.at.term > term && f.Missing() == "" && f.IsIndexed()
 }

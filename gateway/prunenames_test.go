@@ -18,7 +18,7 @@ func TestBorderDropsForgottenNames(t *testing.T) {
 	g := startGateway(t, eu, us)
 	change(t, g, namespaceRule("lake", "eu"))
 	eventually(t, "both names are on the border", func() bool {
-		return g.BorderIndex().Len() == 2 && g.follower("us").isIndexed() && g.follower("eu").isIndexed()
+		return g.BorderIndex().Len() == 2 && g.follower("us").IsIndexed() && g.follower("eu").IsIndexed()
 	})
 
 	us.report(t, graph.Delta{Subject: once.Subject, Origin: once.Origin, State: graph.Deleting, Time: once.Time + 1})

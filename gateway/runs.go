@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"headwater/analysis/health"
+	"headwater/gateway/internal/fanout"
 	"headwater/graph"
 	"headwater/graph/view"
 )
@@ -12,9 +13,9 @@ import (
 // Runs is a health.Source over all regions. What other regions call a node is among its aliases, so each is asked about its own names.
 func (g *Gateway) Runs(ctx context.Context, q health.Question) (all health.Answer, gaps []view.Gap, _ error) {
 	regions := slices.DeleteFunc(g.regionNames(), func(name string) bool { return len(q.IDs) > 0 && !slices.Contains(q.Regions, name) })
-	answers, gaps := askRegions(ctx, g, regions, g.o.RegionTimeout, func(ctx context.Context, f *follower) (health.Answer, error) {
+	answers, gaps := fanout.Ask(ctx, g.follower, regions, g.o.RegionTimeout, func(ctx context.Context, f *follower) (health.Answer, error) {
 		if f.link.Runs == nil {
-			return health.Answer{}, errNotFollowed
+			return health.Answer{}, fanout.ErrNotFollowed
 		}
 
 		// origins has the index in q of each name in own.
@@ -32,8 +33,8 @@ func (g *Gateway) Runs(ctx context.Context, q health.Question) (all health.Answe
 		return a, err
 	})
 	for _, a := range answers {
-		all.Oldest = health.Later(all.Oldest, a.value.Oldest)
-		all.Found, all.Tasks, all.Cut = append(all.Found, a.value.Found...), append(all.Tasks, a.value.Tasks...), all.Cut || a.value.Cut
+		all.Oldest = health.Later(all.Oldest, a.Value.Oldest)
+		all.Found, all.Tasks, all.Cut = append(all.Found, a.Value.Found...), append(all.Tasks, a.Value.Tasks...), all.Cut || a.Value.Cut
 	}
 	return all, gaps, nil
 }

@@ -7,6 +7,7 @@ import (
 	"maps"
 	"time"
 
+	"headwater/gateway/internal/fanout"
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/internal/cluster/shared"
@@ -21,26 +22,25 @@ const maxSettleWait = time.Hour
 // each other what follows from it, and the gateway has seen the result. It returns a gap for each region for which that
 // has failed, or ctx has ended before.
 func (g *Gateway) WaitSettled(ctx context.Context) []view.Gap {
-	state, _ := g.Catalog.Now()
-	_ = g.waitFollowed(ctx, sharingQuery{Version: state.Version()}) // if that fails, so does asking the regions
+	_ = g.sharer.WaitForCatalog(ctx) // if that fails, so does asking the regions
 
 	// What a region learns may change its tables on the border in turn, so this ends once nobody has learned anything.
 	regions, gaps := g.regionNames(), []view.Gap(nil)
 	var learned map[string]uint64
 	for {
-		answers, failed := askRegions(ctx, g, regions, maxSettleWait, settleRegion)
+		answers, failed := fanout.Ask(ctx, g.follower, regions, maxSettleWait, settleRegion)
 		gaps, regions = append(gaps, failed...), nil
 		marks, now := map[string]graph.Mark{}, map[string]uint64{}
 		for _, a := range answers {
-			regions, now[a.region] = append(regions, a.region), a.value.Learned
-			marks[a.region] = graph.Mark{Revision: a.value.Revision}
+			regions, now[a.Region] = append(regions, a.Region), a.Value.Learned
+			marks[a.Region] = graph.Mark{Revision: a.Value.Revision}
 		}
 		if len(regions) == 0 || maps.Equal(now, learned) {
 			return gaps
 		}
 		learned = now
 
-		if err := g.waitShared(ctx, marks); err != nil {
+		if err := g.sharer.WaitShared(ctx, marks); err != nil {
 			for _, region := range regions {
 				reason := "still waiting for data from other regions: " + err.Error()
 				gaps = append(gaps, view.Gap{Region: region, Reason: reason})
@@ -50,8 +50,8 @@ func (g *Gateway) WaitSettled(ctx context.Context) []view.Gap {
 	}
 }
 
-// whileAlive returns a context for a long request. A region that freezes leaves that open, but its heartbeats stop.
-func (f *follower) whileAlive(ctx context.Context) (context.Context, context.CancelFunc) {
+// WhileAlive returns a context for a long request. A region that freezes leaves that open, but its heartbeats stop.
+func (f *follower) WhileAlive(ctx context.Context) (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	go func() {
 		for retry.Sleep(ctx, f.g.o.Lease) {
@@ -65,7 +65,7 @@ func (f *follower) whileAlive(ctx context.Context) (context.Context, context.Can
 
 // settleRegion waits until a region has settled, and its follower has seen that.
 func settleRegion(ctx context.Context, f *follower) (p shared.Progress, err error) {
-	ctx, cancel := f.whileAlive(ctx)
+	ctx, cancel := f.WhileAlive(ctx)
 	defer cancel()
 
 	p, err = shared.GetProgress.Call(ctx, f.link.Calls, true)
@@ -90,26 +90,4 @@ func (f *follower) findPending(ctx context.Context, q doubt.PendingQuery) (doubt
 	ctx, cancel := context.WithTimeout(ctx, f.g.o.RegionTimeout)
 	defer cancel()
 	return shared.Pending.Call(ctx, f.link.Calls, q)
-}
-
-// waitShared blocks until the leader has shared what some revisions of regions have, by the present catalog.
-func (g *Gateway) waitShared(ctx context.Context, marks map[string]graph.Mark) error {
-	state, _ := g.Catalog.Now()
-	q := sharingQuery{Version: state.Version(), Marks: marks, Wait: true}
-	if err := g.waitFollowed(ctx, q); err != nil {
-		return err
-	}
-	cause := errors.New("the gateway that leads has not shared it in time")
-	for backoff := retry.New(minRetryWait, time.Second); ; {
-		_, err := g.askLeader(ctx, q)
-		if err == nil || !hasBorder(g.BorderIndex()) { // regions that share nothing need no leader
-			return nil
-		}
-		if ctx.Err() == nil {
-			cause = err
-		}
-		if !backoff.Wait(ctx) {
-			return cause
-		}
-	}
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"headwater/gateway/api"
+	"headwater/gateway/internal/fanout"
 	"headwater/graph"
 	"headwater/region/rpc"
 )
@@ -48,12 +49,12 @@ func (g *Gateway) Status(ctx context.Context) []api.RegionStatus {
 	for _, r := range g.Followers() {
 		names, followed[r.Name] = append(names, r.Name), r
 	}
-	answers, gaps := askRegions(ctx, g, names, statusTimeout, func(ctx context.Context, f *follower) (api.RegionStatus, error) {
+	answers, gaps := fanout.Ask(ctx, g.follower, names, statusTimeout, func(ctx context.Context, f *follower) (api.RegionStatus, error) {
 		st, err := f.link.Status(ctx)
 		return regionStatus(followed[f.region.Name], &st, f.at.term), err
 	})
 	for _, a := range answers {
-		list = append(list, a.value)
+		list = append(list, a.Value)
 	}
 	for _, gap := range gaps {
 		mark := followed[gap.Region].Mark
@@ -96,7 +97,7 @@ func (g *Gateway) firstUnindexed(all bool) string {
 		f := g.followers[r.Name]
 		switch {
 		case f == nil && !all && g.catalogApplied: // Options.Connect failed
-		case f == nil, !f.isIndexed() && (all || !f.isFailing()):
+		case f == nil, !f.IsIndexed() && (all || !f.IsFailing()):
 			return r.Name
 		}
 	}

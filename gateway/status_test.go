@@ -12,13 +12,13 @@ func TestReadyWhileRegionIsDown(t *testing.T) {
 	us.now().stop()
 	g := startGateway(t, eu, us)
 	eventually(t, "the gateway is ready", func() bool { return g.NotReadyReason() == "" })
-	if f := g.follower("eu"); !f.isIndexed() {
+	if f := g.follower("eu"); !f.IsIndexed() {
 		t.Error("the gateway was ready before it had read the names of region eu")
 	}
 	if st := g.Status(t.Context()); len(st) != 2 || st[0].Problem != "" || st[0].Lag != 0 || st[1].Problem == "" {
 		t.Errorf("status %+v: want eu healthy and without lag, and us not", st)
 	}
-	if f := g.follower("us"); f.isIndexed() || !f.isFailing() {
+	if f := g.follower("us"); f.IsIndexed() || !f.IsFailing() {
 		t.Error("region us seems to be followed, though it is down")
 	}
 	f := g.follower("eu")

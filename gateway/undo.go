@@ -7,6 +7,8 @@ import (
 	"slices"
 	"time"
 
+	"headwater/gateway/internal/fanout"
+	"headwater/gateway/internal/sharing"
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/internal/cluster/call"
@@ -32,26 +34,27 @@ func (g *Gateway) Undo(ctx context.Context, q undo.Request) (sum undo.Result, _ 
 		}
 		return result, err
 	}
-	answers, gaps := askRegions(ctx, g, regions, undoTimeout, ask)
+	answers, gaps := fanout.Ask(ctx, g.follower, regions, undoTimeout, ask)
 	var shared []undo.Writes
 	unfinished := map[string][]string{}
 	for _, a := range answers {
-		if a.value.Refusal != "" {
-			return sum, nil, &graph.BadInputError{What: fmt.Sprintf("region %q: %s", a.region, a.value.Refusal)}
+		if a.Value.Refusal != "" {
+			return sum, nil, &graph.BadInputError{What: fmt.Sprintf("region %q: %s", a.Region, a.Value.Refusal)}
 		}
-		if scope, ok := a.value.Scopes[a.region]; ok {
-			scope.Shared = g.onBorder(a.value.Writes)
-			a.value.Scopes[a.region] = scope
-		} else if len(a.value.Times) > 0 { // an older region does not name the tables
-			shared = append(shared, undo.Writes{Times: a.value.Times})
+		if scope, ok := a.Value.Scopes[a.Region]; ok {
+			scope.Shared = g.onBorder(a.Value.Writes)
+			a.Value.Scopes[a.Region] = scope
+		} else if len(a.Value.Times) > 0 { // an older region does not name the tables
+			shared = append(shared, undo.Writes{Times: a.Value.Times})
 		}
-		for key, writes := range a.value.Unfinished {
-			shared, unfinished[a.region] = append(shared, writes...), append(unfinished[a.region], key)
+		for key, writes := range a.Value.Unfinished {
+			shared, unfinished[a.Region] = append(shared, writes...), append(unfinished[a.Region], key)
 		}
-		sum.Merge(a.value)
+		sum.Merge(a.Value)
 	}
 	if q.Apply && len(shared) > 0 && g.retractShared(ctx, shared, &sum) {
-		_, _ = callEach(ctx, g, undo.Finish, unfinished) // otherwise the next retraction repeats the step
+		// If this fails, the next retraction repeats the step.
+		_, _ = sharing.CallEach(ctx, g.sharer, undo.Finish, unfinished)
 	}
 	sum.Truncate(q.Limit)
 	return sum, gaps, nil
@@ -59,11 +62,11 @@ func (g *Gateway) Undo(ctx context.Context, q undo.Request) (sum undo.Result, _ 
 
 // onBorder returns the writes of the tables that several regions know, with the names that these have in all regions.
 func (g *Gateway) onBorder(writes []undo.Writes) (shared []undo.Writes) {
-	index := g.sharingBasis().index
+	index := g.BorderIndex()
 	for _, w := range writes {
 		var names []graph.ID
 		for _, table := range w.Tables {
-			for _, node := range appendBorderNodes(nil, index, table) {
+			for _, node := range sharing.AppendBorderNodes(nil, index, table) {
 				names = append(append(names, node), index.Sources(node)...)
 			}
 		}
@@ -89,7 +92,7 @@ func (g *Gateway) retractShared(ctx context.Context, writes []undo.Writes, resul
 		f.waitForOffset(ctx, offset, g.o.Lease)
 		return offset, err
 	}
-	_, gaps := askRegions(ctx, g, g.regionNames(), undoTimeout, ask)
+	_, gaps := fanout.Ask(ctx, g.follower, g.regionNames(), undoTimeout, ask)
 	for _, gap := range gaps {
 		result.Warn(fmt.Sprintf("Region %s did not respond. If the reports dropped one of its tables, "+
 			"that table stays deleted until you run the retraction again.", gap.Region))

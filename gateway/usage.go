@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"headwater/gateway/border"
+	"headwater/gateway/internal/fanout"
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/ingest/usage"
@@ -16,19 +17,19 @@ func (g *Gateway) Usage(ctx context.Context, q usage.Question) (all usage.Answer
 	index := g.BorderIndex()
 	names := withGlobal(index, q.Names)
 	regions := slices.DeleteFunc(g.regionNames(), func(name string) bool { return len(q.Names) > 0 && len(namesIn(index, name, names)) == 0 })
-	answers, gaps := askRegions(ctx, g, regions, g.o.RegionTimeout, func(ctx context.Context, f *follower) (usage.Answer, error) {
+	answers, gaps := fanout.Ask(ctx, g.follower, regions, g.o.RegionTimeout, func(ctx context.Context, f *follower) (usage.Answer, error) {
 		if f.link.Usage == nil {
-			return usage.Answer{}, errNotFollowed
+			return usage.Answer{}, fanout.ErrNotFollowed
 		}
 		own := q
 		own.Names = namesIn(index, f.region.Name, names)
 		return f.link.Usage(ctx, own)
 	})
 	for _, a := range answers {
-		for i := range a.value.Covered {
-			a.value.Covered[i].Region = a.region
+		for i := range a.Value.Covered {
+			a.Value.Covered[i].Region = a.Region
 		}
-		all.Add(a.value)
+		all.Add(a.Value)
 	}
 	return all, gaps, nil
 }

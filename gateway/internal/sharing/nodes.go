@@ -1,4 +1,4 @@
-package gateway
+package sharing
 
 import (
 	"cmp"
@@ -26,7 +26,7 @@ func regionalNames(index *border.Index, node graph.ID) iter.Seq2[string, graph.I
 
 // share tells regions the schemas of some nodes, and whether they exist. It returns those that must be
 // shared once more.
-func (s *sharer) share(ctx context.Context, index *border.Index, nodes []graph.ID) (again []graph.ID, _ error) {
+func (s *Sharer) share(ctx context.Context, index *border.Index, nodes []graph.ID) (again []graph.ID, _ error) {
 	names := map[string][]graph.ID{}
 	for _, node := range nodes {
 		for region, name := range regionalNames(index, node) {
@@ -72,10 +72,10 @@ func (s *sharer) share(ctx context.Context, index *border.Index, nodes []graph.I
 			}
 		}
 	}
-	answers, err := callEach(ctx, s.g, shared.Learn, schemas)
+	answers, err := CallEach(ctx, s, shared.Learn, schemas)
 	var dropped []graph.ID
 	for _, a := range answers {
-		for _, name := range a.value {
+		for _, name := range a.Value {
 			dropped = append(dropped, index.Node(name))
 		}
 	}
@@ -84,8 +84,8 @@ func (s *sharer) share(ctx context.Context, index *border.Index, nodes []graph.I
 }
 
 // read returns those of some nodes that exist, as all regions together know them.
-func (s *sharer) read(ctx context.Context, nodes []graph.ID) (_ map[graph.ID]view.Node, err error) {
-	v, err := s.g.federation.View(ctx, view.At{})
+func (s *Sharer) read(ctx context.Context, nodes []graph.ID) (_ map[graph.ID]view.Node, err error) {
+	v, err := s.Graph.View(ctx, view.At{})
 	if err != nil {
 		return nil, err
 	}
@@ -109,20 +109,20 @@ func (s *sharer) read(ctx context.Context, nodes []graph.ID) (_ map[graph.ID]vie
 
 // settle makes the regions agree on whether some nodes exist. The last drop and the last write in any of them
 // decide.
-func (s *sharer) settle(ctx context.Context, index *border.Index, nodes []graph.ID) error {
+func (s *Sharer) settle(ctx context.Context, index *border.Index, nodes []graph.ID) error {
 	names := map[string][]graph.ID{}
 	for _, node := range nodes {
 		for region, name := range regionalNames(index, node) {
 			names[region] = append(names[region], name)
 		}
 	}
-	answers, err := callEach(ctx, s.g, shared.Lives, names)
+	answers, err := CallEach(ctx, s, shared.Lives, names)
 	if err != nil {
 		return err
 	}
 	all := map[graph.ID]shared.Life{}
 	for _, a := range answers {
-		for _, own := range a.value {
+		for _, own := range a.Value {
 			node := index.Node(own.Name)
 			all[node] = shared.Life{
 				Dropped: max(all[node].Dropped, own.Dropped), Written: max(all[node].Written, own.Written),
@@ -139,6 +139,6 @@ func (s *sharer) settle(ctx context.Context, index *border.Index, nodes []graph.
 			lives[region] = append(lives[region], life)
 		}
 	}
-	_, err = callEach(ctx, s.g, shared.Settle, lives)
+	_, err = CallEach(ctx, s, shared.Settle, lives)
 	return err
 }

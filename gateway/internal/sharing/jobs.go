@@ -1,4 +1,4 @@
-package gateway
+package sharing
 
 import (
 	"cmp"
@@ -10,6 +10,7 @@ import (
 
 	"headwater/gateway/border"
 	"headwater/gateway/internal/crossjobs"
+	"headwater/gateway/internal/fanout"
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/internal/cluster/call"
@@ -45,9 +46,9 @@ type jobSharing struct {
 
 // answeringRegions divides the regions into those that are followed and those that are missing. One whose
 // heartbeat is only late is not missing, or a wait would end without its jobs.
-func (g *Gateway) answeringRegions() (answering, missing []string) {
-	for _, name := range g.regionNames() {
-		if f := g.follower(name); f == nil || f.isFailing() || f.Silence() > g.o.RegionTimeout {
+func (s *Sharer) answeringRegions() (answering, missing []string) {
+	for _, name := range s.RegionNames() {
+		if f := s.Region(name); f == nil || f.IsFailing() || f.Silence() > s.RegionTimeout {
 			missing = append(missing, name)
 		} else {
 			answering = append(answering, name)
@@ -57,14 +58,14 @@ func (g *Gateway) answeringRegions() (answering, missing []string) {
 }
 
 // hasOlderGateway reports whether a gateway runs that would see only a part of a job that several regions have.
-func (g *Gateway) hasOlderGateway(ctx context.Context) bool {
-	ctx, cancel := context.WithTimeout(ctx, g.o.Lease)
+func (s *Sharer) hasOlderGateway(ctx context.Context) bool {
+	ctx, cancel := context.WithTimeout(ctx, s.Lease)
 	defer cancel()
-	for _, p := range g.Catalog.Members() {
-		if p.Name == g.o.Catalog.Self.Name || p.URL == "" {
+	for _, p := range s.Catalog.Members() {
+		if p.Name == s.Self || p.URL == "" {
 			continue
 		}
-		if _, err := askGateway(ctx, g, p, askJoinsJobs, true); errors.Is(err, call.ErrUnknown) {
+		if _, err := askGateway(ctx, s, p, askJoinsJobs, true); errors.Is(err, call.ErrUnknown) {
 			return true
 		}
 	}
@@ -72,7 +73,7 @@ func (g *Gateway) hasOlderGateway(ctx context.Context) bool {
 }
 
 // shareJobs examines the jobs that have changed in any region, if that is due or awaited.
-func (s *sharer) shareJobs(ctx context.Context, index *border.Index, isAwaited bool) error {
+func (s *Sharer) shareJobs(ctx context.Context, index *border.Index, isAwaited bool) error {
 	j := &s.jobs
 	if !isAwaited && time.Since(j.asked) < jobInterval {
 		return nil
@@ -80,14 +81,14 @@ func (s *sharer) shareJobs(ctx context.Context, index *border.Index, isAwaited b
 	defer func() { j.asked = time.Now() }()
 	if !j.enabled {
 		// hasWholeCatalog writes to the log of raft, which must not happen twice a second throughout an upgrade.
-		if j.awaitsUpgrade && s.g.hasOlderGateway(ctx) {
+		if j.awaitsUpgrade && s.hasOlderGateway(ctx) {
 			return nil
 		}
-		isWhole := s.g.hasWholeCatalog(ctx, index, isAwaited)
+		isWhole := s.hasWholeCatalog(ctx, index, isAwaited)
 		if !isWhole && isAwaited {
 			return errors.New("the latest catalog has not been applied yet")
 		}
-		j.awaitsUpgrade = isWhole && s.g.hasOlderGateway(ctx)
+		j.awaitsUpgrade = isWhole && s.hasOlderGateway(ctx)
 		if !isWhole || j.awaitsUpgrade {
 			return nil
 		}
@@ -110,26 +111,26 @@ func (s *sharer) shareJobs(ctx context.Context, index *border.Index, isAwaited b
 
 // askChangedJobs adds to the changed jobs. If a change in one region may have been missed, it begins again with all:
 // its namesake in another may be all that shows it.
-func (s *sharer) askChangedJobs(ctx context.Context) error {
+func (s *Sharer) askChangedJobs(ctx context.Context) error {
 	j := &s.jobs
-	regions, _ := s.g.answeringRegions()
-	c, timeout := shared.JobCursor{Last: j.cursor, Next: rand.Text()}, s.g.o.RegionTimeout
+	regions, _ := s.answeringRegions()
+	c, timeout := shared.JobCursor{Last: j.cursor, Next: rand.Text()}, s.RegionTimeout
 	if c.Last == "" || !slices.Equal(regions, j.regions) {
 		c.Last, timeout, j.changed = "", jobListTimeout, map[string][]shared.Job{}
 	}
-	ask := func(ctx context.Context, f *follower) (shared.JobChanges, error) {
-		ctx, cancel := f.whileAlive(ctx)
+	ask := func(ctx context.Context, f Region) (shared.JobChanges, error) {
+		ctx, cancel := f.WhileAlive(ctx)
 		defer cancel()
-		a, err := shared.ChangedJobs.Call(ctx, f.link.Calls, c)
+		a, err := shared.ChangedJobs.Call(ctx, f.Calls(), c)
 		return a, ignoreOlder(err)
 	}
-	answers, gaps := askRegions(ctx, s.g, regions, timeout, ask)
+	answers, gaps := fanout.Ask(ctx, s.Region, regions, timeout, ask)
 	j.regions, j.cursor = regions, ""
 	for _, a := range answers {
-		if a.value.Lost {
+		if a.Value.Lost {
 			return s.askChangedJobs(ctx)
 		}
-		j.changed[a.region] = append(j.changed[a.region], a.value.Jobs...)
+		j.changed[a.Region] = append(j.changed[a.Region], a.Value.Jobs...)
 	}
 	if len(gaps) == 0 {
 		j.cursor = c.Next
@@ -138,7 +139,7 @@ func (s *sharer) askChangedJobs(ctx context.Context) error {
 }
 
 // joinWriters examines the writers of some nodes on the border.
-func (s *sharer) joinWriters(ctx context.Context, index *border.Index, nodes []graph.ID) (err error) {
+func (s *Sharer) joinWriters(ctx context.Context, index *border.Index, nodes []graph.ID) (err error) {
 	for chunk := range slices.Chunk(nodes, jobChunk) {
 		if s.jobs.enabled && err == nil {
 			err = s.joinJobs(ctx, index, chunk, nil)
@@ -148,28 +149,28 @@ func (s *sharer) joinWriters(ctx context.Context, index *border.Index, nodes []g
 }
 
 // joinJobs sends regions what follows from changes of data stores and jobs.
-func (s *sharer) joinJobs(
+func (s *Sharer) joinJobs(
 	ctx context.Context, index *border.Index, stores []graph.ID, changed map[string][]shared.Job,
 ) (err error) {
-	c := crossjobs.Cluster{Index: index, Read: s.g.readJobs}
-	c.Regions, c.Missing = s.g.answeringRegions()
-	if c.View, err = s.g.federation.View(ctx, view.At{}); err != nil {
+	c := crossjobs.Cluster{Index: index, Read: s.readJobs}
+	c.Regions, c.Missing = s.answeringRegions()
+	if c.View, err = s.Graph.View(ctx, view.At{}); err != nil {
 		return err
 	}
 	result, err := c.Examine(ctx, stores, changed)
 	if err = errors.Join(err, c.View.Close()); err != nil || len(result.Conclusions) == 0 {
 		return err
 	}
-	_, err = callEach(ctx, s.g, shared.ConcludeJobs, result.Conclusions)
+	_, err = CallEach(ctx, s, shared.ConcludeJobs, result.Conclusions)
 	return cmp.Or(err, s.noteLessons(ctx, index, result.Stores))
 }
 
 // readJobs implements crossjobs.Cluster.Read.
-func (g *Gateway) readJobs(ctx context.Context, q map[string]shared.JobQuery) (map[string]shared.JobAnswer, error) {
-	answers, err := callEach(ctx, g, shared.ReadJobs, q)
+func (s *Sharer) readJobs(ctx context.Context, q map[string]shared.JobQuery) (map[string]shared.JobAnswer, error) {
+	answers, err := CallEach(ctx, s, shared.ReadJobs, q)
 	byRegion := map[string]shared.JobAnswer{}
 	for _, a := range answers {
-		byRegion[a.region] = a.value
+		byRegion[a.Region] = a.Value
 	}
 	return byRegion, err
 }

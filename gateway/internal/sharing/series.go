@@ -1,4 +1,4 @@
-package gateway
+package sharing
 
 import (
 	"context"
@@ -13,7 +13,7 @@ import (
 
 // shareSeries makes the regions agree on which of some nodes are dates of one data store. Otherwise a region that has
 // seen only one date would not meet another that has folded many.
-func (s *sharer) shareSeries(ctx context.Context, index *border.Index, nodes []graph.ID) error {
+func (s *Sharer) shareSeries(ctx context.Context, index *border.Index, nodes []graph.ID) error {
 	// Collect the names that regions have for each pattern. Its own region may have it without any name on the border.
 	patterns := map[graph.ID]bool{}
 	for _, node := range nodes {
@@ -50,7 +50,7 @@ func (s *sharer) shareSeries(ctx context.Context, index *border.Index, nodes []g
 		}
 		return byRegion
 	}
-	answers, err := callEach(ctx, s.g, shared.FindSeries, namesOf(patterns))
+	answers, err := CallEach(ctx, s, shared.FindSeries, namesOf(patterns))
 	if err != nil {
 		return err
 	}
@@ -58,11 +58,11 @@ func (s *sharer) shareSeries(ctx context.Context, index *border.Index, nodes []g
 	// What is a series in one region becomes one in all. Its own region then knows it for names that come later.
 	found := map[graph.ID]bool{}
 	for _, a := range answers {
-		for _, name := range a.value {
+		for _, name := range a.Value {
 			found[patternOf[name]] = true
 		}
 	}
-	if _, err := callEach(ctx, s.g, shared.LearnSeries, namesOf(found)); err != nil {
+	if _, err := CallEach(ctx, s, shared.LearnSeries, namesOf(found)); err != nil {
 		return err
 	}
 	for pattern := range found {
@@ -73,12 +73,12 @@ func (s *sharer) shareSeries(ctx context.Context, index *border.Index, nodes []g
 
 // shareAliasedDates connects the dated names in the aliases of the catalog with their series, if either is among some
 // nodes.
-func (s *sharer) shareAliasedDates(ctx context.Context, index *border.Index, nodes []graph.ID) error {
+func (s *Sharer) shareAliasedDates(ctx context.Context, index *border.Index, nodes []graph.ID) error {
 	concerned := map[graph.ID]bool{}
 	for _, node := range nodes {
 		concerned[node] = true
 	}
-	regions, names, isDue := s.g.regionNames(), map[string][]graph.Name{}, false
+	regions, names, isDue := s.RegionNames(), map[string][]graph.Name{}, false
 	for a := range index.Catalog().Aliases() {
 		for _, end := range []graph.Name{a.From.Graph(), a.To.Graph()} {
 			pattern, _, isDated := dated.Split(end)
@@ -106,9 +106,9 @@ func (s *sharer) shareAliasedDates(ctx context.Context, index *border.Index, nod
 		return nil
 	}
 	maps.DeleteFunc(names, func(region string, _ []graph.Name) bool {
-		f := s.g.follower(region)
+		f := s.Region(region)
 		return f == nil || f.Missing() != "" // it must not hold up the others
 	})
-	_, err := callEach(ctx, s.g, shared.StoreDates, names)
+	_, err := CallEach(ctx, s, shared.StoreDates, names)
 	return err
 }

@@ -1,4 +1,4 @@
-package gateway
+package sharing
 
 import (
 	"cmp"
@@ -8,9 +8,11 @@ import (
 	"maps"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"headwater/gateway/border"
+	"headwater/gateway/internal/fanout"
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/internal/cluster/call"
@@ -27,13 +29,18 @@ const (
 	shareChunk = 500
 )
 
-// A sharer tells regions what the others know about the data stores on the border: see package shared. It works at the gateway
+// A Sharer tells regions what the others know about the data stores on the border: see package shared. It works at the gateway
 // that leads.
 //
 // It begins with all of them, as it does after another naming, and after a region's stream was not continued. Then it follows
 // the changes. Regions ignore what they know already, so nothing is stored here.
-type sharer struct {
-	g *Gateway
+type Sharer struct {
+	Options
+	// idle is the last state for which the leader has had nothing left to share.
+	idle atomic.Pointer[sharingQuery]
+	// linkRounds starts a round of linkTraces when it is read. The value is closed when that has ended.
+	linkRounds chan chan struct{}
+
 	// series has the dated names on the border and their regions, by pattern, until that is a series. Only run uses it.
 	series map[graph.ID]map[graph.ID]string
 	jobs   jobSharing
@@ -45,7 +52,7 @@ type sharer struct {
 	pending map[graph.ID]bool
 	// sharing has those that have been taken from it, until they are shared. basis is what both are complete for.
 	sharing map[graph.ID]bool
-	basis   basis
+	basis   Basis
 	// forgetting is set from a new basis until the regions have been asked to forget what has left the border.
 	forgetting bool
 	// lessons has the latest entries that regions have appended because of the sharer, oldest first.
@@ -63,8 +70,8 @@ type pass struct {
 	isAwaited bool
 }
 
-// note takes the names that an entry of a region's stream adds or changes.
-func (s *sharer) note(e *bus.Entry) {
+// Note takes the names that an entry of a region's stream adds or changes.
+func (s *Sharer) Note(e *bus.Entry) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.nodes == nil {
@@ -80,29 +87,20 @@ func (s *sharer) note(e *bus.Entry) {
 	}
 }
 
-// A basis is what the changes that a sharer has seen are complete for.
-type basis struct {
-	index       *border.Index
-	generations map[*follower]uint64
-}
-
-func (g *Gateway) sharingBasis() basis {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	b := basis{g.index, map[*follower]uint64{}}
-	for _, f := range g.followers {
-		b.generations[f] = f.changes.Generation()
-	}
-	return b
+// A Basis is what the changes that a sharer has seen are complete for.
+type Basis struct {
+	Index *border.Index
+	// Generations change when the stream of a region was not continued.
+	Generations map[Region]uint64
 }
 
 // continues reports whether the changes since an earlier basis have all been seen, under the same naming.
-func (b basis) continues(earlier basis) bool {
-	return earlier.index != nil && b.index.Catalog().SameNaming(earlier.index.Catalog()) && maps.Equal(b.generations, earlier.generations)
+func (b Basis) continues(earlier Basis) bool {
+	return earlier.Index != nil && b.Index.Catalog().SameNaming(earlier.Index.Catalog()) && maps.Equal(b.Generations, earlier.Generations)
 }
 
 // run shares until ctx ends.
-func (s *sharer) run(ctx context.Context) {
+func (s *Sharer) run(ctx context.Context) {
 	var unchecked []string // the regions that may have learned names which have left the border
 	failing := false
 	for retry.Sleep(ctx, shareInterval) {
@@ -111,25 +109,25 @@ func (s *sharer) run(ctx context.Context) {
 		s.next = &pass{done: make(chan struct{})}
 		s.mu.Unlock()
 
-		now := s.g.sharingBasis()
+		now := s.Basis()
 		switch {
-		case !s.g.Catalog.Leads():
-			s.reset(basis{})
+		case !s.Catalog.Leads():
+			s.reset(Basis{})
 			close(p.done)
 			continue
 		case !now.continues(last):
-			unchecked = s.g.regionNames()
+			unchecked = s.RegionNames()
 			s.reset(now)
 		}
 		var err, failed error
-		unchecked, err = s.forget(ctx, now.index, unchecked)
-		unjoined := s.shareJobs(ctx, now.index, p.isAwaited)
-		p.complete, failed = s.sharePending(ctx, now.index)
+		unchecked, err = s.forget(ctx, now.Index, unchecked)
+		unjoined := s.shareJobs(ctx, now.Index, p.isAwaited)
+		p.complete, failed = s.sharePending(ctx, now.Index)
 		p.complete = p.complete && unjoined == nil
 		close(p.done)
 		if err = errors.Join(err, unjoined, failed); err != nil {
 			if !failing && ctx.Err() == nil {
-				s.g.o.Log.Info("regions can't learn everything from each other for now; trying again", "why", err)
+				s.Log.Info("regions can't learn everything from each other for now; trying again", "why", err)
 			}
 			retry.Sleep(ctx, shareRetry)
 		}
@@ -138,23 +136,23 @@ func (s *sharer) run(ctx context.Context) {
 }
 
 // reset makes all names of a basis pending, or ends the work if it is zero.
-func (s *sharer) reset(b basis) {
+func (s *Sharer) reset(b Basis) {
 	s.series, s.jobs = map[graph.ID]map[graph.ID]string{}, jobSharing{}
 	s.mu.Lock()
-	s.nodes, s.pending, s.lessons, s.basis = nil, nil, nil, basis{}
-	if b.index != nil {
+	s.nodes, s.pending, s.lessons, s.basis = nil, nil, nil, Basis{}
+	if b.Index != nil {
 		s.nodes, s.pending = map[uint64]graph.ID{}, map[graph.ID]bool{}
 	}
 	s.mu.Unlock()
-	if b.index != nil {
-		s.postpone(b.index.IDs())
+	if b.Index != nil {
+		s.postpone(b.Index.IDs())
 		s.mu.Lock()
 		s.basis, s.forgetting = b, true
 		s.mu.Unlock()
 	}
 }
 
-func (s *sharer) postpone(names []graph.ID) {
+func (s *Sharer) postpone(names []graph.ID) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, name := range names {
@@ -163,7 +161,7 @@ func (s *sharer) postpone(names []graph.ID) {
 }
 
 // watch makes later changes of a name concern a node. It reports whether that is new.
-func (s *sharer) watch(name, node graph.ID) bool {
+func (s *Sharer) watch(name, node graph.ID) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	_, known := s.nodes[bus.ShortID(name)]
@@ -172,12 +170,12 @@ func (s *sharer) watch(name, node graph.ID) bool {
 }
 
 // forget makes some regions forget the schemas and aliases of names that are not on the border. It returns those that have not answered.
-func (s *sharer) forget(ctx context.Context, index *border.Index, regions []string) (rest []string, _ error) {
-	_, gaps := askRegions(ctx, s.g, regions, s.g.o.RegionTimeout, func(ctx context.Context, f *follower) (bool, error) {
+func (s *Sharer) forget(ctx context.Context, index *border.Index, regions []string) (rest []string, _ error) {
+	_, gaps := fanout.Ask(ctx, s.Region, regions, s.RegionTimeout, func(ctx context.Context, f Region) (bool, error) {
 		if reason := f.Missing(); reason != "" {
 			return false, errors.New(reason)
 		}
-		names, err := shared.Learned.Call(ctx, f.link.Calls, true)
+		names, err := shared.Learned.Call(ctx, f.Calls(), true)
 		var gone []shared.Schema
 		var unshared []graph.ID
 		for _, name := range names {
@@ -187,10 +185,10 @@ func (s *sharer) forget(ctx context.Context, index *border.Index, regions []stri
 			}
 		}
 		if len(gone) > 0 {
-			_, err = shared.Learn.Call(ctx, f.link.Calls, gone)
+			_, err = shared.Learn.Call(ctx, f.Calls(), gone)
 		}
 		if len(gone) > 0 && err == nil {
-			_, err = s.shareAliases(ctx, index, map[string][]graph.ID{f.region.Name: unshared})
+			_, err = s.shareAliases(ctx, index, map[string][]graph.ID{f.Name(): unshared})
 		}
 		return true, ignoreOlder(err)
 	})
@@ -200,9 +198,9 @@ func (s *sharer) forget(ctx context.Context, index *border.Index, regions []stri
 	return rest, gapError(gaps)
 }
 
-// appendBorderNodes appends the nodes that must be shared when a name changes: none unless it is on the border. The members of a
+// AppendBorderNodes appends the nodes that must be shared when a name changes: none unless it is on the border. The members of a
 // global table and the table itself have each other's columns.
-func appendBorderNodes(nodes []graph.ID, index *border.Index, name graph.ID) []graph.ID {
+func AppendBorderNodes(nodes []graph.ID, index *border.Index, name graph.ID) []graph.ID {
 	id := index.Node(name)
 	if table := cmp.Or(index.Table(id), index.TableOf(id)); table != nil {
 		nodes = append(nodes, table.ID)
@@ -216,7 +214,7 @@ func appendBorderNodes(nodes []graph.ID, index *border.Index, name graph.ID) []g
 }
 
 // sharePending shares the nodes of the names that are pending. Those that it fails for stay so. It returns pass.complete.
-func (s *sharer) sharePending(ctx context.Context, index *border.Index) (complete bool, err error) {
+func (s *Sharer) sharePending(ctx context.Context, index *border.Index) (complete bool, err error) {
 	s.mu.Lock()
 	pending := s.pending
 	s.pending, s.sharing, s.forgetting = map[graph.ID]bool{}, pending, false
@@ -229,14 +227,14 @@ func (s *sharer) sharePending(ctx context.Context, index *border.Index) (complet
 
 	var nodes []graph.ID
 	for id := range pending {
-		nodes = appendBorderNodes(nodes, index, id)
+		nodes = AppendBorderNodes(nodes, index, id)
 	}
 
 	// What needs a region that is missing waits, so that it costs no reads and holds up nothing else.
 	missing := map[string]string{}
-	for _, name := range s.g.regionNames() {
-		if f := s.g.follower(name); f == nil {
-			missing[name] = errNotFollowed.Error()
+	for _, name := range s.RegionNames() {
+		if f := s.Region(name); f == nil {
+			missing[name] = fanout.ErrNotFollowed.Error()
 		} else if reason := f.Missing(); reason != "" {
 			missing[name] = reason
 		}
@@ -267,10 +265,10 @@ func (s *sharer) sharePending(ctx context.Context, index *border.Index) (complet
 	return complete, err
 }
 
-// callEach calls a method of each region that there is a question for. Older regions answer with the zero value.
-func callEach[Q, A any](ctx context.Context, g *Gateway, m call.Method[Q, A], questions map[string]Q) ([]answer[A], error) {
-	answers, gaps := askRegions(ctx, g, slices.Sorted(maps.Keys(questions)), g.o.RegionTimeout, func(ctx context.Context, f *follower) (A, error) {
-		a, err := m.Call(ctx, f.link.Calls, questions[f.region.Name])
+// CallEach calls a method of each region that there is a question for. Older regions answer with the zero value.
+func CallEach[Q, A any](ctx context.Context, s *Sharer, m call.Method[Q, A], questions map[string]Q) ([]fanout.Answer[A], error) {
+	answers, gaps := fanout.Ask(ctx, s.Region, slices.Sorted(maps.Keys(questions)), s.RegionTimeout, func(ctx context.Context, f Region) (A, error) {
+		a, err := m.Call(ctx, f.Calls(), questions[f.Name()])
 		return a, ignoreOlder(err)
 	})
 	return answers, gapError(gaps)

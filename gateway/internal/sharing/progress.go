@@ -1,4 +1,4 @@
-package gateway
+package sharing
 
 import (
 	"context"
@@ -38,27 +38,27 @@ type sharingState struct {
 
 // CallHandler answers the questions of other gateways about sharing. The caller must have checked that they come from a
 // gateway.
-func (g *Gateway) CallHandler() http.Handler {
-	s := &call.Server{}
-	askSharer.Handle(s, g.sharer.answer)
-	askJoinsJobs.Handle(s, func(context.Context, bool) (bool, error) { return true, nil })
-	return s
+func (s *Sharer) CallHandler() http.Handler {
+	calls := &call.Server{}
+	askSharer.Handle(calls, s.answer)
+	askJoinsJobs.Handle(calls, func(context.Context, bool) (bool, error) { return true, nil })
+	return calls
 }
 
 var errNoLeader = errors.New("the gateways have no leader; check that a majority of them are running")
 
 // askLeader asks the sharer of the gateway that leads. One of an older release counts as having shared all.
-func (g *Gateway) askLeader(ctx context.Context, q sharingQuery) (sharingState, error) {
-	if g.Catalog.Leads() {
-		return g.sharer.answer(ctx, q)
+func (s *Sharer) askLeader(ctx context.Context, q sharingQuery) (sharingState, error) {
+	if s.Catalog.Leads() {
+		return s.answer(ctx, q)
 	}
-	_, age := g.Catalog.Now()
-	members := g.Catalog.Members()
+	_, age := s.Catalog.Now()
+	members := s.Catalog.Members()
 	i := slices.IndexFunc(members, func(p catalog.Peer) bool { return p.Name == age.Leader && p.URL != "" })
 	if i < 0 {
 		return sharingState{}, errNoLeader
 	}
-	state, err := askGateway(ctx, g, members[i], askSharer, q)
+	state, err := askGateway(ctx, s, members[i], askSharer, q)
 	if errors.Is(err, call.ErrUnknown) {
 		return sharingState{Idle: true}, nil
 	}
@@ -66,12 +66,12 @@ func (g *Gateway) askLeader(ctx context.Context, q sharingQuery) (sharingState, 
 }
 
 // askGateway calls a method of another gateway.
-func askGateway[Q, A any](ctx context.Context, g *Gateway, p catalog.Peer, m call.Method[Q, A], q Q) (a A, _ error) {
-	url, err := (&forwarder{secure: g.o.TLS != nil}).url(p, "")
+func askGateway[Q, A any](ctx context.Context, s *Sharer, p catalog.Peer, m call.Method[Q, A], q Q) (a A, _ error) {
+	client, err := s.Peer(p)
 	if err != nil {
 		return a, err
 	}
-	return m.Call(ctx, &call.Client{HTTP: g.o.HTTP, URLs: []string{url}}, q)
+	return m.Call(ctx, client, q)
 }
 
 // hasBorder reports whether regions have anything to learn from each other.
@@ -82,26 +82,25 @@ func hasBorder(index *border.Index) bool {
 	return index.Len() > 0
 }
 
-// hasApplied reports whether the followers and the border index are those of a version of the catalog, or a later one.
-func (g *Gateway) hasApplied(version uint64) bool {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	return g.catalogApplied && g.index.Catalog().Version() >= version
+// WaitForCatalog blocks until the gateway has applied the present catalog.
+func (s *Sharer) WaitForCatalog(ctx context.Context) error {
+	state, _ := s.Catalog.Now()
+	return s.waitFollowed(ctx, sharingQuery{Version: state.Version()})
 }
 
 // waitFollowed blocks until the gateway has applied the catalog of a query, and seen its revisions. It does not wait
 // for a region that it can't reach: the sharer postpones all that needs that one.
-func (g *Gateway) waitFollowed(ctx context.Context, q sharingQuery) error {
+func (s *Sharer) waitFollowed(ctx context.Context, q sharingQuery) error {
 	const poll = 5 * time.Millisecond
-	for !g.hasApplied(q.Version) {
+	for !s.HasApplied(q.Version) {
 		if !retry.Sleep(ctx, poll) {
 			return fmt.Errorf("version %d of the catalog has not been applied in time", q.Version)
 		}
 	}
 	for region, mark := range q.Marks {
 		for {
-			f := g.follower(region)
-			if f == nil || f.isFailing() || f.Wait(ctx, mark.Revision) == nil {
+			f := s.Region(region)
+			if f == nil || f.IsFailing() || f.Wait(ctx, mark.Revision) == nil {
 				break
 			}
 			if ctx.Err() != nil {
@@ -113,14 +112,14 @@ func (g *Gateway) waitFollowed(ctx context.Context, q sharingQuery) error {
 }
 
 // answer implements askSharer.
-func (s *sharer) answer(ctx context.Context, q sharingQuery) (sharingState, error) {
-	if err := s.g.waitFollowed(ctx, q); err != nil {
+func (s *Sharer) answer(ctx context.Context, q sharingQuery) (sharingState, error) {
+	if err := s.waitFollowed(ctx, q); err != nil {
 		return sharingState{}, err
 	}
 	if q.Wait {
-		s.g.waitLinked(ctx)
+		s.waitLinked(ctx)
 	}
-	for s.g.Catalog.Leads() {
+	for s.Catalog.Leads() {
 		state := s.lookUp(q)
 		if !q.Wait { // otherwise the regions must be asked for their changed jobs
 			return state, nil
@@ -142,8 +141,8 @@ func (s *sharer) answer(ctx context.Context, q sharingQuery) (sharingState, erro
 }
 
 // lookUp returns which nodes of a query have yet to be shared, or were shared after its positions.
-func (s *sharer) lookUp(q sharingQuery) (state sharingState) {
-	now := s.g.sharingBasis()
+func (s *Sharer) lookUp(q sharingQuery) (state sharingState) {
+	now := s.Basis()
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if !now.continues(s.basis) { // the next pass begins with all
@@ -161,14 +160,14 @@ func (s *sharer) lookUp(q sharingQuery) (state sharingState) {
 
 	isPending := func(id graph.ID) bool { return s.pending[id] || s.sharing[id] }
 	isUnshared := func(id graph.ID) bool {
-		return isPending(id) || slices.ContainsFunc(now.index.Sources(id), isPending) ||
+		return isPending(id) || slices.ContainsFunc(now.Index.Sources(id), isPending) ||
 			slices.ContainsFunc(missed, func(l lesson) bool {
 				_, has := slices.BinarySearchFunc(l.nodes, id, graph.ID.Compare)
 				return has
 			})
 	}
 	for _, node := range q.Nodes {
-		if slices.ContainsFunc(appendBorderNodes(nil, now.index, node), isUnshared) {
+		if slices.ContainsFunc(AppendBorderNodes(nil, now.Index, node), isUnshared) {
 			state.Nodes = append(state.Nodes, node)
 		}
 	}
@@ -181,15 +180,15 @@ func (q *sharingQuery) follows(earlier *sharingQuery) bool {
 	return earlier != nil && q.Version == earlier.Version && maps.EqualFunc(q.Marks, earlier.Marks, isSame)
 }
 
-// unshared implements doubt.Unshared. It asks the leader only about nodes on the border, and only if something has
+// Unshared implements doubt.Unshared. It asks the leader only about nodes on the border, and only if something has
 // changed since that was last idle.
-func (g *Gateway) unshared(ctx context.Context, marks map[string]graph.Mark, nodes []graph.ID) doubt.PendingNodes {
-	index := g.BorderIndex()
+func (s *Sharer) Unshared(ctx context.Context, marks map[string]graph.Mark, nodes []graph.ID) doubt.PendingNodes {
+	index := s.BorderIndex()
 	if !hasBorder(index) {
 		return doubt.PendingNodes{}
 	}
 	q := sharingQuery{Version: index.Catalog().Version(), Marks: marks}
-	if q.follows(g.shared.Load()) {
+	if q.follows(s.idle.Load()) {
 		return doubt.PendingNodes{}
 	}
 
@@ -202,9 +201,9 @@ func (g *Gateway) unshared(ctx context.Context, marks map[string]graph.Mark, nod
 		return doubt.PendingNodes{}
 	}
 
-	ctx, cancel := context.WithTimeout(ctx, g.o.Lease)
+	ctx, cancel := context.WithTimeout(ctx, s.Lease)
 	defer cancel()
-	state, err := g.askLeader(ctx, q)
+	state, err := s.askLeader(ctx, q)
 	if errors.Is(err, errNoLeader) {
 		return doubt.PendingNodes{Nodes: q.Nodes, All: isAll, Stalled: err.Error()}
 	}
@@ -212,7 +211,7 @@ func (g *Gateway) unshared(ctx context.Context, marks map[string]graph.Mark, nod
 		return doubt.PendingNodes{Nodes: q.Nodes, All: isAll}
 	}
 	if state.Idle {
-		g.shared.Store(&sharingQuery{Version: q.Version, Marks: marks})
+		s.idle.Store(&sharingQuery{Version: q.Version, Marks: marks})
 	}
 	return doubt.PendingNodes{Nodes: state.Nodes, All: isAll && !state.Idle}
 }
@@ -230,21 +229,21 @@ type lesson struct {
 const maxLessons = 1000
 
 // noteLessons records which regions have learned something since the last call, in which some nodes were shared.
-func (s *sharer) noteLessons(ctx context.Context, index *border.Index, nodes []graph.ID) error {
+func (s *Sharer) noteLessons(ctx context.Context, index *border.Index, nodes []graph.ID) error {
 	wait := map[string]bool{}
 	for _, node := range nodes {
 		for region := range regionalNames(index, node) {
 			wait[region] = false
 		}
 	}
-	answers, err := callEach(ctx, s.g, shared.GetProgress, wait)
+	answers, err := CallEach(ctx, s, shared.GetProgress, wait)
 
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, a := range answers {
-		isKnown := func(l lesson) bool { return l.region == a.region && l.offset == a.value.Learned }
-		if a.value.Learned != 0 && !slices.ContainsFunc(s.lessons, isKnown) {
-			s.lessons = append(s.lessons, lesson{a.region, a.value.Learned, nodes})
+		isKnown := func(l lesson) bool { return l.region == a.Region && l.offset == a.Value.Learned }
+		if a.Value.Learned != 0 && !slices.ContainsFunc(s.lessons, isKnown) {
+			s.lessons = append(s.lessons, lesson{a.Region, a.Value.Learned, nodes})
 		}
 	}
 	s.lessons = s.lessons[max(0, len(s.lessons)-maxLessons):]
@@ -253,14 +252,36 @@ func (s *sharer) noteLessons(ctx context.Context, index *border.Index, nodes []g
 
 // hasWholeCatalog reports whether an index has all rules and regions. With only some, as just after a start, a leader
 // would take back joins that it then has to make again.
-func (g *Gateway) hasWholeCatalog(ctx context.Context, index *border.Index, isAwaited bool) bool {
+func (s *Sharer) hasWholeCatalog(ctx context.Context, index *border.Index, isAwaited bool) bool {
 	select {
-	case <-g.o.Loaded:
+	case <-s.Loaded:
 	default:
-		if g.o.Loaded != nil && !isAwaited {
+		if s.Loaded != nil && !isAwaited {
 			return false
 		}
 	}
-	latest, err := g.Catalog.Latest(ctx)
+	latest, err := s.Catalog.Latest(ctx)
 	return err == nil && index.Catalog().Version() >= latest.Version()
+}
+
+// WaitShared blocks until the leader has shared what some revisions of regions have, by the present catalog.
+func (s *Sharer) WaitShared(ctx context.Context, marks map[string]graph.Mark) error {
+	state, _ := s.Catalog.Now()
+	q := sharingQuery{Version: state.Version(), Marks: marks, Wait: true}
+	if err := s.waitFollowed(ctx, q); err != nil {
+		return err
+	}
+	cause := errors.New("the gateway that leads has not shared it in time")
+	for backoff := retry.New(50*time.Millisecond, time.Second); ; {
+		_, err := s.askLeader(ctx, q)
+		if err == nil || !hasBorder(s.BorderIndex()) { // regions that share nothing need no leader
+			return nil
+		}
+		if ctx.Err() == nil {
+			cause = err
+		}
+		if !backoff.Wait(ctx) {
+			return cause
+		}
+	}
 }
