@@ -334,6 +334,7 @@ var layout = map[string][]string{
 	"internal/cluster/tracelink": {"graph", "internal/cluster/call"},
 
 	"analysis/internal/jobtest": {"graph", "graph/view", "ingest/derive", "internal/testkit/graphtest"},
+	"internal/testkit/regiontest": {"graph", "graph/pebble", "graph/view", "ingest", "ingest/derive", "internal/cluster/call", "internal/cluster/shared", "internal/cluster/undo", "internal/columntype", "region", "region/log"},
 	// Snapshots for tests of reports.
 	"internal/testkit/snapshottest": {"analysis/report", "graph", "graph/snapshot", "graph/view"},
 	// The former paths of development tools.
