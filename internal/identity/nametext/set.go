@@ -116,7 +116,8 @@ func (s *Set) Find(text string) iter.Seq2[Term, Term] {
 	}
 }
 
-// A long name is also found with a few letters joined to it, as in tblsalaries or hiv_resultsv2.
+// A long name is also found with a few consonants joined to it, as in tblsalaries or hiv_resultsv2. With a vowel it is
+// mostly another word, such as perseverance.
 const minAffixedKey, maxAffix, minAffixedWord = 8, 3, 3
 
 // longestAffix returns how many of the letters of a word may be a prefix or a suffix.
@@ -133,11 +134,14 @@ func (s *Set) findAt(t *Text, first, wordStart, prefix int, yield func(found, wi
 		}
 		for suffix := range longestAffix(end-from) + 1 {
 			found, ok := s.terms[t.letters[start:end-suffix]]
-			if !ok || prefix+suffix > 0 && len(found.Key) < minAffixedKey {
+			if !ok {
 				continue
 			}
-			if prefix+suffix > 0 { // too uncertain to hide a job
-				found.Reach = min(found.Reach, InIdentifiers)
+			if affixes := t.letters[wordStart:start] + t.letters[end-suffix:end]; affixes != "" {
+				if len(found.Key) < minAffixedKey || strings.ContainsAny(affixes, "aeiou") {
+					continue
+				}
+				found.Reach = min(found.Reach, InIdentifiers) // too uncertain to hide a job
 			}
 			identifier := t.identifier(first, last)
 			within := Term{Key: Key(identifier), Stem: Stem(identifier)}

@@ -105,7 +105,7 @@ func split(text string) Text {
 		continues := class == previous && class != caseless
 		if class != separator {
 			isCapitalized := previous == upper && class == lower && !isPluralOfAcronym(t.source, i)
-			if !continues && !isCapitalized {
+			if !continues && !isCapitalized || previous == upper && beginsWord(t.source[i:]) {
 				t.words = append(t.words, word{from: i})
 			}
 			letters = utf8.AppendRune(letters, unicode.ToLower(r))
@@ -116,6 +116,13 @@ func split(text string) Text {
 	}
 	t.letters = string(letters)
 	return t
+}
+
+// beginsWord reports whether a text begins like Validator, which is a word of its own in SSNValidator.
+func beginsWord(text string) bool {
+	first, size := utf8.DecodeRuneInString(text)
+	second, _ := utf8.DecodeRuneInString(text[size:])
+	return unicode.IsUpper(first) && unicode.IsLower(second)
 }
 
 // isPluralOfAcronym reports whether the letter at an index, which follows a capital, is like the s in SSNs.
