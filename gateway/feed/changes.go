@@ -81,7 +81,7 @@ func (c *changeSet) readUpTo(ctx context.Context, to *cursor) bool {
 	for name, end := range to.Regions {
 		region := c.graph.Regions[name]
 		for more := c.reached[name] != end; more; more = c.reached[name].Sequence < end.Sequence {
-			b, err := region.Source.Read(ctx, c.reached[name], 0)
+			b, err := cdc.ReadEdits(ctx, region.Source, c.reached[name], 0)
 			if err != nil || len(b.Entries) == 0 || region.awaitNames(ctx, b.Revision) != nil {
 				return false
 			}

@@ -61,13 +61,27 @@ func (f *Feed) now(ctx context.Context, g *Graph) (_ *cursor, err error) {
 func (f *Feed) Follow(ctx context.Context, from string, emit func([]Event) error) error {
 	f.Stats.Followers.Add(1)
 	defer f.Stats.Followers.Add(-1)
-	return f.follow(ctx, from, false, emit)
+	return f.follow(ctx, from, endless, emit)
 }
 
 // Since is like Follow, but ends when it has reached the present, with an End. It does not wait for a missing region.
 func (f *Feed) Since(ctx context.Context, from string, emit func([]Event) error) error {
-	return f.follow(ctx, from, true, emit)
+	return f.follow(ctx, from, untilNow, emit)
 }
+
+// StateSince is Since without the events SchemaChanged, for a caller that only keeps a copy of the present.
+func (f *Feed) StateSince(ctx context.Context, from string, emit func([]Event) error) error {
+	return f.follow(ctx, from, stateUntilNow, emit)
+}
+
+// A followMode says whether Follow, Since or StateSince has been called.
+type followMode uint8
+
+const (
+	endless followMode = iota
+	untilNow
+	stateUntilNow
+)
 
 // A follower is the state of one call of Feed.follow.
 type follower struct {
@@ -78,7 +92,8 @@ type follower struct {
 	down map[string]bool
 }
 
-func (f *Feed) follow(ctx context.Context, from string, finite bool, emit func([]Event) error) (err error) {
+func (f *Feed) follow(ctx context.Context, from string, mode followMode, emit func([]Event) error) (err error) {
+	finite := mode != endless
 	defer func() {
 		if _, ok := errors.AsType[*ResetError](err); ok {
 			f.Stats.Resets.Add(1)
@@ -107,7 +122,7 @@ func (f *Feed) follow(ctx context.Context, from string, finite bool, emit func([
 		after := c.Regions[region]
 		reading.Go(func() {
 			retry.Sleep(ctx, pause)
-			b, err := f.read(ctx, region, after, wait)
+			b, err := f.read(ctx, region, after, wait, mode)
 			results <- result{region, b, err}
 		})
 	}
@@ -170,7 +185,7 @@ func (w *follower) start(ctx context.Context, results chan result) (ends map[str
 }
 
 // read returns changes of a region, once the border index has their names.
-func (f *Feed) read(ctx context.Context, region string, after bus.Cursor, wait time.Duration) (*cdc.Batch, error) {
+func (f *Feed) read(ctx context.Context, region string, after bus.Cursor, wait time.Duration, mode followMode) (*cdc.Batch, error) {
 	g, err := f.Graph()
 	if err != nil {
 		return nil, err
@@ -179,7 +194,12 @@ func (f *Feed) read(ctx context.Context, region string, after bus.Cursor, wait t
 	if err := r.reach(ctx); err != nil {
 		return nil, err
 	}
-	b, err := r.Source.Read(ctx, after, wait)
+	var b *cdc.Batch
+	if mode == stateUntilNow {
+		b, err = cdc.ReadEdits(ctx, r.Source, after, wait)
+	} else {
+		b, err = r.Source.Read(ctx, after, wait)
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -159,7 +159,7 @@ func (r *roots) readBorder(ctx context.Context, g *feed.Graph) (err error) {
 // follow reads the changes up to now. It reports whether they can change an index, also if it returns an error.
 func (r *roots) follow(ctx context.Context, f *feed.Feed, x *tags.Index) (affects bool, err error) {
 	r.gaps = nil
-	err = f.Since(ctx, r.cursor, func(events []feed.Event) error {
+	err = f.StateSince(ctx, r.cursor, func(events []feed.Event) error {
 		for i := range events {
 			e := &events[i]
 			r.apply(e)

@@ -40,6 +40,8 @@ type request struct {
 	Wait   time.Duration
 	// Packed is set by clients that read frame.Columns.
 	Packed bool `json:",omitempty"`
+	// NoSchemas is set for ReadEdits. Earlier releases ignore it.
+	NoSchemas bool `json:",omitempty"`
 }
 
 // A frame is a part of a response, which is a stream of gob. The last frame has no batch, so that a response that was
@@ -128,7 +130,14 @@ func (q *request) call(ctx context.Context, s Source, emit func(*Batch) error) e
 	case "outline":
 		return s.Outline(ctx, emit)
 	case "read":
-		b, err := s.Read(ctx, q.After, min(q.Wait, maxWait))
+		var b *Batch
+		var err error
+		wait := min(q.Wait, maxWait)
+		if q.NoSchemas {
+			b, err = ReadEdits(ctx, s, q.After, wait)
+		} else {
+			b, err = s.Read(ctx, q.After, wait)
+		}
 		if err != nil {
 			return err
 		}

@@ -164,6 +164,10 @@ func cursorOf(snapshot *pebble.Snapshot, head bus.Head) (bus.Cursor, error) {
 
 // Read implements Source.
 func (r Region) Read(ctx context.Context, after bus.Cursor, wait time.Duration) (*Batch, error) {
+	return r.read(ctx, after, wait, true)
+}
+
+func (r Region) read(ctx context.Context, after bus.Cursor, wait time.Duration, withSchemas bool) (*Batch, error) {
 	timeout := time.NewTimer(wait)
 	defer timeout.Stop()
 	for {
@@ -177,7 +181,7 @@ func (r Region) Read(ctx context.Context, after bus.Cursor, wait time.Duration) 
 		}
 		b := &Batch{Cursor: after, Head: head.Cursor, Revision: head.Mark.Revision}
 		if len(entries) > 0 {
-			return b, r.fill(ctx, b, entries)
+			return b, r.fill(ctx, b, entries, withSchemas)
 		}
 		select {
 		case <-moved:
@@ -190,7 +194,7 @@ func (r Region) Read(ctx context.Context, after bus.Cursor, wait time.Duration) 
 }
 
 // fill adds the edits of entries to a batch until it is full, and advances its cursor.
-func (r Region) fill(ctx context.Context, b *Batch, entries []bus.Entry) (err error) {
+func (r Region) fill(ctx context.Context, b *Batch, entries []bus.Entry, withSchemas bool) (err error) {
 	snapshot, err := r.Store.Snapshot()
 	if err != nil {
 		return err
@@ -212,8 +216,10 @@ func (r Region) fill(ctx context.Context, b *Batch, entries []bus.Entry) (err er
 		if e.Edits.Aliases, err = withSources(snapshot.Aliases(), e.Edits.Aliases); err != nil {
 			return err
 		}
-		if e.Schemas, err = schemaChanges(ctx, r.Node.Background(), e.Edits.Schemas); err != nil {
-			return err
+		if withSchemas {
+			if e.Schemas, err = schemaChanges(ctx, r.Node.Background(), e.Edits.Schemas); err != nil {
+				return err
+			}
 		}
 		err = addPaths(b, snapshot, e.Edits.Flows)
 		if _, isForgotten := errors.AsType[*graph.NotFoundError](err); isForgotten {

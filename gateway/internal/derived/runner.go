@@ -159,7 +159,7 @@ func (r *Runner[T]) Run(ctx context.Context) {
 func (r *Runner[T]) update(ctx context.Context) (complete bool, err error) {
 	if r.cursor != "" && !r.Index().Outdated() {
 		complete = true
-		err := r.options.Feed.Since(ctx, r.cursor, r.applyTo(r.Index(), &complete))
+		err := r.options.Feed.StateSince(ctx, r.cursor, r.applyTo(r.Index(), &complete))
 		if _, reset := errors.AsType[*feed.ResetError](err); !reset && !errors.Is(err, feed.ErrCursor) {
 			return complete && err == nil, err
 		}
