@@ -41,9 +41,9 @@ type Change struct {
 	Deletions []DeletionsEdit
 	// History is set if the segments changed: which content was valid when, or whether it is provisional.
 	History bool
-	// SameOutputs is set if the change rewrites no history, and leaves all outputs, aliases and deletions as they are.
-	// That is usual for a job with another date in its SQL or another input in each run.
-	SameOutputs bool `json:"-"`
+	// SamePast is set if the change leaves the earlier runs as they are, or only removes the oldest ones. It then
+	// concerns no data stores but those that the subject uses now and those in its edits.
+	SamePast bool `json:"-"`
 	// Names are the names that the contribution mentions for the first time, folded, and NameIDs their IDs. Of two
 	// names with the same ID (columns that differ in case) stores keep the one that sorts first.
 	Names   []graph.Name
@@ -121,14 +121,6 @@ func (c *Change) Nodes() []graph.ID {
 	}
 	slices.SortFunc(ids, graph.ID.Compare)
 	return slices.Compact(ids)
-}
-
-// altersOutputs reports whether the change concerns which data stores its subject writes, or what names they have.
-func (c *Change) altersOutputs() bool {
-	outputs := graph.Row{Layer: graph.UseLayer, Dir: graph.Downstream, Node: c.Key.Subject}
-	return len(c.Aliases)+len(c.Deletions) > 0 ||
-		slices.ContainsFunc(c.Flows, func(e FlowEdit) bool { return e.Row == outputs }) ||
-		slices.ContainsFunc(c.Index, func(e IndexEdit) bool { return e.Writes })
 }
 
 // Visible reports whether readers can see the change. Parts of a run that is still open are stored, but not visible

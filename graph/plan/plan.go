@@ -163,8 +163,7 @@ func (s *State) planFull(old *Contribution, d *graph.Delta) (Planned, error) {
 		ch.Names, ch.NameIDs = []graph.Name{d.Subject.Normalized()}, []graph.ID{k.Subject}
 		ch.Index = []IndexEdit{{Node: k.Subject, Put: true}}
 	}
-	keepsPast := appends || d.Task == graph.Expire || d.Task == graph.SetVariants && d.Time == 0
-	ch.SameOutputs = keepsPast && !ch.altersOutputs()
+	ch.SamePast = appends || d.Task == graph.Expire || d.Task == graph.SetVariants
 	if len(ch.PutParts)+len(ch.DropParts) == 0 && !ch.Visible() {
 		ch = nil
 	}

@@ -25,10 +25,12 @@ var dimensions = []dimension{
 	{"names", 200, "runs with another input each", nil, inBatches(hourly(newInput))},
 	{"names-singly", 200, "such runs, each event settled", nil, singly(hourly(newInput))},
 	{"words-singly", 200, "runs with another alias in their SQL, each settled", nil, singly(hourly(newAlias))},
+	{"links-singly", 200, "runs with a new symlink to their input, each settled", nil, singly(hourly(newSymlink))},
 	{"turns-singly", 200, "runs of three variants with a time, each settled", nil, singly(hourly(inTurns))},
 	{"writers-singly", 200, "runs of two writers with a time, each settled", nil, singly(hourly(twoWriters))},
 	{"variants", 40, "variants on three days", nil, inBatches(variantRuns(false))},
 	{"variants-sql", 40, "variants with SQL on three days", nil, inBatches(variantRuns(true))},
+	{"variants-tagged", 40, "such variants, until tags are current", nil, withTags(inBatches(variantRuns(true)))},
 	{"inputs", 500, "inputs of a job", nil, inBatches(wideRuns)},
 	{"readers", 300, "readers of a table", nil, inBatches(readerRuns)},
 	{"partitions", 500, "partitions of a table", nil, inBatches(hourly(newPartition))},
@@ -39,6 +41,8 @@ var dimensions = []dimension{
 	{"tag-rules", 20, "tag rules, applied", tablesToTag, catalogFile(applyFile, "tagRules", tagRuleEntry)},
 	{"retracted-jobs", 200, "retracted jobs", inBatches(readerRuns), retractAll},
 	{"retracted-runs", 200, "retracted runs of a job", inBatches(hourly(changingSQL)), retractAll},
+	{"retracted-last", 200, "runs with another input each, before a retracted one", inBatches(hourly(newInput)),
+		retractNextRun},
 }
 
 const growthNamespace = "hive://metastore:9083"
@@ -147,6 +151,17 @@ func newAlias(r *growthRun, number int) {
 	r.sql = fmt.Sprintf("insert into dw.orders select id from raw.orders t%dx", number)
 }
 
+func newSymlink(r *growthRun, number int) {
+	r.inputs = locationOf(r.inputs, fmt.Sprintf("uploads/%dx", number))
+}
+
+// locationOf returns a list with a path that has a symlink to the table in another list.
+func locationOf(tables []fields, path string) []fields {
+	table := fields{"namespace": growthNamespace, "name": tables[0]["name"], "type": "TABLE"}
+	facets := fields{"symlinks": fields{"identifiers": []fields{table}}}
+	return []fields{{"namespace": "s3://lake", "name": path, "facets": facets}}
+}
+
 func inTurns(r *growthRun, number int) {
 	r.read(fmt.Sprintf("raw.shop%dx", number%3))
 	r.sql += " where id > '" + r.start.Format(time.DateTime) + "'"
@@ -204,9 +219,7 @@ func readerRuns(size int) (all []growthRun) {
 func symlinkRuns(size int) []growthRun {
 	all := readerRuns(size)
 	for i := range all {
-		table := fields{"namespace": growthNamespace, "name": all[i].outputs[0]["name"], "type": "TABLE"}
-		facets := fields{"symlinks": fields{"identifiers": []fields{table}}}
-		all[i].outputs = []fields{{"namespace": "s3://lake", "name": fmt.Sprintf("dw/t%dx", i), "facets": facets}}
+		all[i].outputs = locationOf(all[i].outputs, fmt.Sprintf("dw/t%dx", i))
 	}
 	return all
 }
@@ -274,10 +287,32 @@ func tablesToTag(ctx context.Context, c *client, _ int) error {
 	return inBatches(readerRuns)(ctx, c, 200)
 }
 
+// withTags has tags propagated during a step.
+func withTags(step growthStep) growthStep {
+	return func(ctx context.Context, c *client, size int) error {
+		const file = `{tags: [{name: pii}], tagRules: [{name: first, tag: pii, match: {name: "raw.*"}, column: "^a$"}]}`
+		await := func() error { return c.ask(ctx, `{tagged(tag: "pii") {__typename}}`, nil, new(any)) }
+		return errors.Join(c.ask(ctx, applyFile, fields{"file": file}, new(any)), await(),
+			step(ctx, c, size), c.waitSettled(ctx), await())
+	}
+}
+
+func retractNextRun(ctx context.Context, c *client, size int) error {
+	run, since := growthRun{job: "load", start: growthStart, outputs: dataset("dw.orders", "id")}, time.Now()
+	newInput(&run, size)
+	err := c.post(ctx, "/api/v1/lineage?wait=settled", run.events(size)[1], new(bytes.Buffer))
+	return errors.Join(err, retractSince(ctx, c, since, 1))
+}
+
 func retractAll(ctx context.Context, c *client, size int) error {
+	return retractSince(ctx, c, growthStart, size)
+}
+
+// retractSince retracts what has arrived since a time, which must be at least size reports.
+func retractSince(ctx context.Context, c *client, since time.Time, size int) error {
 	const retract = `mutation($since: DateTime!) {retract(since: $since, namespace: "etl", apply: true) {reports}}`
 	var answer struct{ Retract struct{ Reports int } }
-	err := c.ask(ctx, retract, fields{"since": growthStart}, &answer)
+	err := c.ask(ctx, retract, fields{"since": since}, &answer)
 	if err == nil && answer.Retract.Reports < size {
 		return fmt.Errorf("only %d reports were retracted", answer.Retract.Reports)
 	}

@@ -63,7 +63,7 @@ func (d *Delegation) standing(process graph.ID) shared.Standing {
 func (d *Delegation) note(id graph.ID, why reason) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if d.changed != nil && id.Kind() == graph.ProcessKind && (why == reportsOther || d.delegated[id] != shared.Local) {
+	if d.changed != nil && id.Kind() == graph.ProcessKind && (why >= samePast || d.delegated[id] != shared.Local) {
 		d.changed[id] = true
 	}
 	if len(d.changed) > maxChangedJobs {

@@ -17,8 +17,8 @@ import (
 const (
 	// ranAgain is for a process that has done the same as before.
 	ranAgain reason = iota + 1
-	// sameOutputs is for a process with a plan.Change.SameOutputs. Its former outputs are not concerned.
-	sameOutputs
+	// samePast is for a process with a plan.Change.SamePast, and for a data store that it no longer writes.
+	samePast
 	// reportsOther is for a process that reports something else, and for a data store that was dropped or has other
 	// names.
 	reportsOther
@@ -26,7 +26,7 @@ const (
 
 // dirtyJobs implements stage.dirty.
 func dirtyJobs(changes []plan.Change, refreshes []plan.Refresh, mark func(graph.ID, reason)) {
-	eachSkipped(refreshes, func(job graph.ID) { mark(job, sameOutputs) })
+	eachSkipped(refreshes, func(job graph.ID) { mark(job, samePast) })
 	for i := range refreshes {
 		r := &refreshes[i]
 		switch {
@@ -41,8 +41,9 @@ func dirtyJobs(changes []plan.Change, refreshes []plan.Refresh, mark func(graph.
 		c := &changes[i]
 		switch {
 		case !c.History || c.Key.Subject.Kind() != graph.ProcessKind:
-		case c.SameOutputs:
-			mark(c.Key.Subject, sameOutputs)
+		case c.SamePast:
+			mark(c.Key.Subject, samePast)
+			eachFormerOutput(c, func(output graph.ID) { mark(output, samePast) })
 		default:
 			mark(c.Key.Subject, reportsOther)
 		}
@@ -57,6 +58,21 @@ func dirtyJobs(changes []plan.Change, refreshes []plan.Refresh, mark func(graph.
 		for _, e := range c.Aliases {
 			mark(e.From, reportsOther)
 			mark(e.To, reportsOther)
+		}
+	}
+}
+
+// eachFormerOutput calls f with the data stores that the subject of a change no longer writes, now or in its history.
+func eachFormerOutput(c *plan.Change, f func(graph.ID)) {
+	for _, e := range c.Flows {
+		isOfWriters := e.Row.Layer == graph.UseLayer && e.Row.Dir == graph.Upstream
+		if isOfWriters && e.Row.Node != c.Key.Subject && len(e.Targets) == 0 {
+			f(e.Row.Node)
+		}
+	}
+	for _, e := range c.Index {
+		if e.Writes && !e.Put {
+			f(e.Node)
 		}
 	}
 }
@@ -155,6 +171,10 @@ func (g *jobGraph) worthComparing(it item) (names []graph.ID) {
 	processes := []graph.ID{it.id}
 	if it.id.Kind() == graph.DataStoreKind {
 		names, processes = []graph.ID{g.resolve(it.id)}, nil
+		if it.reason == samePast { // only its other writers are concerned
+			return slices.DeleteFunc(names, func(store graph.ID) bool { return len(g.Writers(store)) < 2 })
+		}
+		it.reason = samePast // for its readers
 		for _, read := range g.uses(names[0], graph.Downstream) {
 			processes = append(processes, read.Contribution.Subject)
 		}
@@ -172,7 +192,7 @@ func (g *jobGraph) worthComparing(it item) (names []graph.ID) {
 func (g *jobGraph) isHarmless(process graph.ID, why reason) bool {
 	job := g.resolve(process)
 	outputs := g.uses(job, graph.Downstream)
-	if why >= sameOutputs {
+	if why >= samePast {
 		names, err := view.NodeNamesOf(g.ctx, g.view, job)
 		g.fail(err)
 		return len(names.Names) == 1 && len(outputs) > 0 && !slices.ContainsFunc(outputs, func(f view.Flow) bool {
@@ -200,7 +220,7 @@ func (g *jobGraph) isHarmless(process graph.ID, why reason) bool {
 func (g *jobGraph) hasHistory(process graph.ID, why reason) (has bool) {
 	g.fail(view.StoredHeads(g.ctx, g.view, process, func(r *plan.Record) error {
 		has = has || graph.IsDeclaration(r.Origin) || r.RetiredAt() != 0 || len(r.Explanations) > 0 ||
-			why != sameOutputs && hasSeveralContents(r)
+			why != samePast && hasSeveralContents(r)
 		return nil
 	}))
 	return has

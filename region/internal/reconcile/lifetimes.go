@@ -17,7 +17,7 @@ import (
 
 // The reasons to examine the lifetimes of a name.
 const (
-	// sameNames is newWriter for a process with a plan.Change.SameOutputs: only its present names are concerned.
+	// sameNames is newWriter for a process with a plan.Change.SamePast: only its present names are concerned.
 	sameNames reason = iota + 1
 	// newWriter only matters if the name has another one, or has ever been dropped.
 	// For a process, it applies to the names that this uses.
@@ -94,9 +94,10 @@ func (l *lifetimes) dirty(changes []plan.Change, refreshes []plan.Refresh, mark 
 		}
 		switch {
 		case c.Key.Subject.Kind() != graph.ProcessKind:
-		case c.SameOutputs:
+		case c.SamePast:
 			mark(c.Key.Subject, sameNames)
-			for _, e := range c.Flows { // it may have stopped reading one
+			eachFormerOutput(c, func(output graph.ID) { mark(output, newWriter) })
+			for _, e := range c.Flows { // it may have stopped using one
 				if e.Row.Layer == graph.UseLayer && l.contested[e.Row.Node] {
 					mark(e.Row.Node, reused)
 				}

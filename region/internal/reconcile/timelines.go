@@ -109,16 +109,29 @@ func (r *Reconciler) extend(g *jobGraph, t *timeline, c *plan.Contribution, job 
 		return false // reading all runs reports it
 	}
 	for hash, content := range contents {
-		expected := t.aliases.targets
-		if t.aliases.differ {
-			expected = t.targets[hash]
-		}
-		if !maps.Equal(targetsIn(content), expected) {
+		if !t.admitsAliases(hash, targetsIn(content)) {
 			return false
 		}
 	}
 	job.Runs, job.Shapes = runs, r.shapesOf(g, t, c.Record.Subject, contents)
 	return t.Extend(job)
+}
+
+// admitsAliases adds the aliases of a new run with a shape. It returns false if they change what earlier names mean.
+func (t *timeline) admitsAliases(shape uint64, targets map[graph.Name]graph.Name) bool {
+	if !t.aliases.differ {
+		return maps.Equal(targets, t.aliases.targets)
+	}
+	if known, ok := t.targets[shape]; ok {
+		return maps.Equal(targets, known)
+	}
+	for from, to := range targets {
+		if known, ok := t.aliases.targets[from]; ok && known != to || t.nodes[from.ID()] {
+			return false
+		}
+		t.aliases.targets[from] = to
+	}
+	return true
 }
 
 // shapesOf returns the shapes of some contents, and notes in a timeline what they depend on.

@@ -38,7 +38,7 @@ func (r *Reconciler) dirtyVariants(changes []plan.Change, refreshes []plan.Refre
 		}
 		for _, e := range c.Aliases {
 			mark(e.From, revised)
-			mark(e.To, revised)
+			mark(e.To, 0)
 		}
 	}
 }

@@ -198,7 +198,8 @@ func (t *trial) describe(ctx context.Context, diff *undo.Difference, vanishes fu
 			continue
 		}
 		if t.state.Contribution(key).Record.MayVary() && before != nil {
-			diff.Warn("The runs of a job differ. What only some use is in its lineage if they are a variant.")
+			diff.Warn("At least one of these jobs has runs that differ. Its lineage may also include tables that " +
+				"only some of its runs use.")
 		}
 		details[key.Subject], changed[key] = lines, true
 		compareFacts(details, key.Subject, before, after)

@@ -105,11 +105,31 @@ func (x *retraction) retractObservations(ctx context.Context) error {
 // maxNeighbours is how many contributions may mention a name for all of them to be examined again.
 const maxNeighbours = 20_000
 
+// maxCachedJobs bounds the memory of eachHistory.
+const maxCachedJobs = 64
+
 // eachHistory calls f with the contributions that mention each of some names, and with the others of their subjects.
 func (x *retraction) eachHistory(ctx context.Context, names []graph.ID, f func(graph.ID, []*plan.Contribution)) error {
 	return reconcile.Read(ctx, x.Store, func(v view.View) error {
+		// The names are mostly those of a few jobs, whose records may be long.
+		const longRuns = 32
+		long := map[graph.ID][]*plan.Contribution{}
+		read := func(subject graph.ID) (all []*plan.Contribution, err error) {
+			if all = long[subject]; all != nil {
+				return all, nil
+			}
+			all, err = view.StoredContributions(ctx, v, subject)
+			if slices.ContainsFunc(all, func(c *plan.Contribution) bool { return len(c.Record.Runs) > longRuns }) {
+				if len(long) == maxCachedJobs {
+					clear(long)
+				}
+				long[subject] = all
+			}
+			return all, err
+		}
+
 		for _, id := range graph.SortedSet(names) {
-			h, err := view.HistoryOf(ctx, v, id, maxNeighbours)
+			h, err := view.HistoryFrom(ctx, v, id, maxNeighbours, read)
 			switch {
 			case errors.Is(err, view.ErrNoHistory):
 				x.result.Warn(fmt.Sprintf("%q has too many users for their past lineage to be corrected.", h.Name.Name))
