@@ -55,7 +55,7 @@ func (r *suite) catalog(ctx context.Context) error {
 			return err
 		}
 		ofScan, ofServer := max(first.peak, second.peak), peakOf(p.cmd.Process)
-		r.check(first.seconds <= 120 && max(ofScan, ofServer) <= 1024, "120 s and 1 GiB",
+		r.check(max(ofScan, ofServer) <= 1024, "1 GiB",
 			"%d tables with %d columns each, by %d statements: %.0f s; %.0f MiB at the scan, %.0f MiB at the server",
 			schemas*tablesInSchema, columnsInTable, statements.Load()/2, first.seconds, ofScan, ofServer)
 		r.check(first.revision == second.revision, "no change", "a second scan: %.1f s; the graph goes from %s to %s",

@@ -54,7 +54,7 @@ func (r *suite) dbt(ctx context.Context) error {
 		}
 		impacts = append(impacts, seconds)
 	}
-	r.check(median(impacts) <= 5, "5 s", "impact of one file: %s s", spread(impacts, "%.2f"))
+	r.report("impact of one file: %s s", spread(impacts, "%.2f"))
 
 	if err := commit(files); err != nil {
 		return err

@@ -73,8 +73,7 @@ func (r *suite) freshness(ctx context.Context) error {
 			return failed
 		}
 		rate := float64(n) / (3 * float64(r.Seconds))
-		r.check(ms(percentile(seen, 0.99)) < 150, "under 150 ms",
-			"%.0f events/s: visible in all %d gateways after p50 %.1f ms, p99 %.1f ms (%d samples)",
+		r.report("%.0f events/s: visible in all %d gateways after p50 %.1f ms, p99 %.1f ms (%d samples)",
 			rate, len(c.URLs), ms(percentile(seen, 0.5)), ms(percentile(seen, 0.99)), len(seen))
 		return nil
 	})

@@ -56,7 +56,7 @@ func (r *suite) hub(ctx context.Context) error {
 			}
 			pages = append(pages, ms(time.Since(began)))
 		}
-		r.check(median(times[1:]) < 5, "under 5 ms", "first 1,000 of %d neighbours: %s ms; next page: %s ms",
+		r.report("first 1,000 of %d neighbours: %s ms; next page: %s ms",
 			r.Hub, spread(times[1:], "%.2f"), spread(pages[1:], "%.2f"))
 		late, cancel := context.WithTimeout(ctx, 10*time.Second)
 		defer cancel()

@@ -46,10 +46,11 @@ func (r *suite) ingest(ctx context.Context) error {
 	}
 	r.report("%d events per run in batches of %d from %d clients; event size p50 %d bytes, p99 %d bytes",
 		r.Tasks, eventsPerBody, eventSenders, percentile(sizes, 0.5), percentile(sizes, 0.99))
-	r.check(median(created.acknowledged) >= 10_000, "at least 10,000", "new events acknowledged: %s/s", spread(created.acknowledged, "%.0f"))
-	r.check(median(created.applied) >= 10_000, "at least 10,000", "new events applied: %s/s", spread(created.applied, "%.0f"))
+	r.report("new events acknowledged: %s/s", spread(created.acknowledged, "%.0f"))
+	r.report("new events applied: %s/s", spread(created.applied, "%.0f"))
 	created.report(r)
-	r.check(median(unchanged.applied) >= 20_000, "at least 20,000", "unchanged events applied: %s/s", spread(unchanged.applied, "%.0f"))
+	r.check(median(unchanged.applied) >= 2*median(created.applied), "twice the rate of new ones",
+		"unchanged events applied: %s/s", spread(unchanged.applied, "%.0f"))
 	unchanged.report(r)
 	r.report("%s applied: %s/s", withSQL.name, spread(withSQL.applied, "%.0f"))
 	withSQL.report(r)

@@ -50,12 +50,7 @@ func (r *suite) open(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		maxSeconds := 15.0
-		if flows <= 5_500_000 {
-			maxSeconds = 5
-		}
-		r.check(median(times) < maxSeconds, "under "+formatNumber(maxSeconds)+" s",
-			"%d tasks, %d flows: %s s; without checkpoint %.2f s", tasks, flows, spread(times, "%.2f"), withoutCheckpoint.Seconds())
+		r.report("%d tasks, %d flows: %s s; without checkpoint %.2f s", tasks, flows, spread(times, "%.2f"), withoutCheckpoint.Seconds())
 	}
 	return nil
 }

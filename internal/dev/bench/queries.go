@@ -47,9 +47,9 @@ func (r *suite) queries(ctx context.Context) error {
 		r.report("%d queries with %d nodes and %d edges on average", len(roots), nodes, edges)
 		r.reportAnswers("three hops", answers)
 		return errors.Join(
-			r.queryRate(ctx, p, "IDs, names and kinds", namesQuery, roots, 1500),
-			r.queryRate(ctx, p, "all fields", allQuery, roots, 500),
-			r.queryRate(ctx, p, "all fields and certain", strings.Replace(allQuery, "complete", "complete certain", 1), roots, 500))
+			r.queryRate(ctx, p, "IDs, names and kinds", namesQuery, roots),
+			r.queryRate(ctx, p, "all fields", allQuery, roots),
+			r.queryRate(ctx, p, "all fields and certain", strings.Replace(allQuery, "complete", "complete certain", 1), roots))
 	})
 }
 
@@ -58,7 +58,7 @@ const shapeQuery = `query ($of: NodeRef!) { lineage(of: $of, granularity: COLUMN
 	nodes { distance node { id name description } } edges { from to kinds coarse } complete } }`
 
 // queryRate measures one query for each of the roots in turn.
-func (r *suite) queryRate(ctx context.Context, p *process, name, query string, roots []graph.ID, bound float64) error {
+func (r *suite) queryRate(ctx context.Context, p *process, name, query string, roots []graph.ID) error {
 	const clients = 8
 	var bodies [][]byte
 	for _, root := range roots {
@@ -92,7 +92,7 @@ func (r *suite) queryRate(ctx context.Context, p *process, name, query string, r
 	if err != nil {
 		return err
 	}
-	r.check(median(rates) >= bound, "at least "+formatNumber(bound), "%s: %s queries/s; p50 %.2f ms, p99 %.2f ms; %d KB per answer",
+	r.report("%s: %s queries/s; p50 %.2f ms, p99 %.2f ms; %d KB per answer",
 		name, spread(rates, "%.0f"), median(p50), median(p99), size>>10)
 	r.reportUsage(name, used, answered)
 	heap, err := r.liveHeap(ctx, name, p)

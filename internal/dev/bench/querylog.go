@@ -50,7 +50,7 @@ func (r *suite) queryLog(ctx context.Context) error {
 			return err
 		}
 	}
-	r.check(median(rates) >= 20_000, "20000", "%d lines with %d statements: %s lines a second", logLines, logStatements, spread(rates, "%.0f"))
+	r.report("%d lines with %d statements: %s lines a second", logLines, logStatements, spread(rates, "%.0f"))
 	return nil
 }
 

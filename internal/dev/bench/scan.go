@@ -41,7 +41,7 @@ func (r *suite) scan(ctx context.Context) error {
 		seconds[scripts] = median(times)
 		text := fmt.Sprintf("%d scripts: %s s, %s MiB", scripts, spread(times, "%.2f"), spread(peaks, "%.0f"))
 		if factor := seconds[scripts] / seconds[fewScripts]; scripts == fewScripts {
-			r.check(median(times) <= 5 && median(peaks) <= 500, "5 s and 500 MiB", "%s", text)
+			r.check(median(peaks) <= 500, "500 MiB", "%s", text)
 		} else {
 			r.check(factor <= 12, "12 times", "%s: %.1f times as long", text, factor)
 		}

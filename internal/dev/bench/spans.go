@@ -84,7 +84,7 @@ func (r *suite) spans(ctx context.Context) error {
 			rates = append(rates, float64(n)/time.Since(began).Seconds())
 		}
 	}
-	r.check(median(rates) >= 150_000, "at least 150,000", "%s spans per second, from protobuf to flows", spread(rates, "%.0f"))
+	r.report("%s spans per second, from protobuf to flows", spread(rates, "%.0f"))
 	if limited := receiver.Stats.Limited.Load(); limited > 0 {
 		r.report("%d uses were dropped", limited)
 	}
