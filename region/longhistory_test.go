@@ -92,6 +92,8 @@ func TestCachedVariantsFollowChangesOfThePast(t *testing.T) {
 	longtest.SkipShortRace(t)
 	const runs = 70
 	hourly := func(hour int, input string) graph.Delta { return job("j", 60*hour, input, "t") }
+	linked := hourly(runs, "path")
+	linked.Content.Reads[0].Aliases = []graph.Alias{{From: table("path"), To: table("s3x")}}
 	for name, c := range map[string]struct {
 		change graph.Delta
 		want   string
@@ -99,6 +101,7 @@ func TestCachedVariantsFollowChangesOfThePast(t *testing.T) {
 		"nothing":  {job("other", 0, "a", "b"), "t < s_last"},
 		"returned": {hourly(runs, "s3x"), "t < s3x s_last"},
 		"late_run": {job("j", 90, "s_again", "t"), "t < s_again s_last"},
+		"symlink":  {linked, "t < s3x s_last"},
 		"alias":    {namer.AliasDelta(table("s3x"), table("s_again"), atMinute(0).UnixNano()), "t < s_again s_last"},
 	} {
 		t.Run(name, func(t *testing.T) {
