@@ -36,15 +36,14 @@ func (n *Node) Run(ctx context.Context) error {
 	background.Go(func() { n.prepareOverview(ctx) })
 	reconciling, stopReconciling := context.WithCancel(ctx)
 	background.Go(func() { n.reconciler.Run(reconciling) })
-	background.Go(func() { n.leads.jobs.run(reconciling, n.options.Log) })
-	background.Go(func() { n.leads.twins.run(reconciling, n.options.Log) })
+	background.Go(func() { n.leads.Run(reconciling) })
 	err := n.apply(ctx)
 	stopReconciling()
 	close(stop)
 	background.Wait()
 	n.reconciler.Stop()
 	if err == nil {
-		err = n.saveLeads()
+		err = n.indexes.Save()
 	}
 	if err != nil {
 		return err
@@ -200,7 +199,7 @@ func (n *Node) write(ctx context.Context, before graph.Mark, b *plannedBatch) er
 	if err := n.store.Apply(ctx, b.Batch); err != nil {
 		return fmt.Errorf("apply from %d: %w", before.Position+1, err)
 	}
-	n.noteLeads(&b.Batch)
+	n.indexes.Apply(&b.Batch)
 	n.touched.Add(&b.Batch)
 	n.reconciler.Applied(&b.Batch, b.spans)
 	n.Stats.Batches.Add(1)

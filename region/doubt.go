@@ -3,7 +3,9 @@ package region
 import (
 	"context"
 
+	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/internal/doubt"
 )
 
 // Doubted returns a reader of the node whose views have a gap while doubt returns a reason.
@@ -28,3 +30,21 @@ type doubtedView struct{ viewWithGaps }
 
 // Gaps returns the gaps, for answers that read nothing from the view, such as a report that was computed earlier.
 func (v doubtedView) Gaps() []view.Gap { return v.gaps }
+
+// Doubts returns what the region knows to lack, apart from its sources. It waits until that covers all that has been
+// applied, unless the graph is large.
+func (n *Node) Doubts(ctx context.Context) *doubt.Knowledge {
+	k := &doubt.Knowledge{}
+	if n.listings.isHalfStored(n.mark().Position) {
+		k.Always = append(k.Always, doubt.HalfStored())
+	}
+	n.leads.AddTo(ctx, k)
+	k.Backlogs = []doubt.Backlog{n.reconciler.Backlog(n.options.Region)}
+	return k
+}
+
+// OmittedFlows returns the flows of values that the graph lacks because jobs have too many variants, as pairs of
+// sources and targets.
+func (n *Node) OmittedFlows(ctx context.Context) ([][2][]graph.ID, error) {
+	return n.leads.OmittedFlows(ctx)
+}

@@ -22,7 +22,7 @@ func TestDoubtfulJobsAreFoundWithoutTheirList(t *testing.T) {
 
 	// So it is after a crash, and in the folder of an earlier release.
 	l, err := log.Open("data/log", log.Options{FS: fs, Log: quietLog})
-	if err != nil || l.SetMeta(leadsKey, []byte("another position")) != nil || l.Close() != nil {
+	if err != nil || l.SetMeta("indexes", []byte("another position")) != nil || l.Close() != nil {
 		t.Fatal(err)
 	}
 	node := start(t, fs, "data", Options{}).node

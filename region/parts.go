@@ -4,10 +4,13 @@ import (
 	"context"
 
 	"headwater/graph"
+	"headwater/ingest/redact"
 	"headwater/region/internal/derivation"
 	"headwater/region/internal/forget"
+	"headwater/region/internal/index"
 	"headwater/region/internal/journal"
 	"headwater/region/internal/kepttags"
+	"headwater/region/internal/leads"
 	"headwater/region/internal/learning"
 	"headwater/region/internal/namer"
 	"headwater/region/internal/reconcile"
@@ -17,6 +20,8 @@ import (
 // parts do the work of a node beside appending and applying. Each gets only what it needs of the node.
 type parts struct {
 	journal    *journal.Journal
+	indexes    *index.Runner
+	leads      *leads.Finder
 	names      *namer.Namer
 	derivation *derivation.Engine
 	learner    *learning.Learner
@@ -29,8 +34,17 @@ type parts struct {
 // openParts connects the parts. One that needs a later one gets a function, which is not called before the node runs.
 func (n *Node) openParts() (err error) {
 	o := &n.options
+	paceScan := func() func(context.Context) { return n.newPacer(scanRest).yield }
+	indexing := index.Options{Store: n.store, Log: n.log, Applied: n.applied.Position, Pace: paceScan}
+	if !n.redactViews {
+		indexing.Redaction = redact.Version
+	}
+	if n.indexes, err = index.Open(indexing); err != nil {
+		return err
+	}
+
 	naming := namer.Options{
-		Region: o.Region, Store: n.store, Log: n.log, Logger: o.Log,
+		Region: o.Region, Store: n.store, Log: n.log, Logger: o.Log, Indexes: n.indexes,
 		Rules: namer.Rules(o.Rules), FoldDates: o.FoldDates, KeepDates: o.KeepDates, AddPartitions: n.addPartitions,
 		Tables:       func(d *graph.Delta) *graph.Content { return n.derivation.NamedTables(d) },
 		RulesChanged: func(cause uint64) { n.reconciler.RulesChanged(cause) },
@@ -54,6 +68,10 @@ func (n *Node) openParts() (err error) {
 	}); err != nil {
 		return err
 	}
+	n.leads = leads.New(leads.Options{
+		Region: o.Region, Store: n.store, Logger: o.Log, Indexes: n.indexes, Deriver: o.Derive, Pace: paceScan,
+		UnknownTables: n.derivation.UnknownTables, Unstable: func() []graph.ID { return n.reconciler.Unstable() },
+	})
 	if err := n.openReconciler(); err != nil {
 		return err
 	}
@@ -89,9 +107,8 @@ func (n *Node) openReconciler() (err error) {
 		Jobs:       n.options.Jobs, Derives: n.options.Derive != nil, Retention: n.options.Retention,
 		Tables: n.derivation.TablesOfSQL, Interval: n.options.Interval, Environment: n.names.EnvironmentOf,
 		RetireAfter: n.options.RetireAfter, SameAs: n.learner.SameAs, Region: n.options.Region,
-		Analyzer: n.derivation.Analyzer(),
+		Analyzer: n.derivation.Analyzer(), Indexes: n.indexes, StabilityChanged: n.leads.StabilityChanged,
 	}
-	o.StabilityChanged = func(job graph.ID) { n.leads.jobs.invalidate([]graph.ID{job}, nil) }
 	for _, r := range n.options.Renamings {
 		o.Renamings = append(o.Renamings, reconcile.Renaming(r))
 	}

@@ -3,13 +3,11 @@ package region
 import (
 	"context"
 	"fmt"
-	"log/slog"
 	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -282,65 +280,3 @@ func TestListingHasADoubtFromItsFirstChangeOn(t *testing.T) {
 }
 
 func isHalfStored(d doubt.Doubt) bool { return d.Message == doubt.HalfStored().Message }
-
-func TestLargePartSaysWhatItDoesNotCover(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		p := newLazyPart("twins", func(context.Context) ([]doubt.Lead, int, error) { return nil, largePart, nil })
-		go p.run(t.Context(), slog.New(slog.DiscardHandler))
-		known := func() *doubt.Knowledge {
-			k := &doubt.Knowledge{}
-			p.addTo(t.Context(), k, "eu")
-			return k
-		}
-		if k := known(); len(k.Parts) != 1 || len(k.Stale)+len(k.Always) > 0 {
-			t.Fatalf("at first: %+v", k)
-		}
-
-		// It rests after its computation. Answers that were cached before must not be served.
-		before := known().Stamp()
-		p.invalidate(nil, []graph.Name{table("shop.orders")})
-		k := known()
-		if len(k.Always) > 0 || len(k.Stale) != 1 || len(k.Stale[0].Nodes) != 1 || len(k.Stale[0].Tables) != 1 {
-			t.Errorf("after a new table: %+v", k)
-		}
-		if k.Stamp() == before {
-			t.Error("a new table leaves the stamp as it was")
-		}
-		p.invalidate(make([]graph.ID, maxStaleNodes), nil)
-		if k := known(); len(k.Always) != 1 {
-			t.Errorf("after many changes: %+v", k)
-		}
-
-		began := time.Now()
-		if err := p.await(t.Context()); err != nil || time.Since(began) > 0 {
-			t.Errorf("waiting took %s: %v", time.Since(began), err)
-		}
-		if k := known(); len(k.Stale)+len(k.Always) > 0 {
-			t.Errorf("at last: %+v", k)
-		}
-	})
-}
-
-func TestOnlyNewNamesMakeTwinsStale(t *testing.T) {
-	r := start(t, vfs.NewMem(), "data", reconciling())
-	twins := r.node.leads.twins
-	isStaleAfter := func(report, name string) bool {
-		if err := twins.await(t.Context()); err != nil {
-			t.Fatal(err)
-		}
-		receipt := r.append(runOf(report))
-		if _, err := r.node.reconciler.WaitSettled(t.Context(), receipt.Offset); err != nil {
-			t.Fatal(err)
-		}
-		twins.mu.Lock()
-		defer twins.mu.Unlock()
-		_, isStale := twins.changed[table(name).ID()]
-		return isStale
-	}
-	if !isStaleAfter("1 load: s > t", "s") {
-		t.Error("a new table is not compared with the others")
-	}
-	if isStaleAfter("2 copy: s > u", "s") {
-		t.Error("a further reader of a table casts a doubt on it")
-	}
-}

@@ -28,7 +28,6 @@
 package region
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -79,7 +78,6 @@ type Node struct {
 	free      freeSpace
 	listings  listings
 	touched   touched.Log
-	leads     leads
 	parts
 	// stateTurn has a value while a transaction runs.
 	stateTurn chan struct{}
@@ -114,7 +112,7 @@ func New(store view.Store, l *log.Log, o Options) (*Node, error) {
 	if err := n.openStream(); err != nil {
 		return nil, fmt.Errorf("region %q: %w", o.Region, err)
 	}
-	if err := cmp.Or(n.openLeads(), n.openJournal()); err != nil {
+	if err := n.openJournal(); err != nil {
 		return nil, err
 	}
 	first, last := l.Bounds()

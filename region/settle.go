@@ -23,10 +23,8 @@ func (n *Node) WaitSettled(ctx context.Context, r ingest.Receipt) error {
 	if err := n.waitOffset(ctx, applied); err != nil {
 		return err
 	}
-	for _, part := range [...]*lazyPart{n.leads.jobs, n.leads.twins} {
-		if err := part.await(ctx); err != nil {
-			return fmt.Errorf("%s is not settled yet: looking for %s: %w", r, part.what, err)
-		}
+	if err := n.leads.Await(ctx); err != nil {
+		return fmt.Errorf("%s is not settled yet: %w", r, err)
 	}
 	return nil
 }

@@ -65,12 +65,12 @@ func TestBatchesDoNotChangeConclusions(t *testing.T) {
 }
 
 func (r *testNode) doubtsStability() bool {
-	leads, _, err := r.node.findDoubtfulJobs(r.t.Context())
-	if err != nil {
+	if err := r.node.leads.Await(r.t.Context()); err != nil {
 		r.t.Fatal(err)
 	}
+	leads := r.node.Doubts(r.t.Context()).Parts[0].Leads
 	return slices.ContainsFunc(leads, func(l doubt.Lead) bool {
-		return l.Reason == unstableReason && slices.Contains(l.Writes, table("t0").ID())
+		return strings.Contains(l.Reason, "form a cycle") && slices.Contains(l.Writes, table("t0").ID())
 	})
 }
 

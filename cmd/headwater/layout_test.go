@@ -188,8 +188,8 @@ var layout = map[string][]string{
 	"internal/identity/environment": {"graph"},
 
 	// A region.
-	"region":                    {"graph", "graph/plan", "graph/view", "ingest", "ingest/declared", "ingest/naming", "ingest/redact", "internal/accept", "internal/arrival", "internal/bounds", "internal/cluster/call", "internal/cluster/shared", "internal/cluster/touched", "internal/cluster/undo", "internal/doubt", "internal/identity/dated", "internal/mention", "internal/retry", "internal/service/scrub", "region/bus", "region/internal/derivation", "region/internal/fault", "region/internal/forget", "region/internal/journal", "region/internal/kepttags", "region/internal/learning", "region/internal/namer", "region/internal/reconcile", "region/internal/retract", "region/internal/variants", "region/log"},
-	"region/internal/reconcile": {"graph", "graph/plan", "graph/view", "ingest/declared", "internal/cluster/shared", "internal/doubt", "internal/identity/dated", "internal/identity/reported", "internal/jobs", "internal/jobs/calendar", "internal/jobs/skipped", "internal/retry", "region/internal/activity", "region/internal/variants", "region/lifetime", "region/log"},
+	"region":                    {"graph", "graph/plan", "graph/view", "ingest", "ingest/declared", "ingest/naming", "ingest/redact", "internal/arrival", "internal/bounds", "internal/cluster/call", "internal/cluster/shared", "internal/cluster/touched", "internal/cluster/undo", "internal/doubt", "internal/identity/dated", "internal/retry", "internal/service/scrub", "region/bus", "region/internal/derivation", "region/internal/fault", "region/internal/forget", "region/internal/index", "region/internal/journal", "region/internal/kepttags", "region/internal/leads", "region/internal/learning", "region/internal/namer", "region/internal/reconcile", "region/internal/retract", "region/log"},
+	"region/internal/reconcile": {"graph", "graph/plan", "graph/view", "ingest/declared", "internal/cluster/shared", "internal/doubt", "internal/identity/dated", "internal/identity/reported", "internal/jobs", "internal/jobs/calendar", "internal/jobs/skipped", "internal/retry", "region/internal/activity", "region/internal/index", "region/internal/variants", "region/lifetime", "region/log"},
 	"region/lifetime":           {"graph", "graph/plan", "graph/view"},
 	"internal/jobs":             {"internal/bounds", "internal/mention", "ingest/application", "internal/jobs/skipped", "graph", "graph/plan", "ingest/derive", "ingest/querylog", "internal/jobs/calendar", "internal/sqlshape"},
 	"region/internal/variants":  {"graph", "graph/plan", "internal/jobs/calendar"},
@@ -213,7 +213,7 @@ var layout = map[string][]string{
 
 	// The parts of a region and of a gateway. None imports the package that connects them.
 	"region/internal/fault":      {"graph"},
-	"region/internal/namer":      {"graph", "graph/plan", "graph/view", "ingest", "ingest/naming", "ingest/redact", "internal/bounds", "internal/cluster/remote", "internal/identity/dated", "internal/identity/environment", "internal/identity/wildcard", "region/internal/reconcile", "region/log"},
+	"region/internal/namer":      {"graph", "graph/plan", "graph/view", "ingest", "ingest/naming", "ingest/redact", "internal/bounds", "internal/cluster/remote", "internal/identity/dated", "internal/identity/environment", "internal/identity/wildcard", "region/internal/index", "region/internal/reconcile", "region/log"},
 	"region/internal/derivation": {"graph", "graph/plan", "graph/view", "ingest/naming", "ingest/redact", "internal/columntype", "internal/doubt", "internal/identity/dated", "region/internal/fault", "region/internal/namer", "region/internal/reconcile", "region/log"},
 	"region/internal/learning":   {"graph", "graph/plan", "graph/view", "ingest", "internal/cluster/call", "internal/cluster/shared", "internal/columntype", "region/internal/derivation", "region/internal/namer", "region/internal/reconcile", "region/log"},
 	"region/internal/kepttags":   {"graph", "graph/plan", "internal/identity/dated"},
@@ -221,6 +221,8 @@ var layout = map[string][]string{
 	"region/internal/retract":    {"graph", "graph/plan", "graph/view", "ingest", "ingest/naming", "ingest/redact", "ingest/runs", "internal/arrival", "internal/cluster/undo", "internal/identity/dated", "internal/identity/wildcard", "internal/jobs/calendar", "internal/jobs/jobstate", "region/internal/derivation", "region/internal/forget", "region/internal/journal", "region/internal/namer", "region/internal/reconcile", "region/lifetime", "region/log"},
 	"gateway/internal/sharing":   {"gateway/border", "gateway/catalog", "gateway/internal/crossaliases", "gateway/internal/crossjobs", "gateway/internal/fanout", "graph", "graph/view", "ingest/naming", "internal/cluster/call", "internal/cluster/shared", "internal/cluster/tracelink", "internal/columntype", "internal/doubt", "internal/identity/dated", "internal/retry", "region/bus"},
 	"gateway/internal/fanout":    {"gateway/federation", "graph/view"},
+	"region/internal/index":      {"graph", "graph/plan", "graph/view", "region/log"},
+	"region/internal/leads":      {"graph", "graph/plan", "graph/view", "ingest/naming", "ingest/redact", "internal/accept", "internal/doubt", "internal/mention", "internal/retry", "region/internal/derivation", "region/internal/fault", "region/internal/index", "region/internal/reconcile", "region/internal/variants"},
 	// The check of raft's messages.
 	"gateway/catalog/internal/gate": {},
 
@@ -333,8 +335,8 @@ var layout = map[string][]string{
 	"internal/cluster/remote":    {"graph", "ingest/naming"},
 	"internal/cluster/tracelink": {"graph", "internal/cluster/call"},
 
-	"analysis/internal/jobtest": {"graph", "graph/view", "ingest/derive", "internal/testkit/graphtest"},
-	"internal/testkit/regiontest": {"graph", "graph/pebble", "graph/view", "ingest", "ingest/derive", "internal/cluster/call", "internal/cluster/shared", "internal/cluster/undo", "internal/columntype", "region", "region/log"},
+	"analysis/internal/jobtest":   {"graph", "graph/view", "ingest/derive", "internal/testkit/graphtest"},
+	"internal/testkit/regiontest": {"graph", "graph/pebble", "graph/plan", "graph/view", "ingest", "ingest/derive", "internal/cluster/call", "internal/cluster/shared", "internal/cluster/undo", "internal/columntype", "region", "region/log"},
 	// Snapshots for tests of reports.
 	"internal/testkit/snapshottest": {"analysis/report", "graph", "graph/snapshot", "graph/view"},
 	// The former paths of development tools.
@@ -355,7 +357,7 @@ var core = []string{"clients/go", "clients/go/tracelog", "graph", "graph/codec",
 
 // homes lists, for each large dependency, the packages that may import it.
 var homes = map[string][]string{
-	"github.com/cockroachdb/pebble/v2":       {"graph/nebula", "graph/pebble", "graph/pebble/disk", "ingest/atlas/export", "internal/dev/bench", "internal/dev/release", "internal/service/scrub", "region", "region/log", "region/standby"},
+	"github.com/cockroachdb/pebble/v2":       {"graph/nebula", "graph/pebble", "graph/pebble/disk", "ingest/atlas/export", "internal/dev/bench", "internal/dev/release", "internal/service/scrub", "internal/testkit/regiontest", "region", "region/log", "region/standby"},
 	"github.com/dgraph-io/ristretto/v2":      {"gateway/cache", "graph/pebble"},
 	"github.com/jackc/pgx/v5":                {"ingest/dbcatalog", "internal/dev/bench"},
 	"github.com/vesoft-inc/nebula-go/v3":     {"graph/nebula", "internal/testkit/nebulatest"},

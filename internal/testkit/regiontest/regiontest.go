@@ -10,8 +10,7 @@
 //	expire before=HOUR        removes old versions and unused names
 //	learn table=T has=(A,B)   passes on a schema from another region
 //
-// Before new, and at the end of a file, the region must show the same after a restart, after a crash, and after all its
-// checkpoints were lost.
+// Before new, and at the end of a file, the region must pass the test of its life cycle in lifecycle.go.
 package regiontest
 
 import (
@@ -43,7 +42,10 @@ type story struct {
 	fs      *vfs.MemFS
 	options region.Options
 	node    *region.Node
+	store   *countingStore
 	stop    func()
+	// indexes is the state that all indexes had at the last stop.
+	indexes string
 }
 
 // Run runs the cases in a file.
@@ -86,32 +88,19 @@ func (s *story) start(lost ...string) {
 	o.Region, o.Log, o.MinFree, o.Retention, o.History = regionName, quiet, -1, -1, noInputs{}
 	o.Jobs, o.Lifetimes, o.FoldDates = true, true, true
 	o.Derive = &derive.Deriver{Naming: derive.Naming{{Tables: []derive.TableRule{{Namespace: table("").Namespace}}}}}
-	node, err := region.New(store, l, o)
+	s.store = &countingStore{Store: store}
+	node, err := region.New(s.store, l, o)
 	s.must(err)
 	ctx, cancel := context.WithCancel(context.Background())
 	done := make(chan error)
 	go func() { done <- node.Run(ctx) }()
 	s.node, s.stop = node, sync.OnceFunc(func() {
 		cancel()
-		s.must(errors.Join(<-done, l.Close(), store.Close()))
+		s.must(<-done)
+		s.indexes = s.savedIndexes(l)
+		s.must(errors.Join(l.Close(), store.Close()))
 	})
 	s.must(node.ApplyRules(ctx))
-}
-
-// checkRestarts fails if the state that a start restores or rebuilds differs from the one that was kept up to date.
-func (s *story) checkRestarts() {
-	want, crashed := s.describe(view.At{}, true), s.fs.CrashClone(vfs.CrashCloneCfg{})
-	check := func(what string, fs *vfs.MemFS, lost ...string) {
-		s.stop()
-		s.fs = fs
-		s.start(lost...)
-		if got := s.describe(view.At{}, true); got != want {
-			s.t.Errorf("after %s:\n%s\nbefore:\n%s", what, got, want)
-		}
-	}
-	check("a restart", s.fs)
-	check("the loss of checkpoints", s.fs, "settled", "rules", "dated", "doubts/jobs")
-	check("a crash", crashed)
 }
 
 // noInputs makes a region keep the journal that retractions need, without a history of runs or any source.

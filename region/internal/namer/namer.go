@@ -12,16 +12,19 @@ import (
 	"sync"
 
 	"headwater/graph"
+	"headwater/graph/plan"
 	"headwater/graph/view"
+	"headwater/region/internal/index"
 	"headwater/region/log"
 )
 
 // Options configure a Namer.
 type Options struct {
-	Region string
-	Store  view.Store
-	Log    *log.Log
-	Logger *slog.Logger
+	Region  string
+	Store   view.Store
+	Log     *log.Log
+	Logger  *slog.Logger
+	Indexes *index.Runner
 
 	// These are the settings of the same names in region.Options.
 	Rules        Rules
@@ -43,11 +46,16 @@ type Namer struct {
 	ruledNames sync.Map // IDs of the names that naming rules have been applied to
 	rules      currentRules
 	series     seriesIndex
+	// given has the names that rules have given an alias, each with whether it still has it.
+	given *index.Table[bool]
 }
 
 // Open returns a namer that knows the stored names.
 func Open(ctx context.Context, o Options) (*Namer, error) {
 	n := &Namer{Options: o}
+	n.given = index.NewTable(o.Indexes, "rule aliases", 1, func(r *plan.Record) (bool, bool) {
+		return r.DeletedAt() == 0, r.Origin == graph.RuleOrigin
+	})
 	if err := n.loadRules(); err != nil {
 		return nil, err
 	}

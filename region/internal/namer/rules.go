@@ -190,15 +190,14 @@ func (n *Namer) ApplyRules(ctx context.Context, report func(context.Context, [][
 	var events [][]graph.Delta
 	var given []graph.ID
 	ruled := map[graph.ID]bool{}
-	for r, err := range n.Store.Contributions(ctx, graph.Key{}) {
-		if err != nil {
-			return err
-		}
-		if r.Origin == graph.RuleOrigin {
-			given = append(given, r.Subject.ID())
-			ruled[r.Subject.ID()] = r.DeletedAt() == 0
-		}
+	rows, err := n.given.Rows(ctx)
+	if err != nil {
+		return err
 	}
+	for _, row := range rows {
+		given, ruled[row.Subject] = append(given, row.Subject), row.Value
+	}
+	given = graph.SortedSet(given)
 	v, err := n.Store.View(ctx, view.At{})
 	if err != nil {
 		return err

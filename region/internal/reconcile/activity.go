@@ -12,6 +12,7 @@ import (
 	"headwater/internal/jobs/calendar"
 	"headwater/internal/jobs/skipped"
 	"headwater/region/internal/activity"
+	"headwater/region/internal/index"
 )
 
 // activities is the stage that marks the jobs which no longer run. Nothing is reported about such a job, so an agenda
@@ -19,6 +20,7 @@ import (
 type activities struct {
 	reconciler *Reconciler
 	agenda     activity.Agenda
+	loaded     *index.Request
 	// requested is set once a job has been made pending in order to have the agenda filled.
 	filled, requested atomic.Bool
 }
@@ -26,6 +28,11 @@ type activities struct {
 func addActivities(r *Reconciler) {
 	a := &activities{reconciler: r}
 	a.filled.Store(r.options.Applied == 0)
+	if !a.filled.Load() {
+		a.loaded = r.options.Indexes.Request(func(_ graph.Key, record *plan.Record) {
+			a.agenda.Load(record, record.Activity != graph.Active && r.options.RetireAfter == 0)
+		})
+	}
 	r.addStage(&stage{
 		doing: "finding the jobs that no longer run", dirty: a.dirty, recovered: a.recovered, examine: a.examine,
 	})
@@ -85,12 +92,8 @@ func (a *activities) examine(ctx context.Context, b *batch) error {
 	r := a.reconciler
 	yield := r.pace()
 	if !a.filled.Load() {
-		for record, err := range r.options.Store.Contributions(ctx, graph.Key{}) {
-			if err != nil {
-				return err
-			}
-			a.agenda.Load(&record, record.Activity != graph.Active && r.options.RetireAfter == 0)
-			yield(ctx)
+		if err := a.loaded.Wait(ctx); err != nil {
+			return err
 		}
 		a.filled.Store(true)
 		for _, job := range a.agenda.Due() {

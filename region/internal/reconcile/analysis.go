@@ -6,6 +6,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
+	"headwater/region/internal/index"
 )
 
 // An Analyzer is what derives lineage from SQL. If the checkpoint has another version, all stored SQL is derived again.
@@ -46,29 +47,40 @@ func (r *Reconciler) resumeAnalysis() {
 
 	// Another analysis may connect a job to any table, so all answers are pending.
 	r.options.Logger.Info("analyzing stored SQL again; until then, answers have the doubt PENDING")
-	s := r.addStage(&stage{doing: "analyzing stored SQL again", examine: r.analyzeAgain})
+	after := r.analysis.After
+	a := &reanalysis{reconciler: r}
+	a.selected = r.options.Indexes.Select(func(record *plan.Record) bool {
+		return record.Subject.ID().Compare(after) > 0
+	})
+	s := r.addStage(&stage{doing: "analyzing stored SQL again", examine: a.examine})
 	r.mark(s, item{id: everything}, unknownCause)
 }
 
-// analyzeAgain implements stage.examine. It has the SQL of the next subjects derived again.
-func (r *Reconciler) analyzeAgain(ctx context.Context, b *batch) error {
-	yield := r.options.Pace(func() bool { return r.waiters.Load() == 0 })
-	next := r.analysis // only this goroutine changes it
-	next.Done = true
-	var subjects []graph.ID
-	for record, err := range r.options.Store.Contributions(ctx, graph.Key{Subject: next.After}) {
-		if err != nil {
+// A reanalysis is the stage that has stored SQL derived again.
+type reanalysis struct {
+	reconciler *Reconciler
+	// selected is nil once its subjects have been moved to remaining.
+	selected  *index.Selection
+	remaining []graph.ID
+}
+
+// examine implements stage.examine. It takes the next subjects.
+func (a *reanalysis) examine(ctx context.Context, b *batch) (err error) {
+	r := a.reconciler
+	if a.selected != nil {
+		if a.remaining, err = a.selected.Subjects(ctx); err != nil {
 			return err
 		}
-		if len(subjects) == analyzedSubjects {
-			next.Done = false
-			break
-		}
-		if id := record.Subject.ID(); id != next.After {
-			subjects, next.After = append(subjects, id), id
-		}
+		a.selected = nil
+	}
+	subjects := a.remaining[:min(len(a.remaining), analyzedSubjects)]
+	next := r.analysis // only this goroutine changes it
+	next.Done = len(subjects) == len(a.remaining)
+	if len(subjects) > 0 {
+		next.After = subjects[len(subjects)-1]
 	}
 
+	yield := r.options.Pace(func() bool { return r.waiters.Load() == 0 })
 	entries, err := r.analysisTasks(ctx, subjects, yield)
 	if err != nil {
 		return err
@@ -83,7 +95,10 @@ func (r *Reconciler) analyzeAgain(ctx context.Context, b *batch) error {
 	r.mu.Lock()
 	r.analysis = next
 	r.mu.Unlock()
-	if !next.Done {
+	if next.Done {
+		a.remaining = nil
+	} else {
+		a.remaining = a.remaining[len(subjects):]
 		b.again(item{id: everything})
 	}
 	return nil

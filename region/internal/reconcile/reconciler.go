@@ -45,16 +45,18 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
+	"headwater/region/internal/index"
 	"headwater/region/lifetime"
 	"headwater/region/log"
 )
 
 // Options configure a Reconciler. The stages of nil functions and false flags have nothing to do.
 type Options struct {
-	Region string
-	Store  view.Store
-	Log    *log.Log
-	Logger *slog.Logger
+	Region  string
+	Store   view.Store
+	Log     *log.Log
+	Logger  *slog.Logger
+	Indexes *index.Runner
 	// Applied is the position of the store.
 	Applied uint64
 	// Report appends events with what they add to the history of runs, and returns the offset of the last.
@@ -148,6 +150,8 @@ type Reconciler struct {
 	replayEnd uint64
 	// resumed is the checkpoint that was found then, or zero.
 	resumed checkpoint
+	// unsettled has all subjects until the recovery is done, if the log lacks entries that were not settled.
+	unsettled *index.Selection
 	// wake has a value if there may be new work, and hurry if somebody has begun to wait.
 	wake, hurry chan struct{}
 	waiters     atomic.Int32

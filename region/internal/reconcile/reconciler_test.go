@@ -17,6 +17,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
+	"headwater/region/internal/index"
 	"headwater/region/log"
 )
 
@@ -53,7 +54,13 @@ func openLog(t *testing.T) *log.Log {
 }
 
 func newRig(t *testing.T, l *log.Log, applied uint64) *rig {
-	r, err := New(Options{Store: emptyStore{}, Log: l, Logger: slog.New(slog.DiscardHandler), Applied: applied})
+	indexes, err := index.Open(index.Options{Store: emptyStore{}, Log: l, Applied: applied})
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := New(Options{
+		Store: emptyStore{}, Log: l, Logger: slog.New(slog.DiscardHandler), Indexes: indexes, Applied: applied,
+	})
 	if err != nil {
 		t.Fatal(err)
 	}

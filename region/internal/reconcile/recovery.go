@@ -57,6 +57,7 @@ func (r *Reconciler) recover(ctx context.Context, b *batch) error {
 			return err
 		}
 	}
+	r.unsettled = nil
 	return nil
 }
 
@@ -64,21 +65,16 @@ func (r *Reconciler) recover(ctx context.Context, b *batch) error {
 // all subjects if the log no longer has these entries. scripts has a task graph.Rederive for the SQL after the
 // checkpoint.
 func (r *Reconciler) unsettledSubjects(ctx context.Context) (subjects []graph.ID, scripts []graph.Delta, _ error) {
-	found := map[graph.ID]bool{}
 	if first, _ := r.options.Log.Bounds(); first > r.resumed.Settled+1 {
 		r.options.Logger.Info("examining all stored jobs and tables once; until then, answers have the doubt PENDING")
-		yield := r.pace()
-		for record, err := range r.options.Store.Contributions(ctx, graph.Key{}) {
-			if err != nil {
-				return nil, nil, err
-			}
-			found[record.Subject.ID()] = true
-			yield(ctx)
+		if r.unsettled == nil { // the log was trimmed after the start
+			r.unsettled = r.options.Indexes.Select(nil)
 		}
-		return slices.SortedFunc(maps.Keys(found), graph.ID.Compare), nil, nil
+		all, err := r.unsettled.Subjects(ctx)
+		return all, nil, err
 	}
 
-	scheduled := map[graph.Key]bool{}
+	found, scheduled := map[graph.ID]bool{}, map[graph.Key]bool{}
 	for next := r.resumed.Settled + 1; next <= r.options.Applied; {
 		entries, err := r.options.Log.Read(ctx, next, int(min(batchSize, r.options.Applied-next+1)), readBytes)
 		if err != nil {

@@ -10,6 +10,7 @@ import (
 	"headwater/graph/plan"
 	"headwater/graph/view"
 	"headwater/ingest/declared"
+	"headwater/region/internal/index"
 )
 
 // removalsKey is set in the log once a flow has been removed. Until then, a start need not look for removals.
@@ -24,13 +25,15 @@ const removalsKey = "removals"
 //  2. A removal begins when its declaration did, and ends when that is withdrawn. Ended ones stay, for views of the
 //     past.
 //
-// Nothing here is stored: after a start it finds all declarations and removals again.
+// After a start it examines all declarations and removals again.
 type Removals struct {
 	// Changing is held while declarations or removals are computed and applied.
 	Changing sync.Mutex
 
 	reconciler *Reconciler
 	stage      *stage
+	// records are the declarations about flows, and the records with removals.
+	records *index.Table[struct{}]
 	// active is set once removalsKey has been stored. Only the goroutine that plans uses it.
 	active bool
 
@@ -41,6 +44,9 @@ type Removals struct {
 
 func newRemovals(r *Reconciler) *Removals {
 	t := &Removals{reconciler: r, watched: map[graph.ID][]graph.ID{}}
+	t.records = index.NewTable(r.options.Indexes, "removals", 1, func(r *plan.Record) (struct{}, bool) {
+		return struct{}{}, declared.IsAboutFlow(r.Origin) || len(r.Removals) > 0
+	})
 	t.stage = r.addStage(&stage{doing: "hiding removed flows", dirty: t.dirty, examine: t.examine})
 	return t
 }
@@ -145,15 +151,11 @@ func (t *Removals) examine(ctx context.Context, b *batch) error {
 
 // markAll marks all that has to do with removed flows.
 func (t *Removals) markAll(ctx context.Context, b *batch) error {
-	for r, err := range t.reconciler.options.Store.Contributions(ctx, graph.Key{}) {
-		if err != nil {
-			return err
-		}
-		if declared.IsAboutFlow(r.Origin) || len(r.Removals) > 0 {
-			b.again(item{id: r.Subject.ID()})
-		}
+	rows, err := t.records.Rows(ctx)
+	for _, row := range rows {
+		b.again(item{id: row.Subject})
 	}
-	return nil
+	return err
 }
 
 // Update updates the removals of the contributions of nodes, and of those that write them. Those that end do so at the

@@ -12,6 +12,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
+	"headwater/region/internal/index"
 )
 
 // A Renaming says under which name the stored processes of an origin report now; see region.Renaming.
@@ -49,6 +50,8 @@ type renamer struct {
 type renaming struct {
 	Renaming
 	stored renamed
+	// processes has those of the origin until they have been read, if the renaming is new.
+	processes *index.Selection
 	// outdated has the successor of each process with an outdated name, and predecessors is its inverse. They are nil
 	// until the processes have been read.
 	outdated     map[graph.ID]graph.ID
@@ -72,6 +75,11 @@ func (r *Reconciler) Rename(rules Renaming) (<-chan struct{}, error) {
 	}
 	if err != nil {
 		return nil, fmt.Errorf("read which jobs have been renamed: %w", err)
+	}
+	if next.stored.Version != rules.Version {
+		next.processes = r.options.Indexes.Select(func(record *plan.Record) bool {
+			return record.Origin == rules.Origin && record.Subject.Kind == graph.ProcessKind
+		})
 	}
 
 	r.renamer.mu.Lock()
@@ -146,8 +154,8 @@ func (t *renamer) examine(ctx context.Context, b *batch) error {
 // outdated names.
 func (t *renamer) findOutdated(ctx context.Context, b *batch, x *renaming) (err error) {
 	ids := x.stored.Pending
-	if x.stored.Version != x.Version {
-		ids, err = t.reconciler.processesOf(ctx, x.Origin)
+	if x.processes != nil {
+		ids, err = x.processes.Subjects(ctx)
 	}
 	if err != nil {
 		return err
@@ -171,7 +179,7 @@ func (t *renamer) findOutdated(ctx context.Context, b *batch, x *renaming) (err 
 		return err
 	}
 	t.mu.Lock()
-	x.outdated, x.predecessors = outdated, predecessors
+	x.outdated, x.predecessors, x.processes = outdated, predecessors, nil
 	t.mu.Unlock()
 	for id := range outdated {
 		b.again(item{id: id})
@@ -251,21 +259,6 @@ func (t *renamer) update(b *batch, x *renaming, id, successor graph.ID) {
 	for _, other := range again {
 		b.again(item{id: other})
 	}
-}
-
-// processesOf returns all processes that an origin has reported.
-func (r *Reconciler) processesOf(ctx context.Context, origin string) (ids []graph.ID, err error) {
-	yield := r.pace()
-	for record, err := range r.options.Store.Contributions(ctx, graph.Key{}) {
-		if err != nil {
-			return nil, err
-		}
-		yield(ctx)
-		if record.Origin == origin && record.Subject.Kind == graph.ProcessKind {
-			ids = append(ids, record.Subject.ID())
-		}
-	}
-	return ids, nil
 }
 
 // A storedProcess is what decides whether a process is replaced.

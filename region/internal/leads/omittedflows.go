@@ -1,4 +1,4 @@
-package region
+package leads
 
 import (
 	"context"
@@ -11,7 +11,7 @@ import (
 )
 
 // omittedFlows has the flows of the variants that are cut, which tags must follow nevertheless: reaching that limit may
-// lift no policy. They are found along with the leads of jobs, and leads.mu guards them.
+// lift no policy. They are found along with the leads of jobs, and Finder.mu guards them.
 type omittedFlows struct {
 	byJob map[graph.ID][][2][]graph.ID
 	// changes counts the start and the changes of jobs that are or were cut. seen is how many byJob is known to cover.
@@ -31,8 +31,7 @@ func (o *omittedFlows) note(r *plan.Refresh) bool {
 
 // OmittedFlows returns the flows of values that the graph lacks because jobs have too many variants, as pairs of
 // sources and targets.
-func (n *Node) OmittedFlows(ctx context.Context) (all [][2][]graph.ID, _ error) {
-	l := &n.leads
+func (l *Finder) OmittedFlows(ctx context.Context) (all [][2][]graph.ID, _ error) {
 	l.mu.Lock()
 	changes, seen := l.omitted.changes, l.omitted.seen
 	l.mu.Unlock()
@@ -52,7 +51,7 @@ func (n *Node) OmittedFlows(ctx context.Context) (all [][2][]graph.ID, _ error) 
 }
 
 // setOmitted replaces the omitted flows of a process.
-func (l *leads) setOmitted(job graph.ID, found flowSet) {
+func (l *Finder) setOmitted(job graph.ID, found flowSet) {
 	var flows [][2][]graph.ID
 	for _, key := range slices.Sorted(maps.Keys(found)) {
 		flows = append(flows, [2][]graph.ID{found[key][0], graph.SortedSet(found[key][1])})

@@ -1,4 +1,4 @@
-package region
+package leads
 
 import (
 	"context"
@@ -13,21 +13,21 @@ import (
 )
 
 // findTwins returns the leads for the data stores that are probably there twice, and how many it has compared.
-func (n *Node) findTwins(ctx context.Context) (twins []doubt.Lead, work int, err error) {
-	n.leads.setCompared(nil)
+func (l *Finder) findTwins(ctx context.Context) (twins []doubt.Lead, work int, err error) {
+	l.setCompared(nil)
 	var names []graph.Name
 	compared := newComparedNames()
 	jobSpaces := map[string]bool{} // a scan names its tasks, and the servers that it does not know, after its source
-	err = n.inBackgroundView(ctx, func(v view.View) error {
-		pace := n.newPacer(scanRest)
-		for name, err := range n.store.Names(ctx) {
+	err = l.inBackgroundView(ctx, func(v view.View) error {
+		yield := l.Pace()
+		for name, err := range l.Store.Names(ctx) {
 			if err != nil {
 				return err
 			}
 			if name.Kind == graph.ProcessKind {
 				jobSpaces[name.Namespace] = true
 			}
-			if pace.yield(ctx); !isDataStore(name) {
+			if yield(ctx); !isDataStore(name) {
 				continue
 			}
 			id := name.ID()
@@ -59,8 +59,8 @@ func (n *Node) findTwins(ctx context.Context) (twins []doubt.Lead, work int, err
 	if err != nil {
 		return nil, 0, err
 	}
-	n.leads.schemas.Store(compared.schemas.Part(n.leads.schemas.Load(), standInsOf(jobSpaces)))
-	n.leads.setCompared(compared)
+	l.schemas.Store(compared.schemas.Part(l.schemas.Load(), standInsOf(jobSpaces)))
+	l.setCompared(compared)
 
 	// A name stays stored when nothing reports it any more. And what two catalogs of one platform list is there twice.
 	exists, listedBy := map[graph.ID]bool{}, map[graph.ID]string{}
@@ -69,7 +69,7 @@ func (n *Node) findTwins(ctx context.Context) (twins []doubt.Lead, work int, err
 		ids = append(ids, t.Twins[:]...)
 	}
 	ids = graph.SortedSet(ids)
-	err = n.inBackgroundView(ctx, func(v view.View) error {
+	err = l.inBackgroundView(ctx, func(v view.View) error {
 		platforms := map[graph.ID]string{}
 		_, err := v.Nodes(ctx, ids, view.WantUncached, func(store view.Node) error {
 			exists[store.ID], platforms[store.ID] = store.Deleted == 0, doubt.PlatformOf(store.Name.Namespace)
@@ -89,7 +89,7 @@ func (n *Node) findTwins(ctx context.Context) (twins []doubt.Lead, work int, err
 	}), work, err
 }
 
-func (l *leads) setCompared(c *comparedNames) {
+func (l *Finder) setCompared(c *comparedNames) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.compared = c

@@ -1,4 +1,4 @@
-package region
+package leads
 
 import (
 	"context"
@@ -14,8 +14,8 @@ const unstableReason = "the symlinks, renames or copies of its tables form a cyc
 	"possible ones"
 
 // leadsOfUnstable returns a lead for each such job, with the data stores of all its runs.
-func (n *Node) leadsOfUnstable(ctx context.Context, v view.View) (leads []doubt.Lead, _ error) {
-	for _, job := range n.reconciler.Unstable() {
+func (l *Finder) leadsOfUnstable(ctx context.Context, v view.View) (leads []doubt.Lead, _ error) {
+	for _, job := range l.Unstable() {
 		lead := doubt.Lead{Kind: doubt.PartlyUnderstood, Job: job, Reason: unstableReason}
 		if err := addAllStores(ctx, v, &lead); err != nil && !reconcile.IsDamaged(err) {
 			return nil, err

@@ -1,4 +1,4 @@
-package region
+package leads
 
 import (
 	"fmt"

@@ -1,4 +1,4 @@
-package region
+package leads
 
 import (
 	"cmp"
@@ -22,7 +22,7 @@ import (
 
 // leadOf returns the lead for what is reported under one name of a process. It has no reason if all of that was
 // understood.
-func (n *Node) leadOf(
+func (l *Finder) leadOf(
 	ctx context.Context, v view.View, id graph.ID, contributions []*plan.Contribution,
 ) (lead doubt.Lead, err error) {
 	lead = doubt.Lead{Kind: doubt.PartlyUnderstood, Job: id}
@@ -49,7 +49,7 @@ func (n *Node) leadOf(
 	}
 
 	lead.OfDefinition = lead.Reason != "" && onlyDefinition
-	if unknown := n.derivation.UnknownTables(id); lead.Reason == "" && unknown != nil &&
+	if unknown := l.UnknownTables(id); lead.Reason == "" && unknown != nil &&
 		slices.ContainsFunc(scripts, reliesOnSQL) {
 		lead.Reason = "no data store is known for " + strings.Join(unknown[:min(len(unknown), doubt.MaxNodes)], ", ")
 	}
@@ -57,7 +57,7 @@ func (n *Node) leadOf(
 		lead.Checksum = checksumOfJob(&lead, scripts)
 	}
 	if lead.Reason == "" && len(lead.Writes) == 0 {
-		return n.leadOfFailures(ctx, v, id, contributions)
+		return l.leadOfFailures(ctx, v, id, contributions)
 	}
 	if lead.Reason == "" {
 		return lead, nil
@@ -101,13 +101,13 @@ func finishLead(ctx context.Context, v view.View, lead *doubt.Lead) error {
 // leadOfFailures returns the lead for a process that has tried to write data stores, and has no lineage since all its
 // runs have failed.
 // It has no reason for any other process.
-func (n *Node) leadOfFailures(ctx context.Context, v view.View, id graph.ID,
+func (l *Finder) leadOfFailures(ctx context.Context, v view.View, id graph.ID,
 	contributions []*plan.Contribution) (doubt.Lead, error) {
 	lead := doubt.Lead{Kind: doubt.PartlyUnderstood, Job: id, OnlyFailed: true}
 	for _, stored := range contributions {
 		attempt, err := stored.Attempted()
-		if attempt != nil && len(attempt.Writes) == 0 && n.options.Derive != nil {
-			attempt, err = n.deriveAttempt(ctx, v, stored.Record.Subject, attempt)
+		if attempt != nil && len(attempt.Writes) == 0 && l.Deriver != nil {
+			attempt, err = l.deriveAttempt(ctx, v, stored.Record.Subject, attempt)
 		}
 		if err != nil {
 			return doubt.Lead{}, err
@@ -125,24 +125,6 @@ func (n *Node) leadOfFailures(ctx context.Context, v view.View, id graph.ID,
 	}
 	lead.Writes = graph.SortedSet(lead.Writes)
 	return lead, nil
-}
-
-// deriveAttempt returns the lineage of the SQL of a failed run, or nil.
-func (n *Node) deriveAttempt(
-	ctx context.Context, v view.View, job graph.Name, c *graph.Content,
-) (_ *graph.Content, failed error) {
-	defer func() {
-		if r := recover(); r != nil {
-			fault.LogPanic(n.options.Log, "reading SQL", &graph.Delta{Subject: job}, r)
-		}
-	}()
-	noColumns := func(graph.Name) ([]string, bool) { return nil, false }
-	derived, _ := n.options.Derive.Content(job, c, noColumns, func(table []string) (graph.Name, bool) {
-		name, ok, err := FindTable(ctx, v, job, c.Dialect, table)
-		failed = cmp.Or(failed, err)
-		return name, ok
-	})
-	return derivation.Confine(derived, c.Writable), failed
 }
 
 // reliesOnSQL reports whether only its SQL says what a job reads. A producer that lists inputs, or a rename or a
@@ -165,4 +147,22 @@ func checksumOfJob(lead *doubt.Lead, scripts []*graph.Content) string {
 	}
 	slices.Sort(parts)
 	return accept.Hash(slices.Compact(parts)...)
+}
+
+// deriveAttempt returns the lineage of the SQL of a failed run, or nil.
+func (l *Finder) deriveAttempt(
+	ctx context.Context, v view.View, job graph.Name, c *graph.Content,
+) (_ *graph.Content, failed error) {
+	defer func() {
+		if r := recover(); r != nil {
+			fault.LogPanic(l.Logger, "reading SQL", &graph.Delta{Subject: job}, r)
+		}
+	}()
+	noColumns := func(graph.Name) ([]string, bool) { return nil, false }
+	derived, _ := l.Deriver.Content(job, c, noColumns, func(table []string) (graph.Name, bool) {
+		name, ok, err := derivation.FindTable(ctx, v, job, c.Dialect, table)
+		failed = cmp.Or(failed, err)
+		return name, ok
+	})
+	return derivation.Confine(derived, c.Writable), failed
 }

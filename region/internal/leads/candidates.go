@@ -1,0 +1,184 @@
+package leads
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"maps"
+	"slices"
+
+	"headwater/graph"
+	"headwater/graph/plan"
+	"headwater/graph/view"
+)
+
+// Apply implements index.Index. It notes which leads a batch may change.
+func (l *Finder) Apply(b *plan.Batch) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.noteJobs(b)
+	l.noteTwins(b)
+}
+
+func (l *Finder) noteJobs(b *plan.Batch) {
+	var stale []graph.ID
+	for i := range b.Changes {
+		if c := &b.Changes[i]; l.isTagged(c.Key.Subject) || l.addsDoubt(c) {
+			l.tagged[c.Key.Subject] = true
+			stale = append(append(stale, c.Key.Subject), c.Nodes()...)
+		}
+	}
+	for i := range b.Refreshes {
+		if r := &b.Refreshes[i]; l.omitted.note(r) || l.runsAddDoubt(r.Key.Subject, r.Record) {
+			l.tagged[r.Key.Subject] = true
+			stale = append(stale, r.Key.Subject)
+		}
+	}
+	l.jobs.invalidate(stale, nil)
+}
+
+func (l *Finder) isTagged(id graph.ID) bool {
+	_, known := l.tagged[id]
+	return known
+}
+
+// addsDoubt reports whether a change is that of a job with a doubtful tag or an unknown table.
+func (l *Finder) addsDoubt(c *plan.Change) bool {
+	if c.Key.Subject.Kind() != graph.ProcessKind {
+		return false
+	}
+	hasTag := func(e plan.FactsEdit) bool { return e.Facts != nil && isDoubtful(e.Facts) }
+	return slices.ContainsFunc(c.Facts, hasTag) || l.UnknownTables(c.Key.Subject) != nil
+}
+
+// runsAddDoubt reports whether a record is that of a job whose runs call for another look at it.
+func (l *Finder) runsAddDoubt(subject graph.ID, r *plan.Record) bool {
+	if r == nil || subject.Kind() != graph.ProcessKind {
+		return false
+	}
+	return r.HasOnlyFailed() || !l.isTagged(subject) && hasDoubtfulVariants(r)
+}
+
+// noteTwins notes the changes of which data stores there are, and of the namespaces of jobs.
+func (l *Finder) noteTwins(b *plan.Batch) {
+	var ofTwins []graph.ID
+	var added []graph.Name
+	for i := range b.Changes {
+		c := &b.Changes[i]
+		for i, name := range c.Names {
+			if isDataStore(name) && !l.compared.admit(name, c.NameIDs[i]) {
+				added = append(added, name)
+			}
+		}
+		for _, e := range c.Aliases {
+			ofTwins = append(ofTwins, e.From, e.To)
+		}
+		for _, e := range c.Deletions {
+			ofTwins = append(ofTwins, e.Node)
+		}
+		for _, e := range c.Facts {
+			if (e.Facts == nil) != (e.OldFacts == nil) && !l.compared.isUnique(e.Node) {
+				ofTwins = append(ofTwins, e.Node)
+			}
+		}
+	}
+	l.twins.invalidate(ofTwins, added)
+}
+
+// Rebuild implements index.Index.
+func (l *Finder) Rebuild(key graph.Key, r *plan.Record) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.runsAddDoubt(key.Subject, r) {
+		l.tagged[key.Subject] = true
+	} else if key.Subject.Kind() == graph.ProcessKind {
+		l.unchecked = append(l.unchecked, key.Subject)
+	}
+}
+
+// findTagged completes tagged after a crash or an upgrade.
+func (l *Finder) findTagged(ctx context.Context) error {
+	if err := l.built.Wait(ctx); err != nil {
+		return err
+	}
+	l.mu.Lock()
+	unchecked := graph.SortedSet(slices.Clone(l.unchecked))
+	l.mu.Unlock()
+
+	var found []graph.ID
+	check := func(job view.Node) error {
+		for _, name := range append([]graph.Name{job.Name}, job.Aliases...) {
+			if isDoubtful(&job.Facts) || job.Facts.Kind == "" || l.UnknownTables(name.ID()) != nil {
+				found = append(found, name.ID())
+			}
+		}
+		return nil
+	}
+	const perView = 1000
+	yield := l.Pace()
+	for batch := range slices.Chunk(unchecked, perView) {
+		if err := l.inBackgroundView(ctx, func(v view.View) error {
+			_, err := v.Nodes(ctx, batch, view.WantUncached, check)
+			return err
+		}); err != nil {
+			return err
+		}
+		yield(ctx)
+	}
+
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for _, id := range found {
+		l.tagged[id] = true
+	}
+	l.unchecked = nil
+	return nil
+}
+
+// savedJobs is the saved form of Finder.tagged and Finder.unchecked.
+type savedJobs struct {
+	Tagged    []string `json:"tagged,omitempty"`
+	Unchecked []string `json:"unchecked,omitempty"`
+}
+
+// Save implements index.Index.
+func (l *Finder) Save() ([]byte, error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return json.Marshal(savedJobs{formatIDs(slices.Collect(maps.Keys(l.tagged))), formatIDs(l.unchecked)})
+}
+
+// Load implements index.Index.
+func (l *Finder) Load(state []byte) error {
+	var saved savedJobs
+	err := json.Unmarshal(state, &saved)
+	tagged, ofTagged := parseIDs(saved.Tagged)
+	unchecked, ofUnchecked := parseIDs(saved.Unchecked)
+	if err := errors.Join(err, ofTagged, ofUnchecked); err != nil {
+		return err
+	}
+	for _, id := range tagged {
+		l.tagged[id] = true
+	}
+	l.unchecked = unchecked
+	return nil
+}
+
+func formatIDs(ids []graph.ID) (texts []string) {
+	for _, id := range ids {
+		texts = append(texts, id.String())
+	}
+	slices.Sort(texts)
+	return slices.Compact(texts)
+}
+
+func parseIDs(texts []string) (ids []graph.ID, _ error) {
+	for _, text := range texts {
+		id, err := graph.ParseID(text)
+		if err != nil {
+			return nil, err
+		}
+		ids = append(ids, id)
+	}
+	return ids, nil
+}

@@ -1,0 +1,105 @@
+// Package leads finds what a region's graph may lack: the jobs that were not understood, and the tables that are
+// probably there twice. Package doubt decides which answers these leads concern.
+//
+// Intake only notes what has changed. The rest is done when somebody asks.
+package leads
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"sync"
+	"sync/atomic"
+
+	"headwater/graph"
+	"headwater/graph/view"
+	"headwater/internal/doubt"
+	"headwater/region/internal/derivation"
+	"headwater/region/internal/index"
+)
+
+// Options configure a Finder.
+type Options struct {
+	Region  string
+	Store   view.Store
+	Logger  *slog.Logger
+	Indexes *index.Runner
+	// Deriver is nil if no lineage is derived.
+	Deriver derivation.Deriver
+	// UnknownTables returns the names in the SQL of a job that no data store is known to have.
+	UnknownTables func(job graph.ID) []string
+	// Unstable returns the jobs about which conclusions keep undoing each other.
+	Unstable func() []graph.ID
+	// Pace returns a function that long work calls between its steps, to leave the cores to queries.
+	Pace func() func(context.Context)
+}
+
+// A Finder has the leads of one region. It is safe for concurrent use.
+type Finder struct {
+	Options
+	jobs, twins *lazyPart
+	// schemas is computed along with twins.
+	schemas atomic.Pointer[doubt.Part]
+	built   *index.Request
+
+	mu sync.Mutex // guards the fields below
+	// tagged has the processes that may have a lead, each with whether it has changed since it was examined.
+	tagged map[graph.ID]bool
+	// unchecked has the stored processes whose facts must show whether they belong in tagged.
+	unchecked []graph.ID
+	// compared is nil while twins are being found.
+	compared *comparedNames
+	omitted  omittedFlows
+
+	// examined belongs to the computation of jobs.
+	examined map[graph.ID][]doubt.Lead
+}
+
+// New returns a finder, which works while Run does.
+func New(o Options) *Finder {
+	l := &Finder{Options: o, tagged: map[graph.ID]bool{}, examined: map[graph.ID][]doubt.Lead{}}
+	l.jobs = newLazyPart("the jobs that were not understood", l.findDoubtfulJobs)
+	l.twins = newLazyPart("tables with two names", l.findTwins)
+	l.omitted = omittedFlows{byJob: map[graph.ID][][2][]graph.ID{}, changes: 1}
+	l.built = o.Indexes.Add("doubtful jobs", 1, l)
+	return l
+}
+
+// Run finds the leads whenever they are asked for, until ctx ends.
+func (l *Finder) Run(ctx context.Context) {
+	var parts sync.WaitGroup
+	parts.Go(func() { l.jobs.run(ctx, l.Logger) })
+	parts.Go(func() { l.twins.run(ctx, l.Logger) })
+	parts.Wait()
+}
+
+// AddTo adds the leads to k. It waits until they cover all that has been applied, unless the graph is large.
+func (l *Finder) AddTo(ctx context.Context, k *doubt.Knowledge) {
+	l.jobs.addTo(ctx, k, l.Region)
+	l.twins.addTo(ctx, k, l.Region)
+	if schemas := l.schemas.Load(); schemas != nil {
+		k.Parts = append(k.Parts, schemas)
+	}
+}
+
+// Await blocks until the leads cover all that has been applied, however large the graph is.
+func (l *Finder) Await(ctx context.Context) error {
+	for _, part := range [...]*lazyPart{l.jobs, l.twins} {
+		if err := part.await(ctx); err != nil {
+			return fmt.Errorf("looking for %s: %w", part.what, err)
+		}
+	}
+	return nil
+}
+
+// StabilityChanged must be called when a job enters or leaves the result of Options.Unstable.
+func (l *Finder) StabilityChanged(job graph.ID) { l.jobs.invalidate([]graph.ID{job}, nil) }
+
+func (l *Finder) inBackgroundView(ctx context.Context, read func(view.View) error) error {
+	v, err := l.Store.View(ctx, view.At{})
+	if err != nil {
+		return err
+	}
+	return errors.Join(read(v), v.Close())
+}

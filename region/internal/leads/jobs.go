@@ -1,0 +1,137 @@
+package leads
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"maps"
+	"slices"
+
+	"headwater/graph"
+	"headwater/graph/plan"
+	"headwater/graph/view"
+	"headwater/internal/doubt"
+	"headwater/internal/mention"
+	"headwater/region/internal/derivation"
+	"headwater/region/internal/reconcile"
+)
+
+// doubtReasons has the tags with which a process shows that it was not fully understood, each with what precedes its value in a doubt.
+var doubtReasons = map[string]string{
+	mention.IncompleteTag: "",
+	"sql-timed-out":       "its SQL is too large to be analyzed",
+	derivation.RefusedTag: "its producer may not report that it changes ",
+}
+
+// isDoubtful reports whether the facts of a process show that some of it was not understood.
+func isDoubtful(f *graph.Facts) bool {
+	isNarrow := func(t graph.Tag) bool {
+		return doubt.IsFieldTag(t) || t.Name == mention.UnclearTag || t.Name == mention.UnknownTablesTag ||
+			t.Name == mention.StarTag
+	}
+	return reasonToDoubt(f) != "" || unresolvedColumnsOf(f) != "" || slices.ContainsFunc(f.Tags, isNarrow)
+}
+
+// unresolvedColumnsOf returns the value of a process's [mention.UnresolvedTag], or an empty string.
+func unresolvedColumnsOf(f *graph.Facts) string {
+	if i := slices.IndexFunc(f.Tags, func(t graph.Tag) bool { return t.Name == mention.UnresolvedTag }); i >= 0 {
+		return f.Tags[i].Value
+	}
+	return ""
+}
+
+func isDataStore(n graph.Name) bool { return n.Kind == graph.DataStoreKind && n.Column == "" }
+
+// reasonToDoubt returns why a process was not fully understood, or an empty string.
+func reasonToDoubt(f *graph.Facts) string {
+	for _, t := range f.Tags {
+		if reason, ok := doubtReasons[t.Name]; ok && t.Column == "" {
+			return cmp.Or(reason+t.Value, "its producer says so")
+		}
+	}
+	return ""
+}
+
+// findDoubtfulJobs returns the leads of all jobs, and how many processes it has looked at.
+func (l *Finder) findDoubtfulJobs(ctx context.Context) (all []doubt.Lead, work int, err error) {
+	if err := l.findTagged(ctx); err != nil {
+		return nil, 0, err
+	}
+	l.mu.Lock()
+	var changed []graph.ID
+	for id, hasChanged := range l.tagged {
+		if l.tagged[id] = false; hasChanged {
+			changed = append(changed, id)
+		}
+	}
+	l.mu.Unlock()
+
+	err = l.inBackgroundView(ctx, func(v view.View) (err error) {
+		if all, err = l.leadsOfUnstable(ctx, v); err != nil {
+			return err
+		}
+		return l.examineDoubtful(ctx, v, changed)
+	})
+	l.mu.Lock()
+	for _, id := range changed {
+		if _, doubtful := l.examined[id]; err != nil {
+			l.tagged[id] = true
+		} else if !doubtful && !l.tagged[id] && l.omitted.byJob[id] == nil {
+			delete(l.tagged, id)
+		}
+	}
+	l.mu.Unlock()
+	if err != nil {
+		return nil, 0, err
+	}
+
+	for _, id := range slices.SortedFunc(maps.Keys(l.examined), graph.ID.Compare) {
+		all = append(all, l.examined[id]...)
+	}
+	return all, len(all), nil
+}
+
+// examineDoubtful updates Finder.examined for some processes.
+func (l *Finder) examineDoubtful(ctx context.Context, v view.View, ids []graph.ID) error {
+	yield := l.Pace()
+	for _, id := range ids {
+		leads, err := l.leadsOfJob(ctx, v, id)
+		if err != nil {
+			return err
+		}
+		delete(l.examined, id)
+		if len(leads) > 0 {
+			l.examined[id] = leads
+		}
+		yield(ctx)
+	}
+	return nil
+}
+
+// leadsOfJob returns the leads of one name of a process, as far as its reports are not damaged. It also updates the
+// omitted flows.
+func (l *Finder) leadsOfJob(ctx context.Context, v view.View, id graph.ID) (_ []doubt.Lead, failed error) {
+	succeeded := func(err error) bool {
+		if !reconcile.IsDamaged(err) {
+			failed = errors.Join(failed, err)
+		}
+		return err == nil
+	}
+	contributions, err := view.StoredExtents(ctx, v, id, plan.NewestRuns)
+	isWhole := succeeded(err)
+
+	leads, omitted, err := leadsOfVariants(id, contributions)
+	if succeeded(err) && isWhole {
+		l.setOmitted(id, omitted)
+	}
+	lead, err := l.leadOf(ctx, v, id, contributions)
+	succeeded(err)
+	if lead.Reason != "" {
+		leads = append(leads, lead)
+	}
+	narrow, err := narrowLeads(ctx, v, id, contributions)
+	if succeeded(err) {
+		leads = append(leads, narrow...)
+	}
+	return leads, failed
+}
