@@ -41,7 +41,7 @@ func (s *story) checkRestarts() {
 		}
 	}
 	check("a restart", s.fs, 0)
-	check("an upgrade that outdates all checkpoints", s.fs, 1, "settled", "rules", "dated", indexesKey)
+	check("an upgrade that invalidates all checkpoints", s.fs, 1, "settled", "rules", "dated", indexesKey)
 	check("a crash", crashed, 1)
 }
 

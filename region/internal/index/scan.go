@@ -97,7 +97,7 @@ func (r *Runner) visit(record *plan.Record, requests []*Request) {
 	}
 }
 
-// isRemoved reports whether a record of a batch stands for the removal of the stored one.
+// isRemoved reports whether a record of a batch removes the stored one.
 func isRemoved(r *plan.Record) bool { return len(r.Runs) == 0 }
 
 // A Selection is a Request for the subjects of some records.
