@@ -248,11 +248,10 @@ var layout = map[string][]string{
 	"gateway/policy":       {"internal/identity/reported", "internal/identity/dated", "ingest/naming", "internal/identity/nametext", "internal/mention", "internal/fieldpath", "access", "analysis/health", "analysis/report", "analysis/tags", "gateway/border", "gateway/catalog", "graph", "graph/plan", "graph/view", "graph/walk", "ingest/runs", "ingest/usage", "internal/columntype", "ingest/metadata"},
 	"gateway/federation":   {"internal/fieldpath", "gateway/border", "graph", "graph/plan", "graph/view", "graph/walk", "internal/cluster/call"},
 	"gateway/api":          {"access", "analysis/affected", "gateway/catalog", "gateway/internal/api", "graph", "ingest/derive", "ingest/sql"},
-	"gateway/internal/api": {"internal/identity/reported", "internal/service/catalogfile", "internal/service/inventory", "internal/cluster/call", "internal/accept", "internal/phrase", "internal/fieldpath", "internal/cluster/undo", "internal/jobs/jobstate", "gateway/internal/executor", "gateway/internal/transport", "graph/snapshot", "analysis/change", "gateway/search", "gateway/policy", "analysis/tags", "gateway/tagging", "access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage", "gateway/internal/pattern", "internal/doubt", "internal/mention", "internal/identity/dated", "gateway/internal/runlineage", "internal/jobs/runuse", "internal/columntype"},
+	"gateway/internal/api": {"internal/identity/reported", "internal/service/catalogfile", "internal/service/inventory", "internal/cluster/call", "internal/accept", "internal/phrase", "internal/fieldpath", "internal/cluster/undo", "internal/jobs/jobstate", "gateway/internal/transport", "graph/snapshot", "analysis/change", "gateway/search", "gateway/policy", "analysis/tags", "gateway/tagging", "access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage", "gateway/internal/pattern", "internal/doubt", "internal/mention", "internal/identity/dated", "gateway/internal/runlineage", "internal/jobs/runuse", "internal/columntype"},
 	// It writes the files of exports.
 	"gateway/internal/parquetfile": {},
 	// GraphQL without a knowledge of the schema.
-	"gateway/internal/executor":  {},
 	"gateway/internal/transport": {"internal/mediatype"},
 	"internal/mediatype":         {},
 	// It generates a part of gateway/internal/api.
@@ -362,7 +361,7 @@ var homes = map[string][]string{
 	"github.com/jackc/pgx/v5":                {"ingest/dbcatalog", "internal/dev/bench"},
 	"github.com/vesoft-inc/nebula-go/v3":     {"graph/nebula", "internal/testkit/nebulatest"},
 	"github.com/vesoft-inc/fbthrift":         {"graph/nebula", "internal/testkit/nebulatest"},
-	"github.com/99designs/gqlgen":            {"gateway/api", "gateway/internal/api", "gateway/internal/executor", "gateway/internal/transport", "gateway/internal/writergen"},
+	"github.com/99designs/gqlgen":            {"gateway/api", "gateway/internal/api", "gateway/internal/transport", "gateway/internal/writergen"},
 	"github.com/hashicorp/raft":              {"gateway/catalog", "gateway/catalog/internal/gate"},
 	"github.com/hashicorp/raft-boltdb/v2":    {"gateway/catalog"},
 	"github.com/hashicorp/go-hclog":          {"gateway/catalog"},
@@ -373,7 +372,7 @@ var homes = map[string][]string{
 	"go.yaml.in/yaml/v3":                     {"internal/service/catalogfile", "internal/dev/chartgen", "internal/dev/rehearse", "internal/accept", "ingest/dbt", "ingest/internal/dataform", "ingest/internal/jinja", "ingest/scan", "ingest/sql/syntax", "ingest/task/parser", "ingest/task/parser/config", "internal/budget", "server"},
 	"github.com/prometheus/client_golang":    {"server"},
 	"github.com/twmb/franz-go":               {"broker", "gateway/feed", "ingest/source", "ingest/trace", "internal/testkit/kafkatest", "region/bus/kafka"},
-	"github.com/vektah/gqlparser/v2":         {"gateway/internal/api", "gateway/internal/executor", "gateway/internal/transport", "gateway/internal/writergen", "internal/apiclient", "internal/dev/bench", "internal/dev/clientgen", "internal/testkit/querygen"},
+	"github.com/vektah/gqlparser/v2":         {"gateway/internal/api", "gateway/internal/transport", "gateway/internal/writergen", "internal/apiclient", "internal/dev/bench", "internal/dev/clientgen", "internal/testkit/querygen"},
 	"github.com/Khan/genqlient":              {"cmd/headwater", "internal/apiclient"},
 	"github.com/klauspost/compress":          {"backup", "gateway/internal/transport", "graph/nebula", "ingest/internal/packed", "internal/cachefile", "internal/purezstd", "region/internal/journal", "region/rpc", "server"},
 	"github.com/jcmturner/gokrb5/v8":         {"broker"},

@@ -7,7 +7,6 @@
 // A request passes through these parts:
 //
 //	api.go, exchange.go, errors.go                  the handler, behind ../transport, and what clients see of errors
-//	schema.go                                       the schema, which ../executor executes
 //	fieldrules.go                                   what the directives of the schema say about each field
 //	querylimits.go, complexity.go                   limits of a query, and its estimated cost
 //	emptystrings.go                                 variables of clients that send empty strings for null
@@ -35,7 +34,7 @@
 //	objectwriter.go, fieldwriter.go, jsonwriter.go  write answers with nodes as JSON
 //
 // Run go generate after a change of schema.graphql. ../writergen, which gqlgen.yml configures, writes models.go,
-// bindings_generated.go and writers_generated.go. A new field needs no more than the method or struct field that it is
+// generated.go and writers_generated.go. A new field needs no more than the method or struct field that it is
 // bound to, and its directives.
 //
 // A field may be @filtered if all that it says about nodes comes from the session's views, or from its sources Reader, Runs

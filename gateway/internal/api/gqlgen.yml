@@ -2,11 +2,12 @@
 schema:
   - ../../../schema.graphql
 
-# In place of gqlgen's executor, writergen writes the table of bindings to this file.
 exec:
   package: api
   layout: single-file
-  filename: bindings_generated.go
+  filename: generated.go
+  # The number of goroutines for a list. More than the number of cores would only wait.
+  worker_limit: 32
 
 model:
   package: api
@@ -17,6 +18,10 @@ omit_getters: true
 omit_root_models: true
 omit_enum_json_marshalers: true
 enable_model_json_omitempty_tag: false
+skip_mod_tidy: true
+skip_validation: true
+# The directive @cost takes its place.
+omit_complexity: true
 
 # The executor does not call these directives: fieldrules.go reads them from the schema.
 directives:

@@ -205,6 +205,6 @@ func TestGeneratedCodeIsUpToDate(t *testing.T) {
 		t.Fatal(err)
 	}
 	if sources[0].Input != string(text) {
-		t.Error("bindings_generated.go is older than schema.graphql: run go generate ./gateway/internal/api")
+		t.Error("generated.go is older than schema.graphql: run go generate ./gateway/internal/api")
 	}
 }

@@ -14,6 +14,191 @@ import (
 	"headwater/ingest/sql"
 )
 
+// ParseArguments converts the arguments of a field, such as Query.lineage, to the Go types that its resolver takes.
+func ParseArguments(ctx context.Context, field string, raw map[string]any) (map[string]any, error) {
+	switch field {
+	case "Catalog.probableDuplicates":
+		return new(executionContext).field_Catalog_probableDuplicates_args(ctx, raw)
+	case "Catalog.aliases":
+		return new(executionContext).field_Catalog_aliases_args(ctx, raw)
+	case "Catalog.globalTables":
+		return new(executionContext).field_Catalog_globalTables_args(ctx, raw)
+	case "Catalog.globalTable":
+		return new(executionContext).field_Catalog_globalTable_args(ctx, raw)
+	case "Catalog.audit":
+		return new(executionContext).field_Catalog_audit_args(ctx, raw)
+	case "DataStore.columns":
+		return new(executionContext).field_DataStore_columns_args(ctx, raw)
+	case "DataStore.partitions":
+		return new(executionContext).field_DataStore_partitions_args(ctx, raw)
+	case "GlobalTable.members":
+		return new(executionContext).field_GlobalTable_members_args(ctx, raw)
+	case "Lineage.groups":
+		return new(executionContext).field_Lineage_groups_args(ctx, raw)
+	case "Mutation.setRegion":
+		return new(executionContext).field_Mutation_setRegion_args(ctx, raw)
+	case "Mutation.acceptRegion":
+		return new(executionContext).field_Mutation_acceptRegion_args(ctx, raw)
+	case "Mutation.retract":
+		return new(executionContext).field_Mutation_retract_args(ctx, raw)
+	case "Mutation.retireJobs":
+		return new(executionContext).field_Mutation_retireJobs_args(ctx, raw)
+	case "Mutation.removeRegion":
+		return new(executionContext).field_Mutation_removeRegion_args(ctx, raw)
+	case "Mutation.setNamespaceRule":
+		return new(executionContext).field_Mutation_setNamespaceRule_args(ctx, raw)
+	case "Mutation.removeNamespaceRule":
+		return new(executionContext).field_Mutation_removeNamespaceRule_args(ctx, raw)
+	case "Mutation.setAlias":
+		return new(executionContext).field_Mutation_setAlias_args(ctx, raw)
+	case "Mutation.removeAlias":
+		return new(executionContext).field_Mutation_removeAlias_args(ctx, raw)
+	case "Mutation.setNamingRule":
+		return new(executionContext).field_Mutation_setNamingRule_args(ctx, raw)
+	case "Mutation.removeNamingRule":
+		return new(executionContext).field_Mutation_removeNamingRule_args(ctx, raw)
+	case "Mutation.declareGlobalTable":
+		return new(executionContext).field_Mutation_declareGlobalTable_args(ctx, raw)
+	case "Mutation.changeGlobalTableMembers":
+		return new(executionContext).field_Mutation_changeGlobalTableMembers_args(ctx, raw)
+	case "Mutation.removeGlobalTable":
+		return new(executionContext).field_Mutation_removeGlobalTable_args(ctx, raw)
+	case "Mutation.setDeadline":
+		return new(executionContext).field_Mutation_setDeadline_args(ctx, raw)
+	case "Mutation.setLayers":
+		return new(executionContext).field_Mutation_setLayers_args(ctx, raw)
+	case "Mutation.removeDeadline":
+		return new(executionContext).field_Mutation_removeDeadline_args(ctx, raw)
+	case "Mutation.signDeadline":
+		return new(executionContext).field_Mutation_signDeadline_args(ctx, raw)
+	case "Mutation.setFilter":
+		return new(executionContext).field_Mutation_setFilter_args(ctx, raw)
+	case "Mutation.removeFilter":
+		return new(executionContext).field_Mutation_removeFilter_args(ctx, raw)
+	case "Mutation.setNotice":
+		return new(executionContext).field_Mutation_setNotice_args(ctx, raw)
+	case "Mutation.applyCatalogFile":
+		return new(executionContext).field_Mutation_applyCatalogFile_args(ctx, raw)
+	case "Mutation.setPolicy":
+		return new(executionContext).field_Mutation_setPolicy_args(ctx, raw)
+	case "Mutation.removePolicy":
+		return new(executionContext).field_Mutation_removePolicy_args(ctx, raw)
+	case "Mutation.removeNotice":
+		return new(executionContext).field_Mutation_removeNotice_args(ctx, raw)
+	case "Mutation.flagFlow":
+		return new(executionContext).field_Mutation_flagFlow_args(ctx, raw)
+	case "Mutation.resolveFlag":
+		return new(executionContext).field_Mutation_resolveFlag_args(ctx, raw)
+	case "Mutation.acceptDoubts":
+		return new(executionContext).field_Mutation_acceptDoubts_args(ctx, raw)
+	case "Mutation.reopenDoubts":
+		return new(executionContext).field_Mutation_reopenDoubts_args(ctx, raw)
+	case "Mutation.trackQuality":
+		return new(executionContext).field_Mutation_trackQuality_args(ctx, raw)
+	case "Mutation.setSecurityLevels":
+		return new(executionContext).field_Mutation_setSecurityLevels_args(ctx, raw)
+	case "Mutation.defineTag":
+		return new(executionContext).field_Mutation_defineTag_args(ctx, raw)
+	case "Mutation.removeTagDefinition":
+		return new(executionContext).field_Mutation_removeTagDefinition_args(ctx, raw)
+	case "Mutation.setTagRules":
+		return new(executionContext).field_Mutation_setTagRules_args(ctx, raw)
+	case "Mutation.removeTagRule":
+		return new(executionContext).field_Mutation_removeTagRule_args(ctx, raw)
+	case "Mutation.setNotificationRule":
+		return new(executionContext).field_Mutation_setNotificationRule_args(ctx, raw)
+	case "Mutation.removeNotificationRule":
+		return new(executionContext).field_Mutation_removeNotificationRule_args(ctx, raw)
+	case "Mutation.announceChange":
+		return new(executionContext).field_Mutation_announceChange_args(ctx, raw)
+	case "Mutation.joinGateway":
+		return new(executionContext).field_Mutation_joinGateway_args(ctx, raw)
+	case "Mutation.recoverGateway":
+		return new(executionContext).field_Mutation_recoverGateway_args(ctx, raw)
+	case "Mutation.leaveGateway":
+		return new(executionContext).field_Mutation_leaveGateway_args(ctx, raw)
+	case "Mutation.deleteNode":
+		return new(executionContext).field_Mutation_deleteNode_args(ctx, raw)
+	case "Mutation.declare":
+		return new(executionContext).field_Mutation_declare_args(ctx, raw)
+	case "Query.node":
+		return new(executionContext).field_Query_node_args(ctx, raw)
+	case "Query.nodes":
+		return new(executionContext).field_Query_nodes_args(ctx, raw)
+	case "Query.reaches":
+		return new(executionContext).field_Query_reaches_args(ctx, raw)
+	case "Query.search":
+		return new(executionContext).field_Query_search_args(ctx, raw)
+	case "Query.browse":
+		return new(executionContext).field_Query_browse_args(ctx, raw)
+	case "Query.report":
+		return new(executionContext).field_Query_report_args(ctx, raw)
+	case "Query.doubtCauses":
+		return new(executionContext).field_Query_doubtCauses_args(ctx, raw)
+	case "Query.lineage":
+		return new(executionContext).field_Query_lineage_args(ctx, raw)
+	case "Query.combinedLineage":
+		return new(executionContext).field_Query_combinedLineage_args(ctx, raw)
+	case "Query.overview":
+		return new(executionContext).field_Query_overview_args(ctx, raw)
+	case "Query.recentChanges":
+		return new(executionContext).field_Query_recentChanges_args(ctx, raw)
+	case "Query.runs":
+		return new(executionContext).field_Query_runs_args(ctx, raw)
+	case "Query.runLineage":
+		return new(executionContext).field_Query_runLineage_args(ctx, raw)
+	case "Query.health":
+		return new(executionContext).field_Query_health_args(ctx, raw)
+	case "Query.rootCause":
+		return new(executionContext).field_Query_rootCause_args(ctx, raw)
+	case "Query.incidents":
+		return new(executionContext).field_Query_incidents_args(ctx, raw)
+	case "Query.deadlines":
+		return new(executionContext).field_Query_deadlines_args(ctx, raw)
+	case "Query.usage":
+		return new(executionContext).field_Query_usage_args(ctx, raw)
+	case "Query.reads":
+		return new(executionContext).field_Query_reads_args(ctx, raw)
+	case "Query.materializedViewUsage":
+		return new(executionContext).field_Query_materializedViewUsage_args(ctx, raw)
+	case "Query.lineageCheck":
+		return new(executionContext).field_Query_lineageCheck_args(ctx, raw)
+	case "Query.sqlChain":
+		return new(executionContext).field_Query_sqlChain_args(ctx, raw)
+	case "Query.flowFlags":
+		return new(executionContext).field_Query_flowFlags_args(ctx, raw)
+	case "Query.tagged":
+		return new(executionContext).field_Query_tagged_args(ctx, raw)
+	case "Query.tagRuleDryRun":
+		return new(executionContext).field_Query_tagRuleDryRun_args(ctx, raw)
+	case "Query.impact":
+		return new(executionContext).field_Query_impact_args(ctx, raw)
+	case "Query.backfill":
+		return new(executionContext).field_Query_backfill_args(ctx, raw)
+	case "Query.analyzeSql":
+		return new(executionContext).field_Query_analyzeSql_args(ctx, raw)
+	case "Query.paths":
+		return new(executionContext).field_Query_paths_args(ctx, raw)
+	case "Query.serviceMap":
+		return new(executionContext).field_Query_serviceMap_args(ctx, raw)
+	case "Query.aliasConflicts":
+		return new(executionContext).field_Query_aliasConflicts_args(ctx, raw)
+	case "Query.compareCatalogFile":
+		return new(executionContext).field_Query_compareCatalogFile_args(ctx, raw)
+	case "Query.notificationRules":
+		return new(executionContext).field_Query_notificationRules_args(ctx, raw)
+	case "Query.notifications":
+		return new(executionContext).field_Query_notifications_args(ctx, raw)
+	case "Query.notificationDryRun":
+		return new(executionContext).field_Query_notificationDryRun_args(ctx, raw)
+	case "Query.announcements":
+		return new(executionContext).field_Query_announcements_args(ctx, raw)
+	case "Subscription.changes":
+		return new(executionContext).field_Subscription_changes_args(ctx, raw)
+	}
+	return nil, nil
+}
+
 // marshalWithNodes writes the value of a field of Query if its type can contain nodes, and returns nil otherwise.
 func marshalWithNodes(ctx context.Context, selected ast.SelectionSet, v any) graphql.Marshaler {
 	switch v := v.(type) {
@@ -97,8 +282,6 @@ func (o *nodeWriter) write(w *jsonWriter, v node) {
 	}
 }
 
-var affectedImplementors = []string{"Affected"}
-
 // newAffectedWriter returns a writer of the selected fields of Affected.
 func newAffectedWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*affectedNode] {
 	return newObjectWriter(ctx, selected, affectedImplementors, affectedField)
@@ -147,8 +330,6 @@ func affectedField(ctx context.Context, f graphql.CollectedField) fieldWriter[*a
 	panic("no field Affected." + f.Name) // unreachable: such a query is invalid
 }
 
-var affectedOwnerImplementors = []string{"AffectedOwner"}
-
 // newAffectedOwnerWriter returns a writer of the selected fields of AffectedOwner.
 func newAffectedOwnerWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*affectedOwner] {
 	return newObjectWriter(ctx, selected, affectedOwnerImplementors, affectedOwnerField)
@@ -169,8 +350,6 @@ func affectedOwnerField(ctx context.Context, f graphql.CollectedField) fieldWrit
 	panic("no field AffectedOwner." + f.Name) // unreachable: such a query is invalid
 }
 
-var affectedUsageImplementors = []string{"AffectedUsage"}
-
 // newAffectedUsageWriter returns a writer of the selected fields of AffectedUsage.
 func newAffectedUsageWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*AffectedUsage] {
 	return newObjectWriter(ctx, selected, affectedUsageImplementors, affectedUsageField)
@@ -186,8 +365,6 @@ func affectedUsageField(ctx context.Context, f graphql.CollectedField) fieldWrit
 	}
 	panic("no field AffectedUsage." + f.Name) // unreachable: such a query is invalid
 }
-
-var backfillImplementors = []string{"Backfill"}
 
 // newBackfillWriter returns a writer of the selected fields of Backfill.
 func newBackfillWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*backfillPlan] {
@@ -214,8 +391,6 @@ func backfillField(ctx context.Context, f graphql.CollectedField) fieldWriter[*b
 	}
 	panic("no field Backfill." + f.Name) // unreachable: such a query is invalid
 }
-
-var backfillStepImplementors = []string{"BackfillStep"}
 
 // newBackfillStepWriter returns a writer of the selected fields of BackfillStep.
 func newBackfillStepWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*backfillStep] {
@@ -249,8 +424,6 @@ func backfillStepField(ctx context.Context, f graphql.CollectedField) fieldWrite
 	panic("no field BackfillStep." + f.Name) // unreachable: such a query is invalid
 }
 
-var brokenTestImplementors = []string{"BrokenTest"}
-
 // newBrokenTestWriter returns a writer of the selected fields of BrokenTest.
 func newBrokenTestWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*brokenTest] {
 	return newObjectWriter(ctx, selected, brokenTestImplementors, brokenTestField)
@@ -274,8 +447,6 @@ func brokenTestField(ctx context.Context, f graphql.CollectedField) fieldWriter[
 	}
 	panic("no field BrokenTest." + f.Name) // unreachable: such a query is invalid
 }
-
-var browseConnectionImplementors = []string{"BrowseConnection"}
 
 // newBrowseConnectionWriter returns a writer of the selected fields of BrowseConnection.
 func newBrowseConnectionWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*connection[*BrowseEntry]] {
@@ -305,8 +476,6 @@ func browseConnectionField(ctx context.Context, f graphql.CollectedField) fieldW
 	panic("no field BrowseConnection." + f.Name) // unreachable: such a query is invalid
 }
 
-var browseEdgeImplementors = []string{"BrowseEdge"}
-
 // newBrowseEdgeWriter returns a writer of the selected fields of BrowseEdge.
 func newBrowseEdgeWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*edge[*BrowseEntry]] {
 	return newObjectWriter(ctx, selected, browseEdgeImplementors, browseEdgeField)
@@ -322,8 +491,6 @@ func browseEdgeField(ctx context.Context, f graphql.CollectedField) fieldWriter[
 	}
 	panic("no field BrowseEdge." + f.Name) // unreachable: such a query is invalid
 }
-
-var browseEntryImplementors = []string{"BrowseEntry"}
 
 // newBrowseEntryWriter returns a writer of the selected fields of BrowseEntry.
 func newBrowseEntryWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*BrowseEntry] {
@@ -342,8 +509,6 @@ func browseEntryField(ctx context.Context, f graphql.CollectedField) fieldWriter
 	}
 	panic("no field BrowseEntry." + f.Name) // unreachable: such a query is invalid
 }
-
-var catalogFilterImplementors = []string{"CatalogFilter"}
 
 // newCatalogFilterWriter returns a writer of the selected fields of CatalogFilter.
 func newCatalogFilterWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*catalogFilter] {
@@ -364,8 +529,6 @@ func catalogFilterField(ctx context.Context, f graphql.CollectedField) fieldWrit
 	}
 	panic("no field CatalogFilter." + f.Name) // unreachable: such a query is invalid
 }
-
-var catalogNoticeImplementors = []string{"CatalogNotice"}
 
 // newCatalogNoticeWriter returns a writer of the selected fields of CatalogNotice.
 func newCatalogNoticeWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*catalogNotice] {
@@ -389,8 +552,6 @@ func catalogNoticeField(ctx context.Context, f graphql.CollectedField) fieldWrit
 	panic("no field CatalogNotice." + f.Name) // unreachable: such a query is invalid
 }
 
-var catalogPatternImplementors = []string{"CatalogPattern"}
-
 // newCatalogPatternWriter returns a writer of the selected fields of CatalogPattern.
 func newCatalogPatternWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*catalog.Pattern] {
 	return newObjectWriter(ctx, selected, catalogPatternImplementors, catalogPatternField)
@@ -408,8 +569,6 @@ func catalogPatternField(ctx context.Context, f graphql.CollectedField) fieldWri
 	}
 	panic("no field CatalogPattern." + f.Name) // unreachable: such a query is invalid
 }
-
-var chainOwnerImplementors = []string{"ChainOwner"}
 
 // newChainOwnerWriter returns a writer of the selected fields of ChainOwner.
 func newChainOwnerWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*ChainOwner] {
@@ -432,8 +591,6 @@ func chainOwnerField(ctx context.Context, f graphql.CollectedField) fieldWriter[
 	}
 	panic("no field ChainOwner." + f.Name) // unreachable: such a query is invalid
 }
-
-var chainTaskImplementors = []string{"ChainTask"}
 
 // newChainTaskWriter returns a writer of the selected fields of ChainTask.
 func newChainTaskWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*ChainTask] {
@@ -466,8 +623,6 @@ func chainTaskField(ctx context.Context, f graphql.CollectedField) fieldWriter[*
 	}
 	panic("no field ChainTask." + f.Name) // unreachable: such a query is invalid
 }
-
-var columnImplementors = []string{"Column", "Node"}
 
 // newColumnWriter returns a writer of the selected fields of Column.
 func newColumnWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*column] {
@@ -521,8 +676,6 @@ func columnField(ctx context.Context, f graphql.CollectedField) fieldWriter[*col
 	panic("no field Column." + f.Name) // unreachable: such a query is invalid
 }
 
-var columnConnectionImplementors = []string{"ColumnConnection"}
-
 // newColumnConnectionWriter returns a writer of the selected fields of ColumnConnection.
 func newColumnConnectionWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*connection[*column]] {
 	return newObjectWriter(ctx, selected, columnConnectionImplementors, columnConnectionField)
@@ -543,8 +696,6 @@ func columnConnectionField(ctx context.Context, f graphql.CollectedField) fieldW
 	panic("no field ColumnConnection." + f.Name) // unreachable: such a query is invalid
 }
 
-var columnEdgeImplementors = []string{"ColumnEdge"}
-
 // newColumnEdgeWriter returns a writer of the selected fields of ColumnEdge.
 func newColumnEdgeWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*edge[*column]] {
 	return newObjectWriter(ctx, selected, columnEdgeImplementors, columnEdgeField)
@@ -560,8 +711,6 @@ func columnEdgeField(ctx context.Context, f graphql.CollectedField) fieldWriter[
 	}
 	panic("no field ColumnEdge." + f.Name) // unreachable: such a query is invalid
 }
-
-var dataStoreImplementors = []string{"DataStore", "Node"}
 
 // newDataStoreWriter returns a writer of the selected fields of DataStore.
 func newDataStoreWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*dataStore] {
@@ -612,7 +761,7 @@ func dataStoreField(ctx context.Context, f graphql.CollectedField) fieldWriter[*
 	case "columnTags":
 		return writeField(f, (*dataStore).ColumnTags, each(newTagWriter(ctx, f.Selections).write))
 	case "columns":
-		args, err := ParseArguments(ctx, "DataStore.columns", f.ArgumentMap(graphql.GetOperationContext(ctx).Variables))
+		args, err := new(executionContext).field_DataStore_columns_args(ctx, f.ArgumentMap(graphql.GetOperationContext(ctx).Variables))
 		return writeChecked(ctx, f, func(v *dataStore) (none *connection[*column], _ error) {
 			if err != nil {
 				return none, err
@@ -620,7 +769,7 @@ func dataStoreField(ctx context.Context, f graphql.CollectedField) fieldWriter[*
 			return v.Columns(args["first"].(*int), args["after"].(*string), args["nested"].(bool))
 		}, newColumnConnectionWriter(ctx, f.Selections).write)
 	case "partitions":
-		args, err := ParseArguments(ctx, "DataStore.partitions", f.ArgumentMap(graphql.GetOperationContext(ctx).Variables))
+		args, err := new(executionContext).field_DataStore_partitions_args(ctx, f.ArgumentMap(graphql.GetOperationContext(ctx).Variables))
 		return writeChecked(ctx, f, func(v *dataStore) (none *connection[*Partition], _ error) {
 			if err != nil {
 				return none, err
@@ -639,8 +788,6 @@ func dataStoreField(ctx context.Context, f graphql.CollectedField) fieldWriter[*
 	panic("no field DataStore." + f.Name) // unreachable: such a query is invalid
 }
 
-var dayRangeImplementors = []string{"DayRange"}
-
 // newDayRangeWriter returns a writer of the selected fields of DayRange.
 func newDayRangeWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*DayRange] {
 	return newObjectWriter(ctx, selected, dayRangeImplementors, dayRangeField)
@@ -656,8 +803,6 @@ func dayRangeField(ctx context.Context, f graphql.CollectedField) fieldWriter[*D
 	}
 	panic("no field DayRange." + f.Name) // unreachable: such a query is invalid
 }
-
-var deadlineImplementors = []string{"Deadline"}
 
 // newDeadlineWriter returns a writer of the selected fields of Deadline.
 func newDeadlineWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*Deadline] {
@@ -711,8 +856,6 @@ func deadlineField(ctx context.Context, f graphql.CollectedField) fieldWriter[*D
 	panic("no field Deadline." + f.Name) // unreachable: such a query is invalid
 }
 
-var deadlinesImplementors = []string{"Deadlines"}
-
 // newDeadlinesWriter returns a writer of the selected fields of Deadlines.
 func newDeadlinesWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*Deadlines] {
 	return newObjectWriter(ctx, selected, deadlinesImplementors, deadlinesField)
@@ -738,8 +881,6 @@ func deadlinesField(ctx context.Context, f graphql.CollectedField) fieldWriter[*
 	}
 	panic("no field Deadlines." + f.Name) // unreachable: such a query is invalid
 }
-
-var declarationImplementors = []string{"Declaration"}
 
 // newDeclarationWriter returns a writer of the selected fields of Declaration.
 func newDeclarationWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*declaration] {
@@ -773,8 +914,6 @@ func declarationField(ctx context.Context, f graphql.CollectedField) fieldWriter
 	panic("no field Declaration." + f.Name) // unreachable: such a query is invalid
 }
 
-var definedTestImplementors = []string{"DefinedTest"}
-
 // newDefinedTestWriter returns a writer of the selected fields of DefinedTest.
 func newDefinedTestWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*DefinedTest] {
 	return newObjectWriter(ctx, selected, definedTestImplementors, definedTestField)
@@ -798,8 +937,6 @@ func definedTestField(ctx context.Context, f graphql.CollectedField) fieldWriter
 	}
 	panic("no field DefinedTest." + f.Name) // unreachable: such a query is invalid
 }
-
-var doubtImplementors = []string{"Doubt"}
 
 // newDoubtWriter returns a writer of the selected fields of Doubt.
 func newDoubtWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*Doubt] {
@@ -835,8 +972,6 @@ func doubtField(ctx context.Context, f graphql.CollectedField) fieldWriter[*Doub
 	panic("no field Doubt." + f.Name) // unreachable: such a query is invalid
 }
 
-var doubtAcceptanceImplementors = []string{"DoubtAcceptance"}
-
 // newDoubtAcceptanceWriter returns a writer of the selected fields of DoubtAcceptance.
 func newDoubtAcceptanceWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*DoubtAcceptance] {
 	return newObjectWriter(ctx, selected, doubtAcceptanceImplementors, doubtAcceptanceField)
@@ -856,8 +991,6 @@ func doubtAcceptanceField(ctx context.Context, f graphql.CollectedField) fieldWr
 	}
 	panic("no field DoubtAcceptance." + f.Name) // unreachable: such a query is invalid
 }
-
-var doubtCauseImplementors = []string{"DoubtCause"}
 
 // newDoubtCauseWriter returns a writer of the selected fields of DoubtCause.
 func newDoubtCauseWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*DoubtCause] {
@@ -883,8 +1016,6 @@ func doubtCauseField(ctx context.Context, f graphql.CollectedField) fieldWriter[
 	panic("no field DoubtCause." + f.Name) // unreachable: such a query is invalid
 }
 
-var doubtFileImplementors = []string{"DoubtFile"}
-
 // newDoubtFileWriter returns a writer of the selected fields of DoubtFile.
 func newDoubtFileWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*DoubtFile] {
 	return newObjectWriter(ctx, selected, doubtFileImplementors, doubtFileField)
@@ -902,8 +1033,6 @@ func doubtFileField(ctx context.Context, f graphql.CollectedField) fieldWriter[*
 	}
 	panic("no field DoubtFile." + f.Name) // unreachable: such a query is invalid
 }
-
-var doubtNodeImplementors = []string{"DoubtNode"}
 
 // newDoubtNodeWriter returns a writer of the selected fields of DoubtNode.
 func newDoubtNodeWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*DoubtNode] {
@@ -927,8 +1056,6 @@ func doubtNodeField(ctx context.Context, f graphql.CollectedField) fieldWriter[*
 	panic("no field DoubtNode." + f.Name) // unreachable: such a query is invalid
 }
 
-var dueImplementors = []string{"Due"}
-
 // newDueWriter returns a writer of the selected fields of Due.
 func newDueWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*Due] {
 	return newObjectWriter(ctx, selected, dueImplementors, dueField)
@@ -949,8 +1076,6 @@ func dueField(ctx context.Context, f graphql.CollectedField) fieldWriter[*Due] {
 	panic("no field Due." + f.Name) // unreachable: such a query is invalid
 }
 
-var excludedFlowImplementors = []string{"ExcludedFlow"}
-
 // newExcludedFlowWriter returns a writer of the selected fields of ExcludedFlow.
 func newExcludedFlowWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*excludedFlow] {
 	return newObjectWriter(ctx, selected, excludedFlowImplementors, excludedFlowField)
@@ -968,8 +1093,6 @@ func excludedFlowField(ctx context.Context, f graphql.CollectedField) fieldWrite
 	}
 	panic("no field ExcludedFlow." + f.Name) // unreachable: such a query is invalid
 }
-
-var findingImplementors = []string{"Finding"}
 
 // newFindingWriter returns a writer of the selected fields of Finding.
 func newFindingWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*Finding] {
@@ -996,8 +1119,6 @@ func findingField(ctx context.Context, f graphql.CollectedField) fieldWriter[*Fi
 	}
 	panic("no field Finding." + f.Name) // unreachable: such a query is invalid
 }
-
-var flowSourceImplementors = []string{"FlowSource"}
 
 // newFlowSourceWriter returns a writer of the selected fields of FlowSource.
 func newFlowSourceWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*flowSource] {
@@ -1029,8 +1150,6 @@ func flowSourceField(ctx context.Context, f graphql.CollectedField) fieldWriter[
 	panic("no field FlowSource." + f.Name) // unreachable: such a query is invalid
 }
 
-var gapImplementors = []string{"Gap"}
-
 // newGapWriter returns a writer of the selected fields of Gap.
 func newGapWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*view.Gap] {
 	return newObjectWriter(ctx, selected, gapImplementors, gapField)
@@ -1046,8 +1165,6 @@ func gapField(ctx context.Context, f graphql.CollectedField) fieldWriter[*view.G
 	}
 	panic("no field Gap." + f.Name) // unreachable: such a query is invalid
 }
-
-var groupFlowImplementors = []string{"GroupFlow"}
 
 // newGroupFlowWriter returns a writer of the selected fields of GroupFlow.
 func newGroupFlowWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*GroupFlow] {
@@ -1067,8 +1184,6 @@ func groupFlowField(ctx context.Context, f graphql.CollectedField) fieldWriter[*
 	panic("no field GroupFlow." + f.Name) // unreachable: such a query is invalid
 }
 
-var groupedGraphImplementors = []string{"GroupedGraph"}
-
 // newGroupedGraphWriter returns a writer of the selected fields of GroupedGraph.
 func newGroupedGraphWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*GroupedGraph] {
 	return newObjectWriter(ctx, selected, groupedGraphImplementors, groupedGraphField)
@@ -1084,8 +1199,6 @@ func groupedGraphField(ctx context.Context, f graphql.CollectedField) fieldWrite
 	}
 	panic("no field GroupedGraph." + f.Name) // unreachable: such a query is invalid
 }
-
-var healthImplementors = []string{"Health"}
 
 // newHealthWriter returns a writer of the selected fields of Health.
 func newHealthWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*Health] {
@@ -1109,8 +1222,6 @@ func healthField(ctx context.Context, f graphql.CollectedField) fieldWriter[*Hea
 	panic("no field Health." + f.Name) // unreachable: such a query is invalid
 }
 
-var hiddenImplementors = []string{"Hidden"}
-
 // newHiddenWriter returns a writer of the selected fields of Hidden.
 func newHiddenWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*Hidden] {
 	return newObjectWriter(ctx, selected, hiddenImplementors, hiddenField)
@@ -1128,8 +1239,6 @@ func hiddenField(ctx context.Context, f graphql.CollectedField) fieldWriter[*Hid
 	}
 	panic("no field Hidden." + f.Name) // unreachable: such a query is invalid
 }
-
-var impactImplementors = []string{"Impact"}
 
 // newImpactWriter returns a writer of the selected fields of Impact.
 func newImpactWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*impact] {
@@ -1163,8 +1272,6 @@ func impactField(ctx context.Context, f graphql.CollectedField) fieldWriter[*imp
 	panic("no field Impact." + f.Name) // unreachable: such a query is invalid
 }
 
-var incidentImplementors = []string{"Incident"}
-
 // newIncidentWriter returns a writer of the selected fields of Incident.
 func newIncidentWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*Incident] {
 	return newObjectWriter(ctx, selected, incidentImplementors, incidentField)
@@ -1184,8 +1291,6 @@ func incidentField(ctx context.Context, f graphql.CollectedField) fieldWriter[*I
 	}
 	panic("no field Incident." + f.Name) // unreachable: such a query is invalid
 }
-
-var incidentConnectionImplementors = []string{"IncidentConnection"}
 
 // newIncidentConnectionWriter returns a writer of the selected fields of IncidentConnection.
 func newIncidentConnectionWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*connection[*Incident]] {
@@ -1215,8 +1320,6 @@ func incidentConnectionField(ctx context.Context, f graphql.CollectedField) fiel
 	panic("no field IncidentConnection." + f.Name) // unreachable: such a query is invalid
 }
 
-var incidentEdgeImplementors = []string{"IncidentEdge"}
-
 // newIncidentEdgeWriter returns a writer of the selected fields of IncidentEdge.
 func newIncidentEdgeWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*edge[*Incident]] {
 	return newObjectWriter(ctx, selected, incidentEdgeImplementors, incidentEdgeField)
@@ -1232,8 +1335,6 @@ func incidentEdgeField(ctx context.Context, f graphql.CollectedField) fieldWrite
 	}
 	panic("no field IncidentEdge." + f.Name) // unreachable: such a query is invalid
 }
-
-var lineageImplementors = []string{"Lineage"}
 
 // newLineageWriter returns a writer of the selected fields of Lineage.
 func newLineageWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*lineage] {
@@ -1252,7 +1353,7 @@ func lineageField(ctx context.Context, f graphql.CollectedField) fieldWriter[*li
 	case "edges":
 		return writeField(f, (*lineage).edges, eachOf(newLineageEdgeWriter(ctx, f.Selections).write))
 	case "groups":
-		args, err := ParseArguments(ctx, "Lineage.groups", f.ArgumentMap(graphql.GetOperationContext(ctx).Variables))
+		args, err := new(executionContext).field_Lineage_groups_args(ctx, f.ArgumentMap(graphql.GetOperationContext(ctx).Variables))
 		return writeChecked(ctx, f, func(v *lineage) (none *GroupedGraph, _ error) {
 			if err != nil {
 				return none, err
@@ -1278,8 +1379,6 @@ func lineageField(ctx context.Context, f graphql.CollectedField) fieldWriter[*li
 	}
 	panic("no field Lineage." + f.Name) // unreachable: such a query is invalid
 }
-
-var lineageEdgeImplementors = []string{"LineageEdge"}
 
 // newLineageEdgeWriter returns a writer of the selected fields of LineageEdge.
 func newLineageEdgeWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*lineageEdge] {
@@ -1311,8 +1410,6 @@ func lineageEdgeField(ctx context.Context, f graphql.CollectedField) fieldWriter
 	panic("no field LineageEdge." + f.Name) // unreachable: such a query is invalid
 }
 
-var lineageNodeImplementors = []string{"LineageNode"}
-
 // newLineageNodeWriter returns a writer of the selected fields of LineageNode.
 func newLineageNodeWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*lineageNode] {
 	return newObjectWriter(ctx, selected, lineageNodeImplementors, lineageNodeField)
@@ -1332,8 +1429,6 @@ func lineageNodeField(ctx context.Context, f graphql.CollectedField) fieldWriter
 	}
 	panic("no field LineageNode." + f.Name) // unreachable: such a query is invalid
 }
-
-var lineageRunImplementors = []string{"LineageRun"}
 
 // newLineageRunWriter returns a writer of the selected fields of LineageRun.
 func newLineageRunWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*LineageRun] {
@@ -1361,8 +1456,6 @@ func lineageRunField(ctx context.Context, f graphql.CollectedField) fieldWriter[
 	panic("no field LineageRun." + f.Name) // unreachable: such a query is invalid
 }
 
-var lookupFailureImplementors = []string{"LookupFailure"}
-
 // newLookupFailureWriter returns a writer of the selected fields of LookupFailure.
 func newLookupFailureWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*LookupFailure] {
 	return newObjectWriter(ctx, selected, lookupFailureImplementors, lookupFailureField)
@@ -1380,8 +1473,6 @@ func lookupFailureField(ctx context.Context, f graphql.CollectedField) fieldWrit
 	}
 	panic("no field LookupFailure." + f.Name) // unreachable: such a query is invalid
 }
-
-var nodeConnectionImplementors = []string{"NodeConnection"}
 
 // newNodeConnectionWriter returns a writer of the selected fields of NodeConnection.
 func newNodeConnectionWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*connection[node]] {
@@ -1407,8 +1498,6 @@ func nodeConnectionField(ctx context.Context, f graphql.CollectedField) fieldWri
 	panic("no field NodeConnection." + f.Name) // unreachable: such a query is invalid
 }
 
-var nodeEdgeImplementors = []string{"NodeEdge"}
-
 // newNodeEdgeWriter returns a writer of the selected fields of NodeEdge.
 func newNodeEdgeWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*edge[node]] {
 	return newObjectWriter(ctx, selected, nodeEdgeImplementors, nodeEdgeField)
@@ -1426,8 +1515,6 @@ func nodeEdgeField(ctx context.Context, f graphql.CollectedField) fieldWriter[*e
 	}
 	panic("no field NodeEdge." + f.Name) // unreachable: such a query is invalid
 }
-
-var nodeGroupImplementors = []string{"NodeGroup"}
 
 // newNodeGroupWriter returns a writer of the selected fields of NodeGroup.
 func newNodeGroupWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*NodeGroup] {
@@ -1457,8 +1544,6 @@ func nodeGroupField(ctx context.Context, f graphql.CollectedField) fieldWriter[*
 	panic("no field NodeGroup." + f.Name) // unreachable: such a query is invalid
 }
 
-var nodeHealthImplementors = []string{"NodeHealth"}
-
 // newNodeHealthWriter returns a writer of the selected fields of NodeHealth.
 func newNodeHealthWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*NodeHealth] {
 	return newObjectWriter(ctx, selected, nodeHealthImplementors, nodeHealthField)
@@ -1474,8 +1559,6 @@ func nodeHealthField(ctx context.Context, f graphql.CollectedField) fieldWriter[
 	}
 	panic("no field NodeHealth." + f.Name) // unreachable: such a query is invalid
 }
-
-var nodeResultImplementors = []string{"NodeResult"}
 
 // newNodeResultWriter returns a writer of the selected fields of NodeResult.
 func newNodeResultWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*nodeResult] {
@@ -1493,8 +1576,6 @@ func nodeResultField(ctx context.Context, f graphql.CollectedField) fieldWriter[
 	panic("no field NodeResult." + f.Name) // unreachable: such a query is invalid
 }
 
-var nodeResultsImplementors = []string{"NodeResults"}
-
 // newNodeResultsWriter returns a writer of the selected fields of NodeResults.
 func newNodeResultsWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*nodeResults] {
 	return newObjectWriter(ctx, selected, nodeResultsImplementors, nodeResultsField)
@@ -1510,8 +1591,6 @@ func nodeResultsField(ctx context.Context, f graphql.CollectedField) fieldWriter
 	}
 	panic("no field NodeResults." + f.Name) // unreachable: such a query is invalid
 }
-
-var nodeSourceImplementors = []string{"NodeSource"}
 
 // newNodeSourceWriter returns a writer of the selected fields of NodeSource.
 func newNodeSourceWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*NodeSource] {
@@ -1541,8 +1620,6 @@ func nodeSourceField(ctx context.Context, f graphql.CollectedField) fieldWriter[
 	panic("no field NodeSource." + f.Name) // unreachable: such a query is invalid
 }
 
-var operatorImplementors = []string{"Operator"}
-
 // newOperatorWriter returns a writer of the selected fields of Operator.
 func newOperatorWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*Operator] {
 	return newObjectWriter(ctx, selected, operatorImplementors, operatorField)
@@ -1558,8 +1635,6 @@ func operatorField(ctx context.Context, f graphql.CollectedField) fieldWriter[*O
 	}
 	panic("no field Operator." + f.Name) // unreachable: such a query is invalid
 }
-
-var overruledFlowImplementors = []string{"OverruledFlow"}
 
 // newOverruledFlowWriter returns a writer of the selected fields of OverruledFlow.
 func newOverruledFlowWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*OverruledFlow] {
@@ -1578,8 +1653,6 @@ func overruledFlowField(ctx context.Context, f graphql.CollectedField) fieldWrit
 	}
 	panic("no field OverruledFlow." + f.Name) // unreachable: such a query is invalid
 }
-
-var overviewImplementors = []string{"Overview"}
 
 // newOverviewWriter returns a writer of the selected fields of Overview.
 func newOverviewWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*Overview] {
@@ -1607,8 +1680,6 @@ func overviewField(ctx context.Context, f graphql.CollectedField) fieldWriter[*O
 	panic("no field Overview." + f.Name) // unreachable: such a query is invalid
 }
 
-var pageInfoImplementors = []string{"PageInfo"}
-
 // newPageInfoWriter returns a writer of the selected fields of PageInfo.
 func newPageInfoWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*PageInfo] {
 	return newObjectWriter(ctx, selected, pageInfoImplementors, pageInfoField)
@@ -1628,8 +1699,6 @@ func pageInfoField(ctx context.Context, f graphql.CollectedField) fieldWriter[*P
 	}
 	panic("no field PageInfo." + f.Name) // unreachable: such a query is invalid
 }
-
-var partitionImplementors = []string{"Partition"}
 
 // newPartitionWriter returns a writer of the selected fields of Partition.
 func newPartitionWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*Partition] {
@@ -1657,8 +1726,6 @@ func partitionField(ctx context.Context, f graphql.CollectedField) fieldWriter[*
 	panic("no field Partition." + f.Name) // unreachable: such a query is invalid
 }
 
-var partitionConnectionImplementors = []string{"PartitionConnection"}
-
 // newPartitionConnectionWriter returns a writer of the selected fields of PartitionConnection.
 func newPartitionConnectionWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*connection[*Partition]] {
 	return newObjectWriter(ctx, selected, partitionConnectionImplementors, partitionConnectionField)
@@ -1677,8 +1744,6 @@ func partitionConnectionField(ctx context.Context, f graphql.CollectedField) fie
 	panic("no field PartitionConnection." + f.Name) // unreachable: such a query is invalid
 }
 
-var partitionEdgeImplementors = []string{"PartitionEdge"}
-
 // newPartitionEdgeWriter returns a writer of the selected fields of PartitionEdge.
 func newPartitionEdgeWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*edge[*Partition]] {
 	return newObjectWriter(ctx, selected, partitionEdgeImplementors, partitionEdgeField)
@@ -1694,8 +1759,6 @@ func partitionEdgeField(ctx context.Context, f graphql.CollectedField) fieldWrit
 	}
 	panic("no field PartitionEdge." + f.Name) // unreachable: such a query is invalid
 }
-
-var pathsImplementors = []string{"Paths"}
 
 // newPathsWriter returns a writer of the selected fields of Paths.
 func newPathsWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*paths] {
@@ -1721,8 +1784,6 @@ func pathsField(ctx context.Context, f graphql.CollectedField) fieldWriter[*path
 	panic("no field Paths." + f.Name) // unreachable: such a query is invalid
 }
 
-var planNodeImplementors = []string{"PlanNode"}
-
 // newPlanNodeWriter returns a writer of the selected fields of PlanNode.
 func newPlanNodeWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*PlanNode] {
 	return newObjectWriter(ctx, selected, planNodeImplementors, planNodeField)
@@ -1744,8 +1805,6 @@ func planNodeField(ctx context.Context, f graphql.CollectedField) fieldWriter[*P
 	}
 	panic("no field PlanNode." + f.Name) // unreachable: such a query is invalid
 }
-
-var processImplementors = []string{"Process", "Node"}
 
 // newProcessWriter returns a writer of the selected fields of Process.
 func newProcessWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*process] {
@@ -1821,8 +1880,6 @@ func processField(ctx context.Context, f graphql.CollectedField) fieldWriter[*pr
 	panic("no field Process." + f.Name) // unreachable: such a query is invalid
 }
 
-var recentChangeImplementors = []string{"RecentChange"}
-
 // newRecentChangeWriter returns a writer of the selected fields of RecentChange.
 func newRecentChangeWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*recentChange] {
 	return newObjectWriter(ctx, selected, recentChangeImplementors, recentChangeField)
@@ -1842,8 +1899,6 @@ func recentChangeField(ctx context.Context, f graphql.CollectedField) fieldWrite
 	}
 	panic("no field RecentChange." + f.Name) // unreachable: such a query is invalid
 }
-
-var recentChangesImplementors = []string{"RecentChanges"}
 
 // newRecentChangesWriter returns a writer of the selected fields of RecentChanges.
 func newRecentChangesWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*RecentChanges] {
@@ -1866,8 +1921,6 @@ func recentChangesField(ctx context.Context, f graphql.CollectedField) fieldWrit
 	}
 	panic("no field RecentChanges." + f.Name) // unreachable: such a query is invalid
 }
-
-var reportImplementors = []string{"Report"}
 
 // newReportWriter returns a writer of the selected fields of Report.
 func newReportWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*Report] {
@@ -1917,8 +1970,6 @@ func reportField(ctx context.Context, f graphql.CollectedField) fieldWriter[*Rep
 	panic("no field Report." + f.Name) // unreachable: such a query is invalid
 }
 
-var reportColumnImplementors = []string{"ReportColumn"}
-
 // newReportColumnWriter returns a writer of the selected fields of ReportColumn.
 func newReportColumnWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*ReportColumn] {
 	return newObjectWriter(ctx, selected, reportColumnImplementors, reportColumnField)
@@ -1936,8 +1987,6 @@ func reportColumnField(ctx context.Context, f graphql.CollectedField) fieldWrite
 	}
 	panic("no field ReportColumn." + f.Name) // unreachable: such a query is invalid
 }
-
-var reportFigureImplementors = []string{"ReportFigure"}
 
 // newReportFigureWriter returns a writer of the selected fields of ReportFigure.
 func newReportFigureWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*ReportFigure] {
@@ -1957,8 +2006,6 @@ func reportFigureField(ctx context.Context, f graphql.CollectedField) fieldWrite
 	panic("no field ReportFigure." + f.Name) // unreachable: such a query is invalid
 }
 
-var reportKindImplementors = []string{"ReportKind"}
-
 // newReportKindWriter returns a writer of the selected fields of ReportKind.
 func newReportKindWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*ReportKind] {
 	return newObjectWriter(ctx, selected, reportKindImplementors, reportKindField)
@@ -1976,8 +2023,6 @@ func reportKindField(ctx context.Context, f graphql.CollectedField) fieldWriter[
 	}
 	panic("no field ReportKind." + f.Name) // unreachable: such a query is invalid
 }
-
-var reportRowImplementors = []string{"ReportRow"}
 
 // newReportRowWriter returns a writer of the selected fields of ReportRow.
 func newReportRowWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*ReportRow] {
@@ -2005,8 +2050,6 @@ func reportRowField(ctx context.Context, f graphql.CollectedField) fieldWriter[*
 	panic("no field ReportRow." + f.Name) // unreachable: such a query is invalid
 }
 
-var reportValueImplementors = []string{"ReportValue"}
-
 // newReportValueWriter returns a writer of the selected fields of ReportValue.
 func newReportValueWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*ReportValue] {
 	return newObjectWriter(ctx, selected, reportValueImplementors, reportValueField)
@@ -2024,8 +2067,6 @@ func reportValueField(ctx context.Context, f graphql.CollectedField) fieldWriter
 	}
 	panic("no field ReportValue." + f.Name) // unreachable: such a query is invalid
 }
-
-var reportedNameImplementors = []string{"ReportedName"}
 
 // newReportedNameWriter returns a writer of the selected fields of ReportedName.
 func newReportedNameWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*ReportedName] {
@@ -2046,8 +2087,6 @@ func reportedNameField(ctx context.Context, f graphql.CollectedField) fieldWrite
 	}
 	panic("no field ReportedName." + f.Name) // unreachable: such a query is invalid
 }
-
-var rootCauseImplementors = []string{"RootCause"}
 
 // newRootCauseWriter returns a writer of the selected fields of RootCause.
 func newRootCauseWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*RootCause] {
@@ -2079,8 +2118,6 @@ func rootCauseField(ctx context.Context, f graphql.CollectedField) fieldWriter[*
 	panic("no field RootCause." + f.Name) // unreachable: such a query is invalid
 }
 
-var rootCauseSuspectImplementors = []string{"RootCauseSuspect"}
-
 // newRootCauseSuspectWriter returns a writer of the selected fields of RootCauseSuspect.
 func newRootCauseSuspectWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*RootCauseSuspect] {
 	return newObjectWriter(ctx, selected, rootCauseSuspectImplementors, rootCauseSuspectField)
@@ -2109,8 +2146,6 @@ func rootCauseSuspectField(ctx context.Context, f graphql.CollectedField) fieldW
 	panic("no field RootCauseSuspect." + f.Name) // unreachable: such a query is invalid
 }
 
-var runImplementors = []string{"Run"}
-
 // newRunWriter returns a writer of the selected fields of Run.
 func newRunWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*Run] {
 	return newObjectWriter(ctx, selected, runImplementors, runField)
@@ -2132,8 +2167,6 @@ func runField(ctx context.Context, f graphql.CollectedField) fieldWriter[*Run] {
 	}
 	panic("no field Run." + f.Name) // unreachable: such a query is invalid
 }
-
-var runDataImplementors = []string{"RunData"}
 
 // newRunDataWriter returns a writer of the selected fields of RunData.
 func newRunDataWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*RunData] {
@@ -2158,8 +2191,6 @@ func runDataField(ctx context.Context, f graphql.CollectedField) fieldWriter[*Ru
 	}
 	panic("no field RunData." + f.Name) // unreachable: such a query is invalid
 }
-
-var runHistoryImplementors = []string{"RunHistory"}
 
 // newRunHistoryWriter returns a writer of the selected fields of RunHistory.
 func newRunHistoryWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*RunHistory] {
@@ -2195,8 +2226,6 @@ func runHistoryField(ctx context.Context, f graphql.CollectedField) fieldWriter[
 	panic("no field RunHistory." + f.Name) // unreachable: such a query is invalid
 }
 
-var runLineageImplementors = []string{"RunLineage"}
-
 // newRunLineageWriter returns a writer of the selected fields of RunLineage.
 func newRunLineageWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*RunLineage] {
 	return newObjectWriter(ctx, selected, runLineageImplementors, runLineageField)
@@ -2227,8 +2256,6 @@ func runLineageField(ctx context.Context, f graphql.CollectedField) fieldWriter[
 	panic("no field RunLineage." + f.Name) // unreachable: such a query is invalid
 }
 
-var runLinkImplementors = []string{"RunLink"}
-
 // newRunLinkWriter returns a writer of the selected fields of RunLink.
 func newRunLinkWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*RunLink] {
 	return newObjectWriter(ctx, selected, runLinkImplementors, runLinkField)
@@ -2250,8 +2277,6 @@ func runLinkField(ctx context.Context, f graphql.CollectedField) fieldWriter[*Ru
 	}
 	panic("no field RunLink." + f.Name) // unreachable: such a query is invalid
 }
-
-var runRecordImplementors = []string{"RunRecord"}
 
 // newRunRecordWriter returns a writer of the selected fields of RunRecord.
 func newRunRecordWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*RunRecord] {
@@ -2283,8 +2308,6 @@ func runRecordField(ctx context.Context, f graphql.CollectedField) fieldWriter[*
 	panic("no field RunRecord." + f.Name) // unreachable: such a query is invalid
 }
 
-var serviceMapImplementors = []string{"ServiceMap"}
-
 // newServiceMapWriter returns a writer of the selected fields of ServiceMap.
 func newServiceMapWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*ServiceMap] {
 	return newObjectWriter(ctx, selected, serviceMapImplementors, serviceMapField)
@@ -2311,8 +2334,6 @@ func serviceMapField(ctx context.Context, f graphql.CollectedField) fieldWriter[
 	panic("no field ServiceMap." + f.Name) // unreachable: such a query is invalid
 }
 
-var serviceMapEdgeImplementors = []string{"ServiceMapEdge"}
-
 // newServiceMapEdgeWriter returns a writer of the selected fields of ServiceMapEdge.
 func newServiceMapEdgeWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*ServiceMapEdge] {
 	return newObjectWriter(ctx, selected, serviceMapEdgeImplementors, serviceMapEdgeField)
@@ -2333,8 +2354,6 @@ func serviceMapEdgeField(ctx context.Context, f graphql.CollectedField) fieldWri
 	panic("no field ServiceMapEdge." + f.Name) // unreachable: such a query is invalid
 }
 
-var serviceTrafficImplementors = []string{"ServiceTraffic"}
-
 // newServiceTrafficWriter returns a writer of the selected fields of ServiceTraffic.
 func newServiceTrafficWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*ServiceTraffic] {
 	return newObjectWriter(ctx, selected, serviceTrafficImplementors, serviceTrafficField)
@@ -2351,8 +2370,6 @@ func serviceTrafficField(ctx context.Context, f graphql.CollectedField) fieldWri
 	panic("no field ServiceTraffic." + f.Name) // unreachable: such a query is invalid
 }
 
-var sourceCodeImplementors = []string{"SourceCode"}
-
 // newSourceCodeWriter returns a writer of the selected fields of SourceCode.
 func newSourceCodeWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*SourceCode] {
 	return newObjectWriter(ctx, selected, sourceCodeImplementors, sourceCodeField)
@@ -2368,8 +2385,6 @@ func sourceCodeField(ctx context.Context, f graphql.CollectedField) fieldWriter[
 	}
 	panic("no field SourceCode." + f.Name) // unreachable: such a query is invalid
 }
-
-var sqlChainImplementors = []string{"SqlChain"}
 
 // newSqlChainWriter returns a writer of the selected fields of SqlChain.
 func newSqlChainWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*sqlChain] {
@@ -2392,8 +2407,6 @@ func sqlChainField(ctx context.Context, f graphql.CollectedField) fieldWriter[*s
 	}
 	panic("no field SqlChain." + f.Name) // unreachable: such a query is invalid
 }
-
-var sqlChainStepImplementors = []string{"SqlChainStep"}
 
 // newSqlChainStepWriter returns a writer of the selected fields of SqlChainStep.
 func newSqlChainStepWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*sqlChainStep] {
@@ -2427,8 +2440,6 @@ func sqlChainStepField(ctx context.Context, f graphql.CollectedField) fieldWrite
 	panic("no field SqlChainStep." + f.Name) // unreachable: such a query is invalid
 }
 
-var sqlConditionImplementors = []string{"SqlCondition"}
-
 // newSqlConditionWriter returns a writer of the selected fields of SqlCondition.
 func newSqlConditionWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*SQLCondition] {
 	return newObjectWriter(ctx, selected, sqlConditionImplementors, sqlConditionField)
@@ -2453,8 +2464,6 @@ func sqlConditionField(ctx context.Context, f graphql.CollectedField) fieldWrite
 	panic("no field SqlCondition." + f.Name) // unreachable: such a query is invalid
 }
 
-var sqlFormulaImplementors = []string{"SqlFormula"}
-
 // newSqlFormulaWriter returns a writer of the selected fields of SqlFormula.
 func newSqlFormulaWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*sql.Formula] {
 	return newObjectWriter(ctx, selected, sqlFormulaImplementors, sqlFormulaField)
@@ -2471,8 +2480,6 @@ func sqlFormulaField(ctx context.Context, f graphql.CollectedField) fieldWriter[
 	panic("no field SqlFormula." + f.Name) // unreachable: such a query is invalid
 }
 
-var sqlLineImplementors = []string{"SqlLine"}
-
 // newSqlLineWriter returns a writer of the selected fields of SqlLine.
 func newSqlLineWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*affected.Line] {
 	return newObjectWriter(ctx, selected, sqlLineImplementors, sqlLineField)
@@ -2488,8 +2495,6 @@ func sqlLineField(ctx context.Context, f graphql.CollectedField) fieldWriter[*af
 	}
 	panic("no field SqlLine." + f.Name) // unreachable: such a query is invalid
 }
-
-var tagImplementors = []string{"Tag"}
 
 // newTagWriter returns a writer of the selected fields of Tag.
 func newTagWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*Tag] {
@@ -2514,8 +2519,6 @@ func tagField(ctx context.Context, f graphql.CollectedField) fieldWriter[*Tag] {
 	}
 	panic("no field Tag." + f.Name) // unreachable: such a query is invalid
 }
-
-var tagRuleDryRunImplementors = []string{"TagRuleDryRun"}
 
 // newTagRuleDryRunWriter returns a writer of the selected fields of TagRuleDryRun.
 func newTagRuleDryRunWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*TagRuleDryRun] {
@@ -2543,8 +2546,6 @@ func tagRuleDryRunField(ctx context.Context, f graphql.CollectedField) fieldWrit
 	panic("no field TagRuleDryRun." + f.Name) // unreachable: such a query is invalid
 }
 
-var tagRuleMatchImplementors = []string{"TagRuleMatch"}
-
 // newTagRuleMatchWriter returns a writer of the selected fields of TagRuleMatch.
 func newTagRuleMatchWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*TagRuleMatch] {
 	return newObjectWriter(ctx, selected, tagRuleMatchImplementors, tagRuleMatchField)
@@ -2560,8 +2561,6 @@ func tagRuleMatchField(ctx context.Context, f graphql.CollectedField) fieldWrite
 	}
 	panic("no field TagRuleMatch." + f.Name) // unreachable: such a query is invalid
 }
-
-var taggedImplementors = []string{"Tagged"}
 
 // newTaggedWriter returns a writer of the selected fields of Tagged.
 func newTaggedWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*Tagged] {
@@ -2589,8 +2588,6 @@ func taggedField(ctx context.Context, f graphql.CollectedField) fieldWriter[*Tag
 	panic("no field Tagged." + f.Name) // unreachable: such a query is invalid
 }
 
-var taggedNodeImplementors = []string{"TaggedNode"}
-
 // newTaggedNodeWriter returns a writer of the selected fields of TaggedNode.
 func newTaggedNodeWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*TaggedNode] {
 	return newObjectWriter(ctx, selected, taggedNodeImplementors, taggedNodeField)
@@ -2609,8 +2606,6 @@ func taggedNodeField(ctx context.Context, f graphql.CollectedField) fieldWriter[
 	panic("no field TaggedNode." + f.Name) // unreachable: such a query is invalid
 }
 
-var testArgumentImplementors = []string{"TestArgument"}
-
 // newTestArgumentWriter returns a writer of the selected fields of TestArgument.
 func newTestArgumentWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*TestArgument] {
 	return newObjectWriter(ctx, selected, testArgumentImplementors, testArgumentField)
@@ -2626,8 +2621,6 @@ func testArgumentField(ctx context.Context, f graphql.CollectedField) fieldWrite
 	}
 	panic("no field TestArgument." + f.Name) // unreachable: such a query is invalid
 }
-
-var testResultImplementors = []string{"TestResult"}
 
 // newTestResultWriter returns a writer of the selected fields of TestResult.
 func newTestResultWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*TestResult] {
@@ -2650,8 +2643,6 @@ func testResultField(ctx context.Context, f graphql.CollectedField) fieldWriter[
 	}
 	panic("no field TestResult." + f.Name) // unreachable: such a query is invalid
 }
-
-var trafficImplementors = []string{"Traffic"}
 
 // newTrafficWriter returns a writer of the selected fields of Traffic.
 func newTrafficWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*Traffic] {
@@ -2679,8 +2670,6 @@ func trafficField(ctx context.Context, f graphql.CollectedField) fieldWriter[*Tr
 	panic("no field Traffic." + f.Name) // unreachable: such a query is invalid
 }
 
-var truncationImplementors = []string{"Truncation"}
-
 // newTruncationWriter returns a writer of the selected fields of Truncation.
 func newTruncationWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*Truncation] {
 	return newObjectWriter(ctx, selected, truncationImplementors, truncationField)
@@ -2696,8 +2685,6 @@ func truncationField(ctx context.Context, f graphql.CollectedField) fieldWriter[
 	}
 	panic("no field Truncation." + f.Name) // unreachable: such a query is invalid
 }
-
-var variantImplementors = []string{"Variant"}
 
 // newVariantWriter returns a writer of the selected fields of Variant.
 func newVariantWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*variant] {
@@ -2722,8 +2709,6 @@ func variantField(ctx context.Context, f graphql.CollectedField) fieldWriter[*va
 	}
 	panic("no field Variant." + f.Name) // unreachable: such a query is invalid
 }
-
-var writeRecordImplementors = []string{"WriteRecord"}
 
 // newWriteRecordWriter returns a writer of the selected fields of WriteRecord.
 func newWriteRecordWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*WriteRecord] {

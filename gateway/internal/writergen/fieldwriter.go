@@ -115,8 +115,8 @@ func boundWriter(f *codegen.Field, object, write string) (string, error) {
 	case len(f.Args) > 0 && f.MethodHasContext:
 		return "", errors.New("writergen cannot call a method that takes both a context and arguments")
 	case len(f.Args) > 0:
-		setup = fmt.Sprintf("args, err := ParseArguments(ctx, %q, %s)\n", f.Object.Name+"."+f.Name,
-			"f.ArgumentMap(graphql.GetOperationContext(ctx).Variables)")
+		setup = "args, err := new(executionContext)." + f.ArgsFunc() +
+			"(ctx, f.ArgumentMap(graphql.GetOperationContext(ctx).Variables))\n"
 		var args []string
 		for _, a := range f.Args {
 			goType := templates.CurrentImports.LookupType(a.TypeReference.GO)
