@@ -7,10 +7,8 @@ import (
 	"strings"
 
 	"headwater/ingest/sql"
+	"headwater/internal/problem"
 )
-
-// ambiguous is the reason of the analysis for a name that several known tables have. Most databases refuse it.
-const ambiguous = "several tables have this column"
 
 // findFaults finds the changed files that can no longer be built, whatever their columns are. It returns what only suggests that.
 func (c *comparison) findFaults() (problems []Problem) {
@@ -63,7 +61,7 @@ func (c *comparison) findFaults() (problems []Problem) {
 		}
 		for _, u := range f.Unresolved {
 			isOld := slices.ContainsFunc(was.Unresolved, func(x sql.Unresolved) bool { return x.Name == u.Name })
-			if u.Reason == ambiguous && !isOld {
+			if u.Detail.Code() == problem.ColumnAmbiguous && !isOld {
 				problems = append(problems, Problem{Path: f.Path, Line: f.line(u.Start), Changed: true, Text: u.Name + ": " + u.Reason})
 			}
 		}

@@ -7,6 +7,7 @@ import (
 
 	"headwater/ingest/sql"
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/problem"
 )
 
 // readersOfLost returns the places that read a column that a table no longer has. If its columns are known, the analysis could not
@@ -75,9 +76,6 @@ func (c *comparison) lineOfUse(f *analyzed, a *sql.Analysis, offset int32, in sy
 	return 0
 }
 
-// noField is the reason of the analysis for a name that a record lacks.
-const noField = "the row has no field of this name"
-
 // findLostName returns where a file has a name that could be resolved only if a table still had a column: in a CTE that does not pass
 // it on, in a function that nothing calls, as the field of a record, or in EXCEPT.
 func (c *comparison) findLostName(f *analyzed, table, column string) (at int32, ok bool) {
@@ -92,7 +90,7 @@ func (c *comparison) findLostName(f *analyzed, table, column string) (at int32, 
 	options.Catalog = c.new
 	for _, u := range sql.AnalyzeScript(script, f.DialectReason, options).Unresolved {
 		isOld := slices.ContainsFunc(before.Unresolved, func(o sql.Unresolved) bool { return o.Span == u.Span })
-		if !isOld && (u.IsMissing() || u.Reason == noField) {
+		if !isOld && (u.IsMissing() || u.Detail.Code() == problem.RowLacksField) {
 			return u.Start, true
 		}
 	}

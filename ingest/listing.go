@@ -1,9 +1,8 @@
 package ingest
 
 import (
-	"fmt"
-
 	"headwater/internal/accept"
+	"headwater/internal/problem"
 )
 
 // A Listing is all that a source has at one time, such as a folder of scripts or the catalog of a database. What an earlier
@@ -85,16 +84,30 @@ type Problem struct {
 	Reason string `json:"reason"`
 	// Unread is set if items of Where may be missing. Those of earlier listings have not vanished then.
 	Unread bool `json:"unread,omitempty"`
+	// Detail has the code and the arguments of Reason, if they are known.
+	Detail problem.Value `json:"detail,omitzero"`
 }
 
-func (p Problem) String() string {
+// Because returns a copy with the Reason and the Detail of a problem.
+func (p Problem) Because(why problem.Value) Problem {
+	p.Reason, p.Detail = why.Split()
+	return p
+}
+
+// Why returns the problem that Reason and Detail describe.
+func (p Problem) Why() problem.Value { return p.Detail.Worded(p.Reason) }
+
+func (p Problem) String() string { return p.Located().String() }
+
+// Located returns the problem with its place in the sentence.
+func (p Problem) Located() problem.Value {
 	switch {
 	case p.Where == "" && p.Line == 0:
-		return p.Reason
+		return p.Why()
 	case p.Where == "":
-		return fmt.Sprintf("line %d: %s", p.Line, p.Reason)
+		return problem.AtLine.New(p.Line, p.Why())
 	case p.Line == 0:
-		return p.Where + ": " + p.Reason
+		return problem.About.New(p.Where, p.Why())
 	}
-	return fmt.Sprintf("%s:%d: %s", p.Where, p.Line, p.Reason)
+	return problem.AtFileLine.New(p.Where, p.Line, p.Why())
 }

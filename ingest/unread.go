@@ -1,6 +1,10 @@
 package ingest
 
-import "headwater/internal/mention"
+import (
+	"headwater/graph"
+	"headwater/internal/mention"
+	"headwater/internal/problem"
+)
 
 // An Unread is a part of a source whose lineage may be missing, with the names that it mentions. Answers about these have a doubt.
 type Unread struct {
@@ -21,7 +25,18 @@ type Unread struct {
 	WrittenColumns []mention.Word `json:"writtenColumns,omitempty"`
 	// Qualifier is set if all that is not known is the schema or the database of the mentioned tables.
 	Qualifier *Qualifier `json:"qualifier,omitempty"`
+	// Detail has the code and the arguments of Reason, if they are known.
+	Detail problem.Value `json:"detail,omitzero"`
 }
+
+// Because returns a copy with the Reason and the Detail of a problem.
+func (u Unread) Because(why problem.Value) Unread {
+	u.Reason, u.Detail = why.Split()
+	return u
+}
+
+// Why returns the problem that Reason and Detail describe.
+func (u Unread) Why() problem.Value { return u.Detail.Worded(u.Reason) }
 
 // An UnreadJob is a job of which a part was not understood.
 type UnreadJob struct {
@@ -44,7 +59,18 @@ type Cause struct {
 	Line   int             `json:"line,omitzero"`
 	Reason string          `json:"reason"`
 	Tables []mention.Table `json:"tables"`
+	// Detail has the code and the arguments of Reason, if they are known.
+	Detail problem.Value `json:"detail,omitzero"`
 }
+
+// Because returns a copy with the Reason and the Detail of a problem.
+func (c Cause) Because(why problem.Value) Cause {
+	c.Reason, c.Detail = why.Split()
+	return c
+}
+
+// Why returns the problem that Reason and Detail describe.
+func (c Cause) Why() problem.Value { return c.Detail.Worded(c.Reason) }
 
 // An Extent says how much is known of an Unread.
 type Extent string
@@ -57,3 +83,13 @@ const (
 	// UnreadNames is a task that was understood, but the names of its tables are a guess.
 	UnreadNames Extent = "names"
 )
+
+// ObserveProblem returns the facet that belongs to a job's tag lineage-incomplete, which has only the sentence.
+// It returns nothing for a problem without a code.
+func ObserveProblem(job graph.Name, why problem.Value) []graph.Observation {
+	if why.Code() == "" {
+		return nil
+	}
+	facet := Marshal(problem.Facet, problem.Tagged{Reason: why.String(), Detail: why})
+	return []graph.Observation{{Name: job, Facets: facet}}
+}

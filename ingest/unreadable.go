@@ -1,6 +1,10 @@
 package ingest
 
-import "errors"
+import (
+	"errors"
+
+	"headwater/internal/problem"
+)
 
 // ErrUnreadable is wrapped by the errors for one part of a source, such as a dashboard or a file, while the source as a whole works.
 var ErrUnreadable = errors.New("it could not be read")
@@ -11,6 +15,6 @@ func (l *Listing) Skip(where string, err error) error {
 	if !errors.Is(err, ErrUnreadable) {
 		return err
 	}
-	l.Problems = append(l.Problems, Problem{Where: where, Reason: err.Error(), Unread: true})
+	l.Problems = append(l.Problems, Problem{Where: where, Unread: true}.Because(problem.Of(err)))
 	return nil
 }

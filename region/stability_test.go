@@ -11,6 +11,7 @@ import (
 
 	"headwater/graph"
 	"headwater/internal/doubt"
+	"headwater/internal/problem"
 )
 
 // tell sends the runs of a story in batches, and lets each settle.
@@ -70,7 +71,7 @@ func (r *testNode) doubtsStability() bool {
 	}
 	leads := r.node.Doubts(r.t.Context()).Parts[0].Leads
 	return slices.ContainsFunc(leads, func(l doubt.Lead) bool {
-		return strings.Contains(l.Reason, "form a cycle") && slices.Contains(l.Writes, table("t0").ID())
+		return l.Detail.Code() == problem.NamesInCycle && slices.Contains(l.Writes, table("t0").ID())
 	})
 }
 

@@ -55,8 +55,7 @@ func (p doubtedProject) doubts(want int, args ...string) string {
 	return p.run(want, append([]string{"doubts", "--scan", p.dir}, args...)...)
 }
 
-func TestCausesOfAScan(t *testing.T) {
-	t.Parallel()
+func newProjectWithManyCauses(t *testing.T) doubtedProject {
 	p := newDoubtedProject(t)
 	p.write("broken.sql", "insert into mart.ages selct ) born from hr.staff;")
 	p.write("daily.sql", "insert into mart.copy_${tenant} select born from hr.staff")
@@ -71,7 +70,12 @@ func TestCausesOfAScan(t *testing.T) {
 	}
 	p.write("dbt/models/days.sql", "select d from {{ ref('one') }} union select d from {{ ref('two') }} "+
 		"union select d from {{ ref('three') }}")
+	return p
+}
 
+func TestCausesOfAScan(t *testing.T) {
+	t.Parallel()
+	p := newProjectWithManyCauses(t)
 	var list apiclient.CauseList
 	if err := json.Unmarshal([]byte(p.doubts(0, "--json")), &list); err != nil {
 		t.Fatal(err)

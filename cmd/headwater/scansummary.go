@@ -45,7 +45,7 @@ func writeSummary(w io.Writer, name string, l *ingest.Listing, perFile int) {
 func problemsByCause(problems []ingest.Problem) (lines []string) {
 	groups := map[string][]ingest.Problem{}
 	for _, p := range problems {
-		summary := doubt.CauseOf(doubt.Unread, p.Reason).Summary.String()
+		summary := p.Why().Cause().Summary.String()
 		groups[summary] = append(groups[summary], p)
 	}
 	bySize := func(a, b string) int { return cmp.Or(len(groups[b])-len(groups[a]), cmp.Compare(a, b)) }

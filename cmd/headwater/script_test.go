@@ -22,7 +22,7 @@ import (
 
 func TestMain(m *testing.M) {
 	longtest.CollectLessOften()
-	testscript.Main(withSharedDemo{m}, map[string]func(){"headwater": main})
+	testscript.Main(withSharedDemo{m}, map[string]func(){"headwater": main, "headwater-reworded": mainReworded})
 }
 
 // The scripts run the command as people do. Beside what testscript has they

@@ -17,6 +17,7 @@ import (
 	"headwater/ingest/dbt"
 	"headwater/ingest/scan"
 	"headwater/internal/identity/dbttarget"
+	"headwater/internal/problem"
 )
 
 // addProjects adds the projects of dbt in a revision. other are the files of the revision that it is compared with.
@@ -149,9 +150,9 @@ func (p *project) add() (dialect string) {
 			continue
 		}
 
-		f := impact.File{Path: file, SQL: model.SQL, Lines: model.Lines, Table: name, Owners: model.Owners, Problem: model.Problem, Fault: n.Fault, MissingMacros: n.MissingMacros}
+		f := impact.File{Path: file, SQL: model.SQL, Lines: model.Lines, Table: name, Owners: model.Owners, Problem: model.Problem.String(), Fault: n.Fault, MissingMacros: n.MissingMacros}
 		f.Settings = append([]string{"stored as " + n.Table(), "materialized " + cmp.Or(n.Config.Materialized, "view")}, n.Settings...)
-		f.Contract, f.Fault = n.Contract, cmp.Or(f.Fault, p.lostMacro(n.Problem))
+		f.Contract, f.Fault = n.Contract, cmp.Or(f.Fault, p.lostMacro(n.Why()))
 		_, existed := p.other[file]
 		f.Same = p.other[file] == p.texts[file]
 		if p.compiled != nil && (f.Same || !existed) {
@@ -188,26 +189,24 @@ func (p *project) add() (dialect string) {
 	return project.Dialect
 }
 
-var (
-	missingMacro = regexp.MustCompile(`the macro (\w+), which is not in the project`)
-	definedMacro = regexp.MustCompile(`\{%-?\s*macro\s+(\w+)`)
-)
+var definedMacro = regexp.MustCompile(`\{%-?\s*macro\s+(\w+)`)
 
 // lostMacro returns a fault if the problem of a model is a macro that the other revision has. Any other may be one of the adapter.
-func (p *project) lostMacro(problem string) string {
-	missing := missingMacro.FindStringSubmatch(problem)
-	if missing == nil {
+func (p *project) lostMacro(why problem.Value) string {
+	missing, ok := why.Find(problem.NeedMacro)
+	if !ok {
 		return ""
 	}
+	name := missing.Arg(0).String()
 	for file, text := range p.other {
 		if text == p.texts[file] || !strings.HasPrefix(file, p.Root) {
 			continue
 		}
 		defines := func(text string) bool {
-			return slices.ContainsFunc(definedMacro.FindAllStringSubmatch(text, -1), func(m []string) bool { return m[1] == missing[1] })
+			return slices.ContainsFunc(definedMacro.FindAllStringSubmatch(text, -1), func(m []string) bool { return m[1] == name })
 		}
 		if defines(text) && !defines(p.texts[file]) {
-			return "it calls the macro " + missing[1] + ", which no longer exists"
+			return "it calls the macro " + name + ", which no longer exists"
 		}
 	}
 	return ""

@@ -150,7 +150,7 @@ var (
 
 // isUnderstood reports whether a statement shows all that it reads.
 func isUnderstood(s *statement) bool {
-	return s.problem == "" && !tableFunction.MatchString(plainFunction.ReplaceAllString(s.text, ""))
+	return s.problem.IsZero() && !tableFunction.MatchString(plainFunction.ReplaceAllString(s.text, ""))
 }
 
 // isAccounted reports whether the engine of a query may tell its lineage later.

@@ -20,6 +20,7 @@ import (
 	"headwater/ingest/temporary"
 	"headwater/internal/arrival"
 	"headwater/internal/identity/dated"
+	"headwater/internal/problem"
 )
 
 // An execution is a query whose statement has no values. Hash tells it from others of its millisecond.
@@ -149,8 +150,8 @@ func (t *turn) execute(e *execution, statements []*statement, s *session) {
 		}
 		best.statement = t.withGuess(e, best, doubts, c)
 		done = best.statement
-		if done.problem != "" && len(e.Flows) == 0 {
-			t.warn("statement", "was not understood completely: "+done.problem)
+		if !done.problem.IsZero() && len(e.Flows) == 0 {
+			t.warn("statement", "was not understood completely: "+done.problem.String())
 		}
 		if !s.add(done) {
 			t.warn("session", "has more than 1 MiB of statements for its temporary tables; the oldest are forgotten")
@@ -254,10 +255,11 @@ func (t *turn) report(e *execution, s reading, at int64) {
 	in := e.database()
 	content := graph.Content{SQL: s.script, Dialect: e.Dialect, Database: in.Database, Facts: graph.Facts{Kind: "QUERY", Description: folded}}
 	writes := s.writes
+	var why problem.Value
 	if len(e.Flows) > 0 {
 		writes = t.addFlows(e, &content)
-	} else if problem := cmp.Or(s.problem, s.guess); problem != "" {
-		content.Facts.Tags = []graph.Tag{{Name: task.IncompleteTag, Value: problem}}
+	} else if why = cmp.Or(s.problem, s.guess); !why.IsZero() {
+		content.Facts.Tags = []graph.Tag{{Name: task.IncompleteTag, Value: why.String()}}
 		content.Writes = s.coarse
 	}
 	if s.unknown != nil {
@@ -286,7 +288,7 @@ func (t *turn) report(e *execution, s reading, at int64) {
 	t.mark(e, subject, markRan)
 	t.result.Deltas = append(t.result.Deltas, graph.Delta{
 		Subject: subject, Origin: Origin, Run: e.runID(at), State: graph.Completed, Time: at, Content: content,
-		Observed: []graph.Observation{{Name: subject, Facets: e.facets()}},
+		Observed: append([]graph.Observation{{Name: subject, Facets: e.facets()}}, ingest.ObserveProblem(subject, why)...),
 	})
 	e.Cost = 0 // further statements of the query have none of their own
 }

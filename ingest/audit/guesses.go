@@ -8,6 +8,7 @@ import (
 	"headwater/ingest/naming"
 	"headwater/ingest/sql"
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/problem"
 )
 
 // noteGuessedTables records the short names that the analysis of a statement is not sure of.
@@ -19,7 +20,7 @@ func (t *translator) noteGuessedTables(s *sql.Statement) {
 		table, _ := t.table(u.Candidates[0])
 		for i := range t.shortNames {
 			if n := &t.shortNames[i]; n.table == table {
-				n.guess, n.isOffPath = u.Reason, u.Table != nil
+				n.guess, n.isOffPath = u.Why(), u.Table != nil
 			}
 		}
 	}
@@ -28,7 +29,7 @@ func (t *translator) noteGuessedTables(s *sql.Statement) {
 // withGuess returns a statement with a guess if its session leaves a name uncertain, and neither the log nor a scanned
 // catalog settles it. Names in the statements that have filled its temporary tables count too.
 func (t *turn) withGuess(e *execution, r reading, doubts namescope.Doubts, c *catalog) *statement {
-	if r.guess != "" || len(r.writes) == 0 {
+	if !r.guess.IsZero() || len(r.writes) == 0 {
 		return r.statement
 	}
 	doubts.Apply(namescope.Effect{Sets: e.loggedParts()})
@@ -39,11 +40,11 @@ func (t *turn) withGuess(e *execution, r reading, doubts namescope.Doubts, c *ca
 	for _, s := range statements {
 		for _, n := range s.shortNames {
 			if cause := doubts.Cause(dialectName(e.Dialect), n.written); cause != "" {
-				n.guess, n.isOffPath = namescope.Reason+cause, false
+				n.guess, n.isOffPath = problem.SessionDependentName.New(cause), false
 			}
-			if n.guess != "" && !hasTable(r.unknown, n.table) && !t.isConfirmed(e, n, c) {
+			if !n.guess.IsZero() && !hasTable(r.unknown, n.table) && !t.isConfirmed(e, n, c) {
 				guessed := *r.statement
-				guessed.guess = n.table.Name + ": " + n.guess
+				guessed.guess = problem.About.New(n.table.Name, n.guess)
 				return &guessed
 			}
 		}

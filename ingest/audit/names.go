@@ -1,7 +1,6 @@
 package audit
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -9,6 +8,7 @@ import (
 	"headwater/ingest/internal/pgsession"
 	"headwater/ingest/internal/scanned"
 	"headwater/ingest/naming"
+	"headwater/internal/problem"
 )
 
 // A reading is one way to understand a logged statement.
@@ -109,7 +109,7 @@ func (t *turn) completeNames(e *execution, logged reading, listed tableList, c *
 		result.script = strings.Join(texts, ";\n")
 		result.statement = last(t.statements(e.database(), result.script))
 	}
-	if unknown != nil || x.guess != "" {
+	if unknown != nil || !x.guess.IsZero() {
 		result.statement = new(*result.statement)
 		result.guess = x.guess
 		result.unknown, result.reads = unknown, slices.Clone(result.reads)
@@ -130,7 +130,7 @@ type completer struct {
 	tables  scanned.Tables
 	session pgsession.Values
 	// guess is that of the statement.
-	guess string
+	guess problem.Value
 	// spelled are the tables that the statement names beyond doubt. defaults has what the engine's list shows to
 	// precede a short name, by the number of its parts.
 	spelled  []graph.Name
@@ -323,8 +323,7 @@ func (x *completer) searchPath(u *nameUse) (schemas []string, isWhole bool) {
 func (x *completer) noteNamesakes(table graph.Name) {
 	parts := naming.Parts(table.Name)
 	if schemas := x.tables.SchemasWith(parts[0], parts[2]); len(schemas) > 1 && x.query.Schema == "" {
-		x.guess = fmt.Sprintf("%s is a guess: %d schemas have %s, and the log has no search path",
-			table.Name, len(schemas), parts[2])
+		x.guess = problem.GuessedLogSchema.New(table.Name, len(schemas), parts[2])
 	}
 }
 

@@ -6,7 +6,6 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest"
-	"headwater/ingest/internal/namescope"
 	"headwater/ingest/internal/scanned"
 	"headwater/ingest/querylog"
 )
@@ -23,7 +22,7 @@ func TestOrderOfEvidence(t *testing.T) {
 	redshift := querylog.Query{Namespace: "redshift://db:5439", Database: "shop"}
 	snowflake := querylog.Query{Namespace: "snowflake://o-a", Database: "D", Schema: "S"}
 	mssql := querylog.Query{Namespace: "mssql://db:1433", Database: "shop"}
-	const doubt = ": " + namescope.Reason
+	const doubt = ": it may be in another schema or database because of "
 	bigQuery := func(destination string, tables ...string) querylog.Query {
 		return querylog.Query{Namespace: "bigquery", Database: "p", Destination: destination, Tables: tables}
 	}
@@ -140,7 +139,7 @@ func TestOrderOfEvidence(t *testing.T) {
 func TestDefinitionOfARoutineIsUnderstood(t *testing.T) {
 	for _, text := range []string{"create procedure p() language sql as '?'",
 		"CREATE OR REPLACE FUNCTION f() RETURNS int AS '?' LANGUAGE sql"} {
-		if s := last(newLog().statements(database{dialect: "postgres"}, text)); s.problem != "" {
+		if s := last(newLog().statements(database{dialect: "postgres"}, text)); !s.problem.IsZero() {
 			t.Errorf("%s: %s", text, s.problem)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"headwater/ingest/naming"
 	"headwater/ingest/sql"
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/problem"
 )
 
 // A shortName is a place at which a statement names a table with fewer parts than a database may have.
@@ -21,7 +22,7 @@ type shortName struct {
 	// table is what the analysis has resolved it to.
 	table graph.Name
 	// guess is why that is uncertain, if it is. isOffPath is set if it is enough to know that the table exists.
-	guess     string
+	guess     problem.Value
 	isOffPath bool
 }
 

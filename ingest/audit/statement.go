@@ -13,6 +13,7 @@ import (
 	"headwater/ingest/naming"
 	"headwater/ingest/redact"
 	"headwater/ingest/sql"
+	"headwater/internal/problem"
 )
 
 // A database is where a statement runs.
@@ -38,7 +39,7 @@ type statement struct {
 	// unknown are the tables for whose names there is no evidence; see [turn.completeNames].
 	unknown []graph.Name
 	// guess says which name may mean another table, if any.
-	guess string
+	guess problem.Value
 
 	reads []read
 	// writes are the tables into which rows of others flow. mode is that of the first; see sql.Target.
@@ -54,7 +55,7 @@ type statement struct {
 	// changes are the tables that it creates, drops or renames.
 	changes []graph.Dataset
 	// problem is what was not understood, if that may have hidden a table.
-	problem string
+	problem problem.Value
 }
 
 // A read is what a statement reads of a table.
@@ -97,7 +98,7 @@ func (c *catalog) analyze(in database, text string) *analysis {
 		t.add(s)
 	}
 	if a.TimedOut && len(result.statements) > 0 {
-		result.statements[len(result.statements)-1].problem = "its analysis took too long, or exceeds a limit on its columns or flows"
+		result.statements[len(result.statements)-1].problem = problem.LoggedQueryOverLimit.New()
 	}
 	return result
 }
@@ -129,9 +130,9 @@ func (t *translator) add(s *sql.Statement) {
 			t.mentions = append(t.mentions, strings.ToLower(table.Name))
 		}
 	}
-	if len(s.Warnings) > 0 && t.problem == "" && !foldedRoutine.MatchString(t.text) &&
-		(dataStatement.MatchString(t.text) || s.Warnings[0].Reason == "unknown statement") {
-		t.problem = s.Warnings[0].Reason
+	if len(s.Warnings) > 0 && t.problem.IsZero() && !foldedRoutine.MatchString(t.text) &&
+		(dataStatement.MatchString(t.text) || s.Warnings[0].Detail.Code() == problem.UnknownStatement) {
+		t.problem = s.Warnings[0].Why()
 		t.addMentionedReads()
 	}
 	for _, target := range s.Targets {
@@ -170,16 +171,16 @@ func (t *translator) noteForeign(s *sql.Statement) {
 	if t.target.IsZero() {
 		return
 	}
-	var problem string
+	var why problem.Value
 	for _, u := range t.analysis.Unresolved {
 		if u.IsForeign() && u.Start >= s.Start && u.Start < s.End {
-			problem = u.Name + ": " + u.Reason
+			why = problem.About.New(u.Name, u.Why())
 		}
 	}
-	if t.in.dialect == "clickhouse" && problem == "" && readsFiles.MatchString(t.text) {
-		problem = "a table function reads files or another server, which is not analyzed"
+	if t.in.dialect == "clickhouse" && why.IsZero() && readsFiles.MatchString(t.text) {
+		why = problem.TableFunctionSkipped.New()
 	}
-	if t.problem = cmp.Or(t.problem, problem); problem != "" && len(t.writes) == 0 {
+	if t.problem = cmp.Or(t.problem, why); !why.IsZero() && len(t.writes) == 0 {
 		t.writes, t.mode, t.coarse = []graph.Name{t.target}, t.targetMode, []graph.Dataset{{Name: t.target}}
 	}
 }
@@ -222,7 +223,7 @@ func (t *translator) addReads(target *sql.Target) {
 		t.read(name).partial = true
 	}
 	pathUnknown := t.in.dialect == "postgres" && !setsPath.MatchString(t.analysis.Text)
-	mayReadMore := t.problem != "" || wholeRow.MatchString(t.text)
+	mayReadMore := !t.problem.IsZero() || wholeRow.MatchString(t.text)
 	for _, input := range target.Inputs {
 		name, ok := t.table(input)
 		if !ok {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"headwater/graph"
+	"headwater/internal/problem"
 )
 
 // lastName matches the name at the end of a text, with the parts that qualify it.
@@ -26,7 +27,7 @@ func withoutCutName(folded, logged string) string {
 // lost, so all of them flow into its target as a whole, beside the columns that the beginning shows.
 func (t *turn) truncated(e *execution, beginning *statement) *statement {
 	s := *beginning
-	s.problem = e.Truncated
+	s.problem = problem.LoggedQueryPartial.New(e.Truncated)
 	if len(s.writes) > 0 {
 		s.target = s.writes[0]
 	}

@@ -2,7 +2,6 @@ package dashboard
 
 import (
 	"cmp"
-	"fmt"
 	"net/url"
 	"slices"
 	"strings"
@@ -13,6 +12,7 @@ import (
 	"headwater/ingest/redact"
 	"headwater/ingest/sql"
 	"headwater/ingest/task"
+	"headwater/internal/problem"
 )
 
 // processKind is the kind of the process that writes an item's data store.
@@ -29,7 +29,11 @@ type Summary struct {
 	Tables []graph.Name
 	// Problems are those of the item, and those of its SQL.
 	Problems []string
+	problems []problem.Value
 }
+
+// Reported returns Problems with their codes and arguments.
+func (s Summary) Reported() []problem.Value { return s.problems }
 
 // Summarize analyzes the SQL of an item.
 func (it *Item) Summarize(kind Kind) Summary {
@@ -49,7 +53,7 @@ type contentBuilder struct {
 
 // content returns what the process of an item reports. defined has the columns of the parts that are defined within it, by path.
 func (it *Item) content(kind Kind, region string, defined map[string][]string) (graph.Content, Summary) {
-	b := contentBuilder{Item: it, lineage: graph.Lineage{Complete: true}, Summary: Summary{Problems: slices.Clone(it.Problems)}}
+	b := contentBuilder{Item: it, lineage: graph.Lineage{Complete: true}, Summary: Summary{problems: it.Reported()}}
 	store := it.Store(kind).In(region)
 	if it.SQL != "" {
 		b.addSQL(it.process(kind, region), store)
@@ -72,8 +76,10 @@ func (it *Item) content(kind Kind, region string, defined map[string][]string) (
 		b.Summary.Columns = nil
 	}
 	b.content.Facts.Kind = processKind
-	for i, problem := range b.Summary.Problems {
-		if b.Summary.Problems[i] = redact.Text(problem); i == 0 {
+	for i, why := range b.Summary.problems {
+		why = why.Edit(redact.Text)
+		b.Summary.problems[i], b.Summary.Problems = why, append(b.Summary.Problems, why.String())
+		if i == 0 {
 			b.content.Facts.Tags = []graph.Tag{{Name: task.IncompleteTag, Value: b.Summary.Problems[i]}}
 		}
 	}
@@ -100,9 +106,9 @@ func isLink(text string) bool {
 	return err == nil && (u.Scheme == "http" || u.Scheme == "https") && u.Host != "" && u.User == nil
 }
 
-func (b *contentBuilder) problem(format string, args ...any) {
-	if text := fmt.Sprintf(format, args...); !slices.Contains(b.Summary.Problems, text) {
-		b.Summary.Problems = append(b.Summary.Problems, text)
+func (b *contentBuilder) problem(why problem.Value) {
+	if !slices.ContainsFunc(b.Summary.problems, func(p problem.Value) bool { return p.String() == why.String() }) {
+		b.Summary.problems = append(b.Summary.problems, why)
 	}
 }
 
@@ -116,7 +122,7 @@ func (b *contentBuilder) addColumn(name string) {
 func (b *contentBuilder) addSQL(process, store graph.Name) {
 	connection := ParseConnection(b.Database)
 	if connection.Namespace == "" {
-		b.problem("the SQL is not read, because there is no database like postgres://db:5432/shop")
+		b.problem(problem.ChartDatabaseUnset.New())
 		return
 	}
 	script := graph.Content{SQL: b.SQL, Dialect: cmp.Or(b.Dialect, connection.Dialect), Database: connection.In(b.Schema)}
@@ -124,24 +130,24 @@ func (b *contentBuilder) addSQL(process, store graph.Name) {
 	var deriver derive.Deriver
 	analysis, names := deriver.Analyze(process, &script, nil)
 	for _, p := range (&task.Step{SQL: b.SQL}).SyntaxProblems(analysis) {
-		b.problem("the SQL was only partly analyzed: %s", p.Reason)
+		b.problem(problem.ChartSQLPartial.New(p.Why()))
 	}
 	for _, t := range analysis.Inputs {
 		if n, ok := names.DataStore(t); ok {
 			b.Summary.Tables = append(b.Summary.Tables, n)
 		}
 		if strings.Contains(t.String(), "{{") {
-			b.problem("a template decides which table is read: %s", t)
+			b.problem(problem.TableFromTemplate.New(t))
 		}
 	}
 	for _, u := range analysis.Unresolved {
 		if u.IsForeign() {
-			b.problem("%s: %s", u.Name, u.Reason)
+			b.problem(problem.About.New(u.Name, u.Why()))
 		}
 	}
 	queries := slices.DeleteFunc(slices.Clone(analysis.Flows), func(f *sql.Target) bool { return f.Table.Kind != sql.QueryTable })
 	if len(queries) != 1 || changesTables(analysis) {
-		b.problem("the SQL is not a single query, so it has no column-level lineage")
+		b.problem(problem.NotSingleQuery.New())
 		for _, n := range b.Summary.Tables {
 			b.lineage.Inputs = append(b.lineage.Inputs, graph.Source{Name: n})
 		}

@@ -15,6 +15,7 @@ import (
 	"headwater/graph"
 	"headwater/ingest"
 	"headwater/ingest/metadata"
+	"headwater/internal/problem"
 )
 
 // A Kind is the kind of an item, and the member of its message.
@@ -60,7 +61,9 @@ type Item struct {
 
 	// Problems are what the sender has guessed or not understood.
 	Problems []string `json:"problems,omitempty"`
-	Deleted  bool     `json:"deleted,omitzero"`
+	// ProblemDetails has the codes and the arguments of Problems, by position, as far as they are known.
+	ProblemDetails []problem.Value `json:"problemDetails,omitempty"`
+	Deleted        bool            `json:"deleted,omitzero"`
 }
 
 // A Read is a data store that an item uses: some of its columns, or all of it.
@@ -74,10 +77,18 @@ func (it *Item) Message(kind Kind) []byte { return ingest.Marshal(string(kind), 
 
 // AddProblem adds a problem, unless the item has it already.
 func (it *Item) AddProblem(format string, args ...any) {
-	if reason := fmt.Sprintf(format, args...); !slices.Contains(it.Problems, reason) {
-		it.Problems = append(it.Problems, reason)
+	it.Report(problem.Text(fmt.Sprintf(format, args...)))
+}
+
+// Report is like AddProblem for a problem with a code.
+func (it *Item) Report(why problem.Value) {
+	if !slices.Contains(it.Problems, why.String()) {
+		it.Problems, it.ProblemDetails = problem.Append(it.Problems, it.ProblemDetails, why)
 	}
 }
+
+// Reported returns the problems that Problems and ProblemDetails describe.
+func (it *Item) Reported() []problem.Value { return problem.Zip(it.Problems, it.ProblemDetails) }
 
 var uuid = regexp.MustCompile(`^[[:xdigit:]]{8}(-[[:xdigit:]]{4}){3}-[[:xdigit:]]{12}$`)
 

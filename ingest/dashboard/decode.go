@@ -123,6 +123,9 @@ func (d *decoder) add(it *Item, kind Kind, path string) []string {
 	}
 	content, summary := it.content(kind, d.Region, defined)
 	delta.Content = *graph.Fold(&content)
+	if len(summary.problems) > 0 {
+		delta.Observed = ingest.ObserveProblem(delta.Subject, summary.problems[0])
+	}
 	d.result.Deltas = append(d.result.Deltas, delta)
 	if it.URL != "" && !isLink(it.URL) {
 		d.warn(path+".url", "is ignored: it must begin with http:// or https://, and have no user")

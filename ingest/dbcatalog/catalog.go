@@ -2,7 +2,6 @@ package dbcatalog
 
 import (
 	"cmp"
-	"fmt"
 	"iter"
 	"regexp"
 	"slices"
@@ -19,6 +18,7 @@ import (
 	"headwater/ingest/task"
 	"headwater/internal/mention"
 	"headwater/internal/parallel"
+	"headwater/internal/problem"
 )
 
 // reporter is the reporter of the data stores of a listing.
@@ -115,9 +115,11 @@ func (c *catalog) addTask(t task.Task, schema string) {
 const viewSuffix = graph.ViewSuffix
 
 // addView adds the task of a view.
-func (c *catalog) addView(view *metadata.DataStore, statement, dialect, schema string, problems ...string) {
+func (c *catalog) addView(view *metadata.DataStore, statement, dialect, schema string, problems ...problem.Value) {
 	t := task.Task{ID: view.Name + viewSuffix, Type: strings.ToLower(view.Kind), Owners: view.Owners, SQL: statement, Dialect: dialect}
-	t.Problems = problems
+	for _, why := range problems {
+		t.Report(why)
+	}
 	c.addTask(t, schema)
 }
 
@@ -148,15 +150,15 @@ func backquoted(separator string, identifiers ...string) string {
 }
 
 // unread reports that the items of a table or a routine may be missing.
-func (c *catalog) unread(where, format string, args ...any) {
-	c.problems = append(c.problems, ingest.Problem{Where: where, Reason: redact.Text(fmt.Sprintf(format, args...)), Unread: true})
+func (c *catalog) unread(where string, why problem.Value) {
+	c.problems = append(c.problems, ingest.Problem{Where: where, Unread: true}.Because(why.Edit(redact.Text)))
 }
 
 // noteFailure makes the listing partial if some kind of objects could not be read, which the others do not need. err may be nil.
 func (c *catalog) noteFailure(where, objects string, err error) {
 	if err != nil {
 		c.partial = true
-		c.unread(where, "its %s were not read: %v", objects, err)
+		c.unread(where, problem.ObjectsNotRead.New(objects, err))
 	}
 }
 
@@ -177,7 +179,11 @@ func (c *catalog) readEach(prefix, kind string, names []string, read func(name s
 		tables, tasks, parts := len(c.tables), len(c.tasks), len(c.unreadParts)
 		if err := read(name); err != nil {
 			c.tables, c.tasks, c.unreadParts, c.partial = c.tables[:tables], c.tasks[:tasks], c.unreadParts[:parts], true
-			c.unread(prefix+name, "the %s was not read: %v", kind, err)
+			why := problem.ContainerNotRead.New(kind, err)
+			if kind == "database" {
+				why = problem.DatabaseNotRead.New(err)
+			}
+			c.unread(prefix+name, why)
 			failures = append(failures, err)
 		}
 	}
@@ -192,7 +198,8 @@ func (c *catalog) listing() ingest.Listing {
 	l := ingest.Listing{Problems: c.problems, Unread: c.unreadParts, Partial: c.partial, Guesses: c.guesses, Advice: c.advice}
 	l.SearchPaths = c.searchPaths
 	if !c.matched && len(c.patterns) > 0 {
-		l.Problems = append(l.Problems, ingest.Problem{Reason: "no schema matches " + strings.Join(c.patterns, ", ")})
+		l.Problems = append(l.Problems,
+			ingest.Problem{}.Because(problem.NoSchemaMatches.New(strings.Join(c.patterns, ", "))))
 	}
 	slices.SortFunc(c.tables, func(a, b *metadata.DataStore) int { return cmp.Compare(a.Name, b.Name) })
 	l.Items = slices.Grow(l.Items, len(c.tables)+len(c.tasks)+len(c.further))[:len(c.tables)]
@@ -228,13 +235,13 @@ func (c *catalog) listTasks(l *ingest.Listing) {
 	slices.SortFunc(c.tasks, func(a, b *task.Task) int { return cmp.Compare(a.ID, b.ID) })
 	for t, analyzed := range analyzeTasks(c.tasks, known) {
 		where := strings.TrimSuffix(t.ID, viewSuffix)
-		for _, reason := range t.Problems {
-			l.Problems = append(l.Problems, ingest.Problem{Where: where, Reason: reason})
+		for _, reason := range t.Reported() {
+			l.Problems = append(l.Problems, ingest.Problem{Where: where}.Because(reason))
 		}
 		if t.SQL != "" {
 			step, analysis, names := analyzed.step, analyzed.analysis, analyzed.names
 			for _, p := range append(known.sqlProblems(step, analysis, names), c.followLinks(analysis, names)...) {
-				t.Problems = append(t.Problems, p.String())
+				t.Report(p.Located())
 				p.Where = where
 				l.Problems = append(l.Problems, p)
 			}
@@ -252,11 +259,12 @@ func (c *catalog) listTasks(l *ingest.Listing) {
 	// Only now are all functions known.
 	for _, each := range callers {
 		for _, u := range c.functions.Unread(each.where, each.script, func(int) int { return 0 }) {
-			l.Unread, l.Problems = append(l.Unread, u), append(l.Problems, ingest.Problem{Where: u.Where, Reason: redact.Text(u.Reason)})
+			l.Unread = append(l.Unread, u)
+			l.Problems = append(l.Problems, ingest.Problem{Where: u.Where}.Because(u.Why().Edit(redact.Text)))
 		}
 	}
 	for i := range l.Unread {
-		l.Unread[i].Reason = redact.Text(l.Unread[i].Reason)
+		l.Unread[i] = l.Unread[i].Because(l.Unread[i].Why().Edit(redact.Text))
 	}
 }
 

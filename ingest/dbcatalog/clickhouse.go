@@ -19,6 +19,7 @@ import (
 	"headwater/ingest/naming"
 	"headwater/ingest/task"
 	"headwater/internal/mention"
+	"headwater/internal/problem"
 )
 
 // clickHouseSystemSchemas are the databases that ClickHouse has of its own.
@@ -202,7 +203,7 @@ func (s *clickHouseServer) read(ctx context.Context, database, databaseEngine st
 			}
 		}
 		if err != nil {
-			s.noteUnknownSource(t, err.Error())
+			s.noteUnknownSource(t, problem.Of(err))
 		} else if backing != nil {
 			s.backed = append(s.backed, backedTable{t, backing})
 		}
@@ -215,25 +216,27 @@ func (s *clickHouseServer) addClickHouseView(t *metadata.DataStore, engine, stat
 		t.Kind = materializedViewKind
 	}
 	if statement == "" {
-		s.unread(t.Name, "the definition of the view was not read: the user needs the SHOW COLUMNS privilege")
+		s.unread(t.Name, problem.ViewNeedsShowColumns.New())
 		return
 	}
 	if m := viewTarget.FindStringSubmatch(statement); m != nil {
 		s.targets[strings.ReplaceAll(m[1], "`", "")] = true
 	}
-	var problems []string
+	var problems []problem.Value
 	if hiddenArguments.MatchString(statement) {
-		problems = []string{"ClickHouse hides the arguments of a function that encrypts, so it may use further columns"}
-		s.unreadParts = append(s.unreadParts, unreadOfText(t.Name, ingest.Problem{Reason: problems[0]}, statement, mention.BrokenSQL))
+		problems = []problem.Value{problem.ArgumentsHidden.New()}
+		s.unreadParts = append(s.unreadParts, unreadOfText(t.Name, ingest.Problem{}.
+			Because(problems[0]), statement, mention.BrokenSQL))
 	}
 	s.addView(t, statement, "clickhouse", database, problems...)
 }
 
 // noteUnknownSource records that what flows into a data store is missing.
-func (c *catalog) noteUnknownSource(t *metadata.DataStore, reason string) {
-	u := ingest.Unread{Where: t.Name, Reason: reason}
+func (c *catalog) noteUnknownSource(t *metadata.DataStore, reason problem.Value) {
+	u := ingest.Unread{Where: t.Name}.Because(reason)
 	u.Mentions.Add(mention.Named(t.Name, mention.Writes))
-	c.unreadParts, c.problems = append(c.unreadParts, u), append(c.problems, ingest.Problem{Where: t.Name, Reason: reason})
+	c.unreadParts = append(c.unreadParts, u)
+	c.problems = append(c.problems, ingest.Problem{Where: t.Name}.Because(reason))
 }
 
 var identifier = regexp.MustCompile(`[\pL_][\pL\d_]*`)

@@ -15,6 +15,7 @@ import (
 	"headwater/ingest/internal/httpsql"
 	"headwater/ingest/metadata"
 	"headwater/ingest/task"
+	"headwater/internal/problem"
 )
 
 const (
@@ -103,7 +104,7 @@ func (s *cloud) readTags(ctx context.Context, statement string) error {
 	rows, err := s.rows(ctx, statement, 6)
 	if err != nil {
 		s.partial = true
-		s.unread("tags", "they were not read: %v; tags=false reads none", err)
+		s.unread("tags", problem.TagsNotRead.New(err))
 		return nil
 	}
 	slices.SortFunc(rows, slices.Compare)
@@ -170,7 +171,7 @@ func outerParts(definition string) iter.Seq2[string, string] {
 // addViewOf adds the task of a view with a query, whose columns are named by the catalog. quote quotes and joins the parts of a name.
 func (c *catalog) addViewOf(view *metadata.DataStore, name []string, query, dialect, schema string, quote func(...string) string) {
 	if query == "" {
-		c.unread(view.Name, "the definition of the view is hidden from the user")
+		c.unread(view.Name, problem.ViewHidden.New())
 		return
 	}
 	c.addView(view, createView(view.Kind, headOf(view, name, quote), query), dialect, schema)
@@ -192,7 +193,7 @@ func headOf(view *metadata.DataStore, name []string, quote func(...string) strin
 // addForeignRoutine adds a routine that is not written in SQL, or whose body is empty because it is hidden.
 func (c *catalog) addForeignRoutine(t task.Task, language, body, schema string) {
 	if body == "" && strings.EqualFold(language, "sql") {
-		c.unread(t.ID, "the definition of the %s is hidden from the user", t.Type)
+		c.unread(t.ID, problem.DefinitionHidden.New(t.Type))
 		return
 	}
 	c.noteForeign(&t, strings.ToLower(language), body)

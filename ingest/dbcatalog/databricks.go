@@ -18,6 +18,7 @@ import (
 	"headwater/ingest/metadata"
 	"headwater/ingest/task"
 	"headwater/internal/mention"
+	"headwater/internal/problem"
 )
 
 // A databricksWorkspace reads the Unity Catalog of one.
@@ -124,7 +125,7 @@ const metricView = "metric view"
 
 // noteMetricView casts a doubt on such a view and on its sources, each of which is a table or a query.
 func (c *catalog) noteMetricView(view *metadata.DataStore, definition string) {
-	p := ingest.Problem{Where: view.Name, Reason: "the definition of a metric view is not read"}
+	p := ingest.Problem{Where: view.Name}.Because(problem.MetricViewSkipped.New())
 	asSQL := "CREATE VIEW " + view.Name + " AS SELECT " + strings.ReplaceAll(definition, "source:", "FROM")
 	c.problems, c.unreadParts = append(c.problems, p), append(c.unreadParts, unreadOfText(view.Name, p, asSQL, mention.BrokenSQL))
 }
@@ -205,9 +206,9 @@ func (s databricksWorkspace) doubtAssumedNames() {
 		for _, r := range a.References {
 			_, isStored := names.DataStore(r.Table)
 			if isStored && !r.Table.Known && len(r.Name.Parts) < len(r.Table.Parts) && s.readsSchema(r.Table.Catalog, r.Table.Database) {
-				t.Problems = append(t.Problems, "it may have been made from another schema, so it is not known which table "+r.Name.In(a.Text)+" is")
+				t.Report(problem.ViewSchemaUncertain.New(r.Name.In(a.Text)))
 			}
 		}
-		t.Problems = slices.Compact(t.Problems)
+		t.Problems, t.ProblemDetails = slices.Compact(t.Problems), slices.Compact(t.ProblemDetails)
 	}
 }

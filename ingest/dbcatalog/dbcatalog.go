@@ -18,6 +18,7 @@ import (
 	"headwater/ingest/internal/address"
 	"headwater/ingest/naming"
 	"headwater/ingest/redact"
+	"headwater/internal/problem"
 )
 
 // The time limits of connecting, of one request, and of a scan.
@@ -84,7 +85,7 @@ func (c *catalog) readInTime(ctx context.Context, read func(context.Context) err
 		return context.Cause(limited)
 	}
 	c.partial = true
-	c.unread("", "the rest was not read: %v; scan its databases or schemas as several sources", context.Cause(limited))
+	c.unread("", problem.RestNotRead.New(context.Cause(limited)))
 	return nil
 }
 

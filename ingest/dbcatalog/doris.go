@@ -9,6 +9,7 @@ import (
 	"github.com/go-sql-driver/mysql"
 
 	"headwater/ingest/metadata"
+	"headwater/internal/problem"
 )
 
 var (
@@ -51,7 +52,7 @@ func (s *mysqlServer) readWarehouse(ctx context.Context, database string, tables
 			continue
 		}
 		if statement, err := s.showCreate(ctx, viewKind, database, name); err != nil {
-			s.unread(view.Name, "the definition of the view was not read: %v", err)
+			s.unread(view.Name, problem.ViewNotRead.New(err))
 		} else {
 			s.addView(view, withoutOwnCatalog(statement), s.product, database)
 		}
@@ -69,7 +70,7 @@ func (s *mysqlServer) skipList(database, what string, err error) error {
 		return err
 	}
 	s.partial = true
-	s.unread(database, "the %s were not read: %v", what, err)
+	s.unread(database, problem.CategoryNotRead.New(what, err))
 	return nil
 }
 

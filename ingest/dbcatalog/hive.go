@@ -15,6 +15,7 @@ import (
 	"headwater/ingest"
 	"headwater/ingest/metadata"
 	"headwater/internal/mention"
+	"headwater/internal/problem"
 )
 
 // The IDs of fields in hive_metastore.thrift.
@@ -89,7 +90,7 @@ func (h *hiveReader) readTables(ctx context.Context, database string, names []an
 		return err
 	case err != nil && len(names) == 1:
 		name, _ := names[0].(string)
-		h.unread(h.name(database, name), "the table was not read: %v", err)
+		h.unread(h.name(database, name), problem.TableNotRead.New(err))
 	case err != nil:
 		for name := range slices.Chunk(names, 1) {
 			if err := h.readTables(ctx, database, name); err != nil {
@@ -129,7 +130,7 @@ func (h *hiveReader) add(ctx context.Context, database string, r record) {
 		if len(columns) == 0 { // the schema of an Avro table is in a file, which the Metastore reads
 			result, err := h.call(ctx, "get_fields", record{1: database, 2: name})
 			if columns = hiveColumns(list[record](result, 0)); err != nil {
-				h.unread(t.Name, "the columns were not read: %v", err)
+				h.unread(t.Name, problem.ColumnsNotRead.New(err))
 				h.tables = h.tables[:len(h.tables)-1]
 				return
 			}
@@ -148,7 +149,7 @@ func (h *hiveReader) add(ctx context.Context, database string, r record) {
 		const all int16 = -1
 		result, err := h.call(ctx, "get_partition_names", record{1: database, 2: name, 3: all})
 		if t.Partitions = list[string](result, 0); err != nil {
-			h.unread(t.Name, "the partitions were not read: %v", err)
+			h.unread(t.Name, problem.PartitionsNotRead.New(err))
 		}
 	}
 	if kind != tableKind {
@@ -172,14 +173,15 @@ func (h *hiveReader) addHiveView(view *metadata.DataStore, database string, r re
 	query := cmp.Or(field[string](r, tableExpandedText), field[string](r, tableOriginalText))
 	switch {
 	case parameters["presto_view"] == "true":
-		const reason = "this Trino or Presto view uses catalogs that are unknown to the Metastore"
+		reason := problem.TrinoViewInMetastore.New()
 		h.addView(view, "", "", database, reason)
-		u := unreadOfText(view.Name, ingest.Problem{Reason: reason}, trinoQuery(field[string](r, tableOriginalText)), mention.Program)
+		u := unreadOfText(view.Name, ingest.Problem{}.
+			Because(reason), trinoQuery(field[string](r, tableOriginalText)), mention.Program)
 		u.Mentions.Add(mention.Named(view.Name, mention.Writes))
 		h.unreadParts = append(h.unreadParts, u)
 		return
 	case query == "":
-		h.unread(view.Name, "the Metastore does not show the definition of the view")
+		h.unread(view.Name, problem.MetastoreViewHidden.New())
 		return
 	}
 	// Spark stores the query as it was written, with the database that was current.

@@ -15,6 +15,7 @@ import (
 
 	"headwater/ingest/metadata"
 	"headwater/ingest/task"
+	"headwater/internal/problem"
 )
 
 // mysqlSystemSchemas are the databases that MySQL, MariaDB, Doris and StarRocks have of their own.
@@ -213,11 +214,11 @@ func (s *mysqlServer) readViews(ctx context.Context, database string, tables mys
 		switch row := definitions[name]; {
 		case view.Kind != viewKind:
 		case row == nil || row[1] == "":
-			s.unread(view.Name, "the definition of the view was not read: the user needs the privileges SELECT and SHOW VIEW")
+			s.unread(view.Name, problem.ViewNeedsShowView.New())
 		default:
-			var problems []string
+			var problems []problem.Value
 			if len(view.Columns) == 0 { // the server lists none for a view that it cannot open
-				problems = []string{"the view is not valid: a table, column or function that it uses is missing, or its definer lacks a privilege"}
+				problems = []problem.Value{problem.ViewInvalid.New()}
 			}
 			view.Owners = definer(row[2])
 			s.addView(view, createView(viewKind, backquoted(".", database, name)+columnList(view), row[1]), s.product, database, problems...)
@@ -252,7 +253,7 @@ func (s *mysqlServer) readRoutines(ctx context.Context, database string) error {
 			t.ID = fmt.Sprintf("%s (%s)", s.name(database, name), t.Type)
 			// The bodies in information_schema lack the parameters, and the escapes in their strings.
 			if t.SQL, err = s.showCreate(ctx, kind, database, name); err != nil {
-				s.unread(t.ID, "the definition of the %s was not read: %v", t.Type, err)
+				s.unread(t.ID, problem.DefinitionNotRead.New(t.Type, err))
 				continue
 			}
 			if kind == "FUNCTION" {

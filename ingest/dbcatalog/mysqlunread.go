@@ -10,14 +10,15 @@ import (
 	"headwater/ingest/metadata"
 	"headwater/ingest/redact"
 	"headwater/internal/mention"
+	"headwater/internal/problem"
 )
 
 // dropUnopened replaces a table without columns by a problem, so that what an earlier scan has found stays.
 func (s *mysqlServer) dropUnopened(t *metadata.DataStore) {
 	s.tables = slices.DeleteFunc(s.tables, func(other *metadata.DataStore) bool { return other == t })
-	reason := "the columns of the table were not read: " + cmp.Or(t.Description, "the user needs the privilege SELECT")
-	s.unread(t.Name, "%s", reason)
-	u := ingest.Unread{Where: t.Name, Reason: redact.Text(reason)}
+	reason := problem.TableColumnsNotRead.New(cmp.Or(t.Description, "the user needs the privilege SELECT"))
+	s.unread(t.Name, reason)
+	u := ingest.Unread{Where: t.Name}.Because(reason.Edit(redact.Text))
 	u.Mentions.Add(mention.Named(t.Name, mention.Reads|mention.Writes))
 	s.unreadParts = append(s.unreadParts, u)
 }
@@ -32,11 +33,12 @@ func (s *mysqlServer) noteHiddenRoutines(ctx context.Context, database string, t
 		return
 	}
 	u := ingest.Unread{Where: "the routines of " + database}
-	u.Reason = "the user can't see whether there are any, and needs the privilege SHOW_ROUTINE in MySQL, or SELECT on mysql.proc in MariaDB"
+	u = u.Because(problem.RoutinesHidden.New())
 	var all []mention.Table
 	for _, t := range tables {
 		all = append(all, mention.Named(t.Name, mention.Reads|mention.Writes))
 	}
 	u.Mentions.Add(all...)
-	s.unreadParts, s.problems = append(s.unreadParts, u), append(s.problems, ingest.Problem{Where: u.Where, Reason: u.Reason})
+	s.unreadParts = append(s.unreadParts, u)
+	s.problems = append(s.problems, ingest.Problem{Where: u.Where}.Because(u.Why()))
 }

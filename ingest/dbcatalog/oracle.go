@@ -17,6 +17,7 @@ import (
 	"headwater/ingest/metadata"
 	"headwater/ingest/naming"
 	"headwater/ingest/task"
+	"headwater/internal/problem"
 )
 
 // An oracleDatabase reads the schemas behind one service.
@@ -86,7 +87,7 @@ func (d *oracleDatabase) read(ctx context.Context) error {
 	err := listUsers("dba")
 	if httpsql.IsRefusal(err) {
 		d.partial = true
-		d.unread(d.service, "the user lacks SELECT_CATALOG_ROLE, so only the objects that it may use were read: %v", err)
+		d.unread(d.service, problem.CatalogRoleMissing.New(err))
 		err = listUsers("all")
 	}
 	if err != nil {

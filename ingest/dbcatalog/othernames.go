@@ -12,6 +12,7 @@ import (
 	"headwater/ingest/naming"
 	"headwater/ingest/sql"
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/problem"
 )
 
 // aliasReporter is the reporter of synonyms, and of the names that tables have by way of a link.
@@ -51,22 +52,22 @@ func (c *catalog) followLinks(a *sql.Analysis, names *derive.Names) (problems []
 		name, ok := names.DataStore(t)
 		if l, isLinked := c.links[name.Namespace]; ok && isLinked {
 			c.addAlias(metadata.Ref{Namespace: name.Namespace, Name: name.Name}, l.table(naming.Parts(name.Name)))
-		} else if reason := c.hiddenServer(t.Parts); ok && reason != "" {
-			problems = append(problems, ingest.Problem{Reason: reason})
+		} else if reason := c.hiddenServer(t.Parts); ok && !reason.IsZero() {
+			problems = append(problems, ingest.Problem{}.Because(reason))
 		}
 	}
 	return slices.Compact(problems)
 }
 
 // hiddenServer returns why it is not known where a name of SQL Server leads, or an empty string.
-func (c *catalog) hiddenServer(parts []string) string {
+func (c *catalog) hiddenServer(parts []string) problem.Value {
 	if c.linkedServers == nil || len(parts) != 4 || c.linkedServers[strings.ToLower(parts[0])] {
-		return ""
+		return problem.Value{}
 	}
 	if _, isListed := c.linkedServers[strings.ToLower(parts[0])]; isListed {
-		return "the linked server " + parts[0] + " has no data source, so its name is used as its host"
+		return problem.LinkWithoutSource.New(parts[0])
 	}
-	return "the linked server " + parts[0] + " is gone or hidden from the user, so its name is used as its host; a mapping of the login shows it"
+	return problem.LinkHidden.New(parts[0])
 }
 
 // addLink records where a link with a name leads.

@@ -13,6 +13,7 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"headwater/ingest/metadata"
+	"headwater/internal/problem"
 )
 
 // readPostgres reads the database of a URL, or all databases if neither the URL nor the environment names one.
@@ -204,7 +205,7 @@ func (d *postgresDatabase) readViews(ctx context.Context, views []postgresView) 
 	})
 	switch _, refused := errors.AsType[*pgconn.PgError](err); {
 	case refused && len(views) == 1:
-		d.unread(d.relations[views[0].oid].Name, "the definition of the view was not read: %v", postgresError(err))
+		d.unread(d.relations[views[0].oid].Name, problem.ViewNotRead.New(postgresError(err)))
 		d.unreadViews = append(d.unreadViews, views[0].oid)
 		return nil
 	case refused && len(views) > 1:
@@ -217,7 +218,7 @@ func (d *postgresDatabase) readViews(ctx context.Context, views []postgresView) 
 	}
 	for i, v := range views {
 		if view := d.relations[v.oid]; queries[i] == "" {
-			d.unread(view.Name, "the view was dropped during the scan")
+			d.unread(view.Name, problem.ViewDropped.New())
 		} else {
 			d.addView(view, createView(view.Kind, v.quoted, queries[i]), "postgres", d.name(d.database, "pg_catalog"))
 		}

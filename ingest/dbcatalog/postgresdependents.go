@@ -9,6 +9,7 @@ import (
 
 	"headwater/ingest"
 	"headwater/internal/mention"
+	"headwater/internal/problem"
 )
 
 // readParents records which tables are partitions of others, or inherit from them.
@@ -59,7 +60,7 @@ func (d *postgresDatabase) readDependents(ctx context.Context) error {
 		u := parts[object]
 		if u == nil {
 			u = &ingest.Unread{Where: object + " in " + d.database, Extent: ingest.UnreadColumns}
-			u.Reason = "PostgreSQL records that it uses the table, but its definition is not read"
+			*u = u.Because(problem.DependentSkipped.New())
 			parts[object] = u
 		}
 

@@ -1,7 +1,6 @@
 package dbcatalog
 
 import (
-	"fmt"
 	"iter"
 	"slices"
 	"strings"
@@ -16,6 +15,7 @@ import (
 	"headwater/ingest/sql"
 	"headwater/ingest/sql/syntax"
 	"headwater/ingest/task"
+	"headwater/internal/problem"
 )
 
 // schemas has the columns of the tables of a listing.
@@ -70,20 +70,21 @@ func (s schemas) sqlProblems(step *task.Step, analysis *sql.Analysis, names *der
 		table, isStored := names.DataStore(u.Table)
 		switch line := step.Line(int(u.Start)); {
 		case u.Name == "EXECUTE":
-			problems = append(problems, ingest.Problem{Line: line, Reason: u.Reason})
+			problems = append(problems, ingest.Problem{Line: line}.Because(u.Why()))
 		case isStored && s.hidden[table.ID().Column(lastPart(u.Name))]:
 		case u.IsForeign(), u.IsMissing() && u.Table != nil: // a name without a table may be a variable of the server
-			problems = append(problems, ingest.Problem{Line: line, Reason: u.Name + ": " + u.Reason})
+			problems = append(problems, ingest.Problem{Line: line}.Because(problem.About.New(u.Name, u.Why())))
 		}
 	}
 	for _, st := range analysis.Statements {
 		if other, ok := st.Tree.Body.(*syntax.Other); ok && strings.HasPrefix(other.Verb, "PREPARE") { // from a variable
-			problems = append(problems, ingest.Problem{Line: step.Line(int(st.Start)), Reason: "the statement is only known when the script runs"})
+			problems = append(problems,
+				ingest.Problem{Line: step.Line(int(st.Start))}.Because(problem.DynamicStatement.New()))
 		}
 	}
 	problems = append(problems, s.homonymProblems(names.UsedColumns(analysis))...)
 	for i := range problems {
-		problems[i].Reason = redact.Text(problems[i].Reason)
+		problems[i] = problems[i].Because(problems[i].Why().Edit(redact.Text))
 	}
 	return slices.Compact(problems)
 }
@@ -95,8 +96,7 @@ func (s schemas) homonymProblems(used iter.Seq2[graph.Name, string]) (problems [
 	}
 	for table, column := range used {
 		if same := s.homonyms[table.ID().Column(column)]; same != nil {
-			p := ingest.Problem{Reason: fmt.Sprintf("the columns %s of %s differ only in case, so they are shown as one",
-				strings.Join(same, " and "), table.Name)}
+			p := ingest.Problem{}.Because(problem.ColumnsDifferInCase.New(strings.Join(same, " and "), table.Name))
 			if !slices.Contains(problems, p) {
 				problems = append(problems, p)
 			}

@@ -17,6 +17,7 @@ import (
 	"headwater/ingest/metadata"
 	"headwater/ingest/naming"
 	"headwater/ingest/task"
+	"headwater/internal/problem"
 )
 
 // A snowflakeAccount reads the databases of one.
@@ -91,7 +92,7 @@ func (s *snowflakeAccount) show(ctx context.Context, what string, f func(value f
 	})
 	if count >= maxShown {
 		s.partial = true
-		s.unread(what, "only the first %d were read", maxShown)
+		s.unread(what, problem.ListCut.New(maxShown))
 	}
 	return err
 }
@@ -243,7 +244,7 @@ func (s *snowflakeAccount) addStream(database, schema string, value func(string)
 	t.Tags = map[string]string{"type": "stream"}
 	source := naming.Parts(value("table_name"))
 	if len(source) != 3 || value("source_type") == "Stage" {
-		s.unread(t.Name, "the stream's source is not a table that the database user can access")
+		s.unread(t.Name, problem.StreamSourceHidden.New())
 		return
 	}
 	query := `SELECT *, NULL AS METADATA$ACTION, NULL AS METADATA$ISUPDATE, NULL AS METADATA$ROW_ID FROM ` + doubleQuoted(source...)
@@ -266,7 +267,7 @@ func (s *snowflakeAccount) addScheduled(database, schema string, value func(stri
 	}
 	var predecessors []string
 	if text := value("predecessors"); text != "" && json.Unmarshal([]byte(text), &predecessors) != nil {
-		t.Problems = []string{"its predecessors are not understood"}
+		t.Report(problem.PredecessorsUnknown.New())
 	}
 	var relations struct{ FinalizedRootTask, FinalizedGraph, TaskGraph string }
 	if json.Unmarshal([]byte(value("task_relations")), &relations) == nil && relations.FinalizedRootTask != "" {
@@ -289,7 +290,7 @@ func (s *snowflakeAccount) linkFinalizers() {
 	for t, graph := range s.finalizers {
 		t.Upstream = append(t.Upstream, s.roots[graph]...)
 		if s.roots[graph] == nil {
-			t.Problems = append(t.Problems, "it finalizes "+graph+", whose tasks are hidden from the user")
+			t.Report(problem.FinalizedTasksHidden.New(graph))
 		}
 	}
 	clear(s.finalizers)

@@ -21,6 +21,7 @@ import (
 	"headwater/ingest/sql/syntax"
 	"headwater/ingest/task"
 	"headwater/internal/mention"
+	"headwater/internal/problem"
 )
 
 // A sqlServer reads the databases of an instance.
@@ -86,7 +87,7 @@ func (s *sqlServer) read(ctx context.Context, only string) error {
 			databases = append(databases, row[0])
 		} else {
 			s.partial = true
-			s.unread(row[0], "the database is offline, or the user may not connect to it; a database in the URL is read alone")
+			s.unread(row[0], problem.DatabaseOffline.New())
 		}
 	}); err != nil {
 		return err
@@ -157,7 +158,7 @@ func (s *sqlServer) readDatabase(ctx context.Context, database string) error {
 	}
 	if len(right) != 1 || right[0][0] != "1" {
 		s.partial = true
-		s.unread(database, "the user lacks VIEW DEFINITION on the database, so objects may be missing")
+		s.unread(database, problem.DatabaseDefinitionsHidden.New())
 	}
 	objects, err := s.rows(ctx, fmt.Sprintf(sqlServerObjects, bracketed(database)), 7)
 	if err != nil {
@@ -211,16 +212,17 @@ func (s *sqlServer) addObject(database string, table *metadata.DataStore, row []
 		s.addViewOf(table, name, queryIn(definition), "tsql", schema, bracketed)
 	case row[3] == "SN":
 		s.addAlias(s.ref(name...), s.target(database, row[6]))
-		if reason := s.hiddenServer(naming.Parts(row[6])); reason != "" {
-			u := ingest.Unread{Where: s.name(name...), Reason: reason}
+		if reason := s.hiddenServer(naming.Parts(row[6])); !reason.IsZero() {
+			u := ingest.Unread{Where: s.name(name...)}.Because(reason)
 			u.Mentions.Add(mention.Named(s.target(database, row[6]).Name, mention.Reads|mention.Writes))
-			s.unreadParts, s.problems = append(s.unreadParts, u), append(s.problems, ingest.Problem{Where: u.Where, Reason: reason})
+			s.unreadParts = append(s.unreadParts, u)
+			s.problems = append(s.problems, ingest.Problem{Where: u.Where}.Because(reason))
 		}
 	case kind == "":
 	case slices.Contains([]string{"PC", "FS", "FT", "TA"}, row[3]):
 		s.addForeignRoutine(t, ".NET", "", schema)
 	case definition == "":
-		s.unread(t.ID, "the definition of the %s is encrypted, or hidden from the user", kind)
+		s.unread(t.ID, problem.DefinitionEncrypted.New(kind))
 	default:
 		t.SQL, t.Dialect = withCurrentName(definition, row[1], row[2]), "tsql"
 		s.addTask(t, schema)

@@ -14,6 +14,7 @@ import (
 
 	"headwater/ingest/internal/httpsql"
 	"headwater/ingest/metadata"
+	"headwater/internal/problem"
 )
 
 // A trinoServer reads the catalogs of a coordinator.
@@ -151,11 +152,11 @@ func (s *trinoServer) readSchema(ctx context.Context, catalog, schema string) er
 		s.listed = append(s.listed, []string{catalog, schema, name})
 		switch {
 		case len(t.Columns) == 0: // Trino leaves out the columns of a table that it fails to open
-			s.dropUnread(t, "Trino lists no columns for it: it can't open the table, or the user may not read it")
+			s.dropUnread(t, problem.TableWithoutColumns.New())
 			continue
 		case t.Kind == tableKind:
 		case definitions[name] == "":
-			s.unread(t.Name, "the definition of the view was not read")
+			s.unread(t.Name, problem.ViewWithoutDefinition.New())
 		default:
 			// Trino does not tell in which schema a view was made. That is mostly its own.
 			s.addView(t, createView(t.Kind, doubleQuoted(catalog, schema, name), definitions[name]), "trino", catalog+"."+schema)
@@ -166,8 +167,8 @@ func (s *trinoServer) readSchema(ctx context.Context, catalog, schema string) er
 }
 
 // dropUnread takes a table out of the listing, so that what an earlier scan has found for it stays.
-func (c *catalog) dropUnread(t *metadata.DataStore, reason string) {
-	c.unread(t.Name, "%s", reason)
+func (c *catalog) dropUnread(t *metadata.DataStore, reason problem.Value) {
+	c.unread(t.Name, reason)
 	if i := slices.Index(c.tables, t); i >= 0 {
 		c.tables = slices.Delete(c.tables, i, i+1)
 	}

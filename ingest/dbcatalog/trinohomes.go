@@ -12,6 +12,7 @@ import (
 	"headwater/ingest/internal/httpsql"
 	"headwater/ingest/metadata"
 	"headwater/ingest/naming"
+	"headwater/internal/problem"
 )
 
 // A home is the system that owns the tables of a catalog of Trino. The zero home is Trino itself.
@@ -109,8 +110,8 @@ func (s *trinoServer) findHome(ctx context.Context, catalog, connector string) e
 		return err
 	}
 	if err != nil || len(rows) != 1 || rows[0][0] == "" {
-		reason := fmt.Sprintf("its database does not report an address, so its tables cannot be matched with other connected sources; add ?%s=%s://… to the URL", option, ask.scheme)
-		s.problems = append(s.problems, ingest.Problem{Where: catalog, Reason: reason})
+		reason := problem.CatalogAddressUnknown.New(option, ask.scheme)
+		s.problems = append(s.problems, ingest.Problem{Where: catalog}.Because(reason))
 		return nil
 	}
 	host := rows[0][0]

@@ -8,6 +8,7 @@ import (
 	"headwater/ingest/naming"
 	"headwater/ingest/sql/syntax"
 	"headwater/ingest/task"
+	"headwater/internal/problem"
 )
 
 // qualifyViews completes the short names in views that were made from another schema than their own, which Trino does not tell. Such a
@@ -32,12 +33,12 @@ func (s *trinoServer) qualifyViews() {
 			switch candidates := byEnding[name]; {
 			case byEnding[strings.Join(own[:3-len(table.Parts)], ".")+"."+name] != nil:
 			case s.partial: // what an earlier scan has found stays
-				s.unread(strings.TrimSuffix(view.ID, viewSuffix), "its table %s may be among those that could not be listed", name)
+				s.unread(strings.TrimSuffix(view.ID, viewSuffix), problem.ViewTableUnlisted.New(name))
 				return true
 			case len(candidates) == 1:
 				edits = append(edits, procedures.Edit{Span: table.Span, Text: doubleQuoted(candidates[0]...)})
 			default:
-				view.Problems = append(view.Problems, "it was made from another schema, so it is not known which table "+name+" is")
+				view.Report(problem.ViewSchemaUnknown.New(name))
 			}
 		}
 		view.SQL, _ = procedures.Apply(view.SQL, nil, edits)

@@ -1,7 +1,6 @@
 package dbcatalog
 
 import (
-	"fmt"
 	"slices"
 
 	"headwater/graph"
@@ -11,6 +10,7 @@ import (
 	"headwater/ingest/sql"
 	"headwater/ingest/task"
 	"headwater/internal/mention"
+	"headwater/internal/problem"
 )
 
 // A parentTable is one whose columns another table has: as a partition of it, or by inheritance.
@@ -49,10 +49,11 @@ func (c *catalog) unreadOfChildren(where string, a *sql.Analysis, names *derive.
 			continue
 		}
 		u := ingest.Unread{Where: where, Extent: ingest.UnreadColumns}
-		u.Reason = fmt.Sprintf("it uses %s, which inherits from %s", child.Name, ancestors[0].name)
+		u = u.Because(problem.UsesChildTable.New(child.Name, ancestors[0].name))
 		use := mention.Reads
 		if ancestors[0].isPartitioned {
-			u.Extent, u.Reason = ingest.UnreadInPart, fmt.Sprintf("it uses %s, a partition of %s", child.Name, ancestors[0].name)
+			u.Extent = ingest.UnreadInPart
+			u = u.Because(problem.UsesPartition.New(child.Name, ancestors[0].name))
 			for _, flow := range a.Flows {
 				if to, ok := names.DataStore(flow.Table); flow.Table == table {
 					use |= mention.Writes
@@ -86,14 +87,20 @@ func columnsUsed(a *sql.Analysis, names *derive.Names, table graph.Name) []menti
 
 // unreadOfText returns the part for a definition that is not SQL, or could not be parsed. It may use any column of what it names.
 func unreadOfText(where string, p ingest.Problem, definition string, language mention.Language) ingest.Unread {
-	u := ingest.Unread{Where: where, Line: p.Line, Reason: p.Reason, Extent: ingest.UnreadInPart, Mentions: mention.Find(definition, language)}
+	u := ingest.Unread{
+		Where:    where,
+		Line:     p.Line,
+		Extent:   ingest.UnreadInPart,
+		Mentions: mention.Find(definition, language),
+	}.Because(p.Why())
 	u.Mentions.Columns = nil
 	return u
 }
 
 // noteExpression records that a column is computed from those of its table that an expression names. That may be empty.
 func (c *catalog) noteExpression(t *metadata.DataStore, column, expression string) {
-	u := ingest.Unread{Where: t.Name + "#" + column, Extent: ingest.UnreadColumns, Reason: "this generated column depends on other columns in its table, and its expression is not analyzed"}
+	u := ingest.Unread{Where: t.Name + "#" + column, Extent: ingest.UnreadColumns}.
+		Because(problem.GeneratedColumn.New())
 	u.Mentions.Add(mention.Named(t.Name, mention.Reads))
 	for _, word := range identifier.FindAllString(expression, -1) {
 		u.Mentions.Columns = append(u.Mentions.Columns, mention.Hash(word))
@@ -105,13 +112,15 @@ func (c *catalog) noteExpression(t *metadata.DataStore, column, expression strin
 
 // noteForeign records that a routine is in a language which is not read.
 func (c *catalog) noteForeign(t *task.Task, language, definition string) {
-	t.Problems = []string{"it is written in " + language + ", so the tables it reads and writes are unknown"}
-	c.unreadParts = append(c.unreadParts, unreadOfText(t.ID, ingest.Problem{Reason: t.Problems[0]}, definition, mention.Program))
+	t.Report(problem.RoutineLanguage.New(language))
+	c.unreadParts = append(c.unreadParts, unreadOfText(t.ID, ingest.Problem{}.
+		Because(t.Reported()[0]), definition, mention.Program))
 }
 
 // noteOpen records that a routine builds statements of which a part is not known.
 func (c *catalog) noteOpen(t *task.Task) {
-	const reason = "a part of a statement is only known when it runs"
-	t.Problems = append(t.Problems, reason)
-	c.unreadParts = append(c.unreadParts, unreadOfText(t.ID, ingest.Problem{Reason: reason}, t.SQL, mention.BrokenSQL))
+	reason := problem.DynamicStatementPart.New()
+	t.Report(reason)
+	c.unreadParts = append(c.unreadParts, unreadOfText(t.ID, ingest.Problem{}.
+		Because(reason), t.SQL, mention.BrokenSQL))
 }

@@ -9,17 +9,18 @@ import (
 	"headwater/ingest/internal/jinja"
 	"headwater/ingest/internal/models"
 	"headwater/ingest/sql"
+	"headwater/internal/problem"
 )
 
 // This file has what templates ask the database. The columns of tables mostly follow from the project; all else is unknown.
 
 // fromDatabase returns the result of a query. In SQL it is a parameter.
 func fromDatabase(function string) *jinja.Unknown {
-	return &jinja.Unknown{What: function + ", which queries the database", Text: "?"}
+	return &jinja.Unknown{What: problem.NeedQuery.New(function), Text: "?"}
 }
 
 // columnType is that of any column. A cast to it has the same lineage whatever it is.
-var columnType = &jinja.Unknown{What: "the types of columns", Text: "text"}
+var columnType = &jinja.Unknown{What: problem.NeedColumnTypes.New(), Text: "text"}
 
 // adapter has the attributes of the variable of that name.
 func (e *evaluation) adapter(name string) (jinja.Value, bool) {
@@ -89,7 +90,7 @@ func (e *evaluation) columnsOf(s *jinja.State, a jinja.Args) jinja.Value {
 	name := strings.NewReplacer(`"`, "", "`", "").Replace(withoutMarks(s.Text(table)))
 	n := e.project.tableNamed(name)
 	if n == nil {
-		return &jinja.Unknown{What: "the columns of " + name, Text: "?"}
+		return &jinja.Unknown{What: problem.NeedColumns.New(name), Text: "?"}
 	}
 	names := n.project.columnsOf(n)
 	isKnown := names != nil
@@ -109,7 +110,7 @@ func (e *evaluation) columnsOf(s *jinja.State, a jinja.Args) jinja.Value {
 	if isKnown {
 		return columns
 	}
-	return &jinja.Unknown{What: "the columns of " + name, Text: "?", Guess: columns}
+	return &jinja.Unknown{What: problem.NeedColumns.New(name), Text: "?", Guess: columns}
 }
 
 // tableNamed returns the node of any project that has a table, or nil.

@@ -19,6 +19,7 @@ import (
 	"time"
 
 	"headwater/ingest/internal/models"
+	"headwater/internal/problem"
 	"headwater/internal/usertext"
 )
 
@@ -71,7 +72,20 @@ type Manifest struct {
 }
 
 // A Problem is a file that could not be read.
-type Problem struct{ Path, Reason string }
+type Problem struct {
+	Path, Reason string
+	// Detail has the code and the arguments of Reason, if they are known.
+	Detail problem.Value `json:"-"`
+}
+
+// Because returns a copy with the Reason and the Detail of a problem.
+func (p Problem) Because(why problem.Value) Problem {
+	p.Reason, p.Detail = why.Split()
+	return p
+}
+
+// Why returns the problem that Reason and Detail describe.
+func (p Problem) Why() problem.Value { return p.Detail.Worded(p.Reason) }
 
 // A Group is a group of models with one owner.
 type Group struct {
@@ -109,6 +123,7 @@ type Node struct {
 	Lines   []int  `json:"-"`
 	Header  string `json:"-"`
 	Problem string `json:"-"`
+	detail  problem.Value
 	lacks   models.Lack
 	// These are of tests.
 	AttachedNode string `json:"attached_node"`

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"headwater/ingest/internal/jinja"
+	"headwater/internal/problem"
 )
 
 // An evaluation runs the templates of one node, or one setting. It is the jinja.Host that gives them dbt's variables and functions.
@@ -26,7 +27,7 @@ type evaluation struct {
 
 	references []reference
 	// needs has what was not known where it mattered. unknowns are those that were written; see Spell.
-	needs         []string
+	needs         []problem.Value
 	unknowns      []*jinja.Unknown
 	missingMacros []string
 	// assumes is set once an unknown value has decided a branch or a loop, and choosesBlindly if that value was
@@ -79,11 +80,11 @@ func (*evaluation) Load(string) (*jinja.Template, error) {
 // Assume implements jinja.Host.
 func (e *evaluation) Assume(u *jinja.Unknown) {
 	e.assumes = true
-	e.choosesBlindly = e.choosesBlindly || u.What != columnType.What && !strings.HasPrefix(u.What, "the columns of ")
+	e.choosesBlindly = e.choosesBlindly || !u.What.HasCode(problem.NeedColumnTypes, problem.NeedColumns)
 	e.need(u.What)
 }
 
-func (e *evaluation) need(what string) {
+func (e *evaluation) need(what problem.Value) {
 	const most = 5
 	if len(e.needs) < most && !slices.Contains(e.needs, what) {
 		e.needs = append(e.needs, what)
@@ -235,7 +236,7 @@ func (f variables) Call(s *jinja.State, a jinja.Args) jinja.Value {
 	_, isText := v.(string)
 	switch {
 	case !ok:
-		return a.Get(1, "default", &jinja.Unknown{What: "the variable " + name + "; set it with --var", Text: "${" + name + "}"})
+		return a.Get(1, "default", &jinja.Unknown{What: problem.NeedDbtVariable.New(name), Text: "${" + name + "}"})
 	case !isText:
 		return e.cached(name, func() jinja.Value { return mapLeaves(s, v, func(leaf jinja.Value) jinja.Value { return leaf }) })
 	}
@@ -260,7 +261,7 @@ func (e *evaluation) envVar(s *jinja.State, a jinja.Args) jinja.Value {
 	if v, ok := e.project.options.Env(name); ok {
 		return v
 	}
-	return a.Get(1, "default", &jinja.Unknown{What: "the environment variable " + name, Text: "${" + name + "}"})
+	return a.Get(1, "default", &jinja.Unknown{What: problem.NeedEnvironment.New(name), Text: "${" + name + "}"})
 }
 
 // raise returns a function of the variable exceptions. An error after an assumption says nothing about the model, and is passed over.
@@ -327,7 +328,7 @@ func (p *project) expand(k *pkg, v jinja.Value) jinja.Value {
 	defer func() { p.expanding-- }()
 	e := p.newEvaluation(&node{project: p, pkg: k}, false)
 	if err := e.state.Try(func() { v = mapLeaves(e.state, v, e.expand) }); err != nil {
-		return &jinja.Unknown{What: "a setting that fails: " + strings.TrimPrefix(err.Error(), "line 1: "), Text: textOf(v)}
+		return &jinja.Unknown{What: problem.NeedFailedSetting.New(strings.TrimPrefix(err.Error(), "line 1: ")), Text: textOf(v)}
 	}
 	return v
 }

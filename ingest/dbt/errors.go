@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"go.yaml.in/yaml/v3"
+
+	"headwater/internal/problem"
 )
 
 // wrongYAMLType matches the decoder's error for a value of the wrong kind, with that kind and the Go type that it wanted.
@@ -20,7 +22,7 @@ func plainYAMLError(err error) error {
 	}
 	wrong, ok := errors.AsType[*yaml.TypeError](err)
 	if !ok || len(wrong.Errors) == 0 {
-		return errors.New(brokenYAML + ": " + strings.TrimPrefix(err.Error(), "yaml: "))
+		return problem.InvalidYAML.New(strings.TrimPrefix(err.Error(), "yaml: "))
 	}
 	reason := wrong.Errors[0]
 	if m := wrongYAMLType.FindStringSubmatch(reason); m != nil {
@@ -36,14 +38,14 @@ func plainYAMLError(err error) error {
 	if more := len(wrong.Errors) - 1; more > 0 {
 		reason += fmt.Sprintf(" (and %d more)", more)
 	}
-	return errors.New("the YAML is not what dbt expects: " + strings.Join(strings.Fields(reason), " "))
+	return problem.UnexpectedYAML.New(strings.Join(strings.Fields(reason), " "))
 }
 
 const brokenYAML = "invalid YAML"
 
 // Fault returns why dbt would certainly refuse the project for a problem, or an empty string.
 func (p Problem) Fault() string {
-	if strings.HasPrefix(p.Reason, brokenYAML) {
+	if p.Detail.Code() == problem.InvalidYAML {
 		return brokenYAML
 	}
 	return ""
@@ -72,3 +74,6 @@ func (p *project) findCycles() {
 		}
 	}
 }
+
+// Why returns the problem whose sentence is in Problem.
+func (n *Node) Why() problem.Value { return n.detail.Worded(n.Problem) }

@@ -2,11 +2,11 @@ package dbt
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
 	"headwater/ingest/internal/jinja"
+	"headwater/internal/problem"
 )
 
 // addExposure adds one from a YAML file, without its dependencies.
@@ -30,17 +30,17 @@ func (p *project) resolveExposures() {
 	for id, x := range m.Exposures {
 		x.DependsOn.Nodes, x.Problems = nil, nil
 		for _, call := range x.calls {
-			reason := "is not understood"
+			code := problem.ExposureReferenceInvalid
 			if r := parseReference(call); r.name != "" {
 				node, found := p.idOf(p.packageNamed(x.PackageName), r)
 				x.DependsOn.Nodes = append(x.DependsOn.Nodes, node)
 				if found {
 					continue
 				}
-				reason = "is not in the project, or is disabled"
+				code = problem.ExposureReferenceMissing
 			}
-			reason = fmt.Sprintf("the exposure %s depends on %s, which %s", x.Name, strings.Join(strings.Fields(call), " "), reason)
-			x.Problems = append(x.Problems, Problem{x.file, reason})
+			reason := code.New(x.Name, strings.Join(strings.Fields(call), " "))
+			x.Problems = append(x.Problems, Problem{Path: x.file}.Because(reason))
 		}
 		m.Exposures[id] = x
 	}

@@ -14,7 +14,7 @@ func (p *project) addFullRefresh(n *node) {
 	e := p.newEvaluation(n, true)
 	e.fullRefresh = true
 	first, _, err := e.renderSQL(n.template)
-	if e.problem(err) != "" || models.Extends(n.CompiledCode, first) {
+	if !e.problem(err).IsZero() || models.Extends(n.CompiledCode, first) {
 		return
 	}
 	later := p.sourcesIn(n.CompiledCode)

@@ -103,10 +103,10 @@ func compareWithDbt(t *testing.T, built *Built, judge *Artifacts) {
 		}
 		switch got, want, problem := tables.lineage(got.SQL), tables.lineage(ownQuery(want.SQL)), got.Problem; {
 		case slices.Equal(got, want):
-			if sameLineage++; problem != "" {
+			if sameLineage++; !problem.IsZero() {
 				t.Logf("%s is right, with a doubt: %s", n.Name, problem)
 			}
-		case problem != "":
+		case !problem.IsZero():
 			doubted++
 			t.Logf("%s differs, with a doubt: %s", n.Name, problem)
 		default:

@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"headwater/ingest/internal/jinja"
+	"headwater/internal/problem"
 )
 
 // A macro is parsed when it is first called. Packages have thousands that no model needs.
@@ -48,7 +49,7 @@ func (m *macro) Call(s *jinja.State, a jinja.Args) (result jinja.Value) {
 			reason = fault.Reason
 		}
 		e.hidesTables = e.hidesTables || e.namesTables(m.text, map[string]bool{})
-		result = e.standIn(m.name, "the macro "+m.name+", which failed: "+reason)
+		result = e.standIn(m.name, problem.NeedFailedMacro.New(m.name, reason))
 	}
 	return result
 }
@@ -139,11 +140,11 @@ func (e *evaluation) Missing(s *jinja.State, name string, a jinja.Args) jinja.Va
 	pkg, short, qualified := strings.Cut(name, ".")
 	switch {
 	case !qualified:
-		return e.standIn(name, "the macro "+name+", which is not in the project")
+		return e.standIn(name, problem.NeedMacro.New(name))
 	case pkg != "dbt" && pkg != "dbt_utils" && e.project.packageNamed(pkg) == nil:
-		return e.standIn(short, "the package "+pkg+", which is not installed; run dbt deps")
+		return e.standIn(short, problem.NeedPackage.New(pkg, "dbt deps"))
 	case pkg != "dbt" && pkg != "dbt_utils":
-		return e.standIn(short, "the macro "+short+", which the package "+pkg+" does not have")
+		return e.standIn(short, problem.NeedPackageMacro.New(short, pkg))
 	}
 	values := slices.Clone(a.List)
 	for _, k := range a.Keywords {
@@ -160,7 +161,7 @@ func (e *evaluation) Missing(s *jinja.State, name string, a jinja.Args) jinja.Va
 }
 
 // standIn returns the result of a macro that is not available. In SQL it is a function without arguments.
-func (e *evaluation) standIn(name, what string) jinja.Value {
+func (e *evaluation) standIn(name string, what problem.Value) jinja.Value {
 	name = "macro_" + name // convert() would be no SQL
 	e.missingMacros = append(e.missingMacros, name)
 	return &jinja.Unknown{What: what, Text: name + "()"}
@@ -196,7 +197,7 @@ func (e *evaluation) dispatch(s *jinja.State, a jinja.Args) jinja.Value {
 	}
 	return jinja.Func(func(s *jinja.State, a jinja.Args) jinja.Value {
 		if p.packageNamed(namespace) != nil || len(a.List)+len(a.Keywords) == 0 && namespace == "dbt" {
-			return e.standIn(name, "the macro "+name+" for "+adapter)
+			return e.standIn(name, problem.NeedAdapterMacro.New(name, adapter))
 		}
 		return e.Missing(s, namespace+"."+name, a)
 	})

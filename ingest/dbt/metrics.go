@@ -11,6 +11,7 @@ import (
 	"headwater/ingest/dashboard"
 	"headwater/ingest/metadata"
 	"headwater/ingest/task/parser/config"
+	"headwater/internal/problem"
 )
 
 // A Definition is a metric or a semantic model, as a manifest or a file of YAML has it. Their members differ between versions of dbt.
@@ -121,7 +122,7 @@ func (m *Manifest) ListMetrics(namespace, dialect string) (list []Metric) {
 			it.Tags[tag] = ""
 		}
 		if m.Metrics[id].withinModel {
-			b.item.AddProblem("metrics defined inside a model require a manifest; run dbt parse")
+			b.item.Report(problem.MetricNeedsManifest.New())
 		} else {
 			b.addMetric(v, nil, 0)
 		}
@@ -153,7 +154,7 @@ const maxSteps = 200
 // addMetric adds the sources of a metric under some filters. depth is 0 for the item itself.
 func (b *metricBuilder) addMetric(v *config.Value, filters []string, depth int) {
 	if b.steps++; b.steps > maxSteps {
-		b.item.AddProblem("it refers to itself, or to too many other metrics")
+		b.item.Report(problem.MetricCycle.New())
 		return
 	}
 	filters = slices.Concat(filters, filtersOf(v))
@@ -168,7 +169,7 @@ func (b *metricBuilder) addMetric(v *config.Value, filters []string, depth int) 
 		name := nameOf(ref)
 		i := slices.IndexFunc(b.models, func(model *config.Value) bool { return element(model, name, "measures") != nil })
 		if i < 0 {
-			b.item.AddProblem("no semantic model has the measure %s", name)
+			b.item.Report(problem.MeasureMissing.New(name))
 			continue
 		}
 		b.addMeasure(b.models[i], element(b.models[i], name, "measures"), "", slices.Concat(filters, filtersOf(ref)), overTime)
@@ -177,7 +178,7 @@ func (b *metricBuilder) addMetric(v *config.Value, filters []string, depth int) 
 	if own.IsObject() {
 		i := slices.IndexFunc(b.models, func(model *config.Value) bool { return model.Text("name") == own.Text("semantic_model") })
 		if i < 0 {
-			b.item.AddProblem("the semantic model %s is missing", own.Text("semantic_model"))
+			b.item.Report(problem.MetricSemanticModelMissing.New(own.Text("semantic_model")))
 		} else {
 			b.addMeasure(b.models[i], own, cmp.Or(p.Text("expr"), v.Text("name")), filters, overTime)
 		}
@@ -187,7 +188,7 @@ func (b *metricBuilder) addMetric(v *config.Value, filters []string, depth int) 
 	for _, ref := range inputs {
 		input := b.metrics[nameOf(ref)]
 		if input == nil {
-			b.item.AddProblem("the metric %s is missing", nameOf(ref))
+			b.item.Report(problem.MetricMissing.New(nameOf(ref)))
 			continue
 		}
 		if depth == 0 {
@@ -201,7 +202,7 @@ func (b *metricBuilder) addMetric(v *config.Value, filters []string, depth int) 
 		}
 	}
 	if len(measures)+len(inputs) == 0 && !own.IsObject() {
-		b.item.AddProblem("it has no measure or input metrics; the metric format used before dbt 1.6 is not supported")
+		b.item.Report(problem.MetricFormatOld.New())
 	}
 }
 
@@ -239,7 +240,7 @@ func (b *metricBuilder) table(model *config.Value) string {
 		name := names[len(names)-1]
 		n, ok := b.modelNamed(name)
 		if parts = []string{n.Database, n.Schema, cmp.Or(n.Alias, name)}; !ok {
-			b.item.AddProblem("the model %s is missing", name)
+			b.item.Report(problem.MetricModelMissing.New(name))
 		}
 	}
 	for i, part := range parts {
@@ -277,7 +278,7 @@ func (b *metricBuilder) addMeasure(model, measure *config.Value, expression stri
 				text = time
 			}
 			if m[1] == "Metric" || text == "" {
-				b.item.AddProblem("%s in a filter is not understood", call)
+				b.item.Report(problem.MetricFilterUnknown.New(call))
 				return "NULL"
 			}
 			return "(" + text + ")"

@@ -9,6 +9,7 @@ import (
 	"headwater/ingest/internal/models"
 	"headwater/ingest/metadata"
 	"headwater/ingest/naming"
+	"headwater/internal/problem"
 )
 
 // Project returns the tables of the project with their documentation and their SQL. It is the one place that decides what a node
@@ -17,8 +18,8 @@ func (a *Artifacts) Project() models.Project {
 	m := &a.Manifest
 	m.expandHooks()
 	p := models.Project{Tool: "dbt", Name: m.Metadata.ProjectName, Dialect: dialectOf(m.Metadata.AdapterType)}
-	for _, problem := range m.Problems {
-		p.Problems = append(p.Problems, models.Problem(problem))
+	for _, found := range m.Problems {
+		p.Problems = append(p.Problems, models.Problem{Path: found.Path, Reason: found.Why()})
 	}
 	if m.project != nil {
 		p.Namespace = m.project.Target.Namespace
@@ -68,7 +69,7 @@ func (a *Artifacts) modelOf(id string, n *Node) models.Model {
 	m, stored := &a.Manifest, a.Catalog.tableOf(id)
 	model := models.Model{
 		ID: id, File: cmp.Or(n.path, n.OriginalFilePath), Job: cmp.Or(n.OriginalFilePath, n.Name), Table: n.Table(), Kind: models.Table,
-		Description: strings.TrimSpace(n.Description), Owners: m.Owners(n), Tags: tagsOf(n.Tags, n.Meta), Added: n.added, Hooks: n.hooks, Problem: n.Problem,
+		Description: strings.TrimSpace(n.Description), Owners: m.Owners(n), Tags: tagsOf(n.Tags, n.Meta), Added: n.added, Hooks: n.hooks, Problem: n.Why(),
 		Settings: n.buildSettings, Lacks: n.lacks,
 	}
 	if n.PackageName != m.Metadata.ProjectName && m.Metadata.ProjectName != "" {
@@ -91,7 +92,7 @@ func (a *Artifacts) modelOf(id string, n *Node) models.Model {
 	model.Columns, model.Complete = n.columnsWith(stored)
 
 	if n.Language == "python" {
-		model.Problem = "the model is written in Python"
+		model.Problem = problem.DbtPythonModel.New()
 	} else {
 		model.SQL, model.Lines = cmp.Or(n.CompiledCode, n.CompiledSQL), n.Lines
 		includeTemporaries(&model, m.Metadata.AdapterType)
@@ -100,7 +101,7 @@ func (a *Artifacts) modelOf(id string, n *Node) models.Model {
 		model.Template = n.RawCode
 	}
 	if model.SQL == "" && m.project == nil && (n.ResourceType == "model" || n.ResourceType == "snapshot") {
-		model.Problem = cmp.Or(model.Problem, "the manifest has no SQL for "+n.Name+"; run dbt compile")
+		model.Problem = cmp.Or(model.Problem, problem.ManifestLacksSQL.New(n.Name))
 	}
 	read, commented := m.splitParents(n, model.SQL)
 	model.After = commented

@@ -3,11 +3,11 @@ package dbt
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 
 	"headwater/ingest/internal/jinja"
+	"headwater/internal/problem"
 )
 
 // databaseVariable is what templates get for the database of a target that names none.
@@ -68,7 +68,7 @@ func (p *project) placeSource(n *node) {
 	n.Database = cmp.Or(n.Database, literal(p.target.At("database")))
 	for _, keys := range [][]string{{"database", "project"}, {"schema", "dataset"}, {"identifier"}} {
 		if err := notKnown(p.property(n, keys...)); err != nil {
-			p.guessName(n, n.file.path, fmt.Sprintf("the %s of the source %s could not be evaluated: %v", keys[0], n.SourceName, err))
+			p.guessName(n, n.file.path, problem.SourceNameFailed.New(keys[0], n.SourceName, err))
 		}
 	}
 }
@@ -76,19 +76,20 @@ func (p *project) placeSource(n *node) {
 // notKnown returns an error if a setting needs a value that is not known. The database of the target may be left out.
 func notKnown(setting jinja.Value) error {
 	if u, ok := setting.(*jinja.Unknown); ok {
-		return errors.New("it needs " + u.What)
+		return problem.NameNeeds.New(u.What)
 	}
 	switch text := strings.TrimSpace(textOf(setting)); {
 	case strings.Contains(text, markStart):
-		return errors.New("it needs the value of " + mark.ReplaceAllString(mark.FindString(text), "$2"))
+		return problem.NameNeedsValue.New(mark.ReplaceAllString(mark.FindString(text), "$2"))
 	case text != databaseVariable && strings.Contains(text, databaseVariable):
-		return errors.New("it needs the target database, which is not set in any profile")
+		return problem.NameNeedsDatabase.New()
 	}
 	return nil
 }
 
-func (p *project) guessName(n *node, file, reason string) {
-	p.Manifest.GuessedNames[n.id] = append(p.Manifest.GuessedNames[n.id], Problem{relativeTo(p.Root, file), reason})
+func (p *project) guessName(n *node, file string, reason problem.Value) {
+	p.Manifest.GuessedNames[n.id] = append(p.Manifest.GuessedNames[n.id], Problem{Path: relativeTo(p.Root, file)}.
+		Because(reason))
 }
 
 // placeModel names a model, a seed or a snapshot by dbt's rules, and then by the project's macros that replace them.
@@ -113,7 +114,7 @@ func (p *project) placeModel(n *node) {
 			*part.value = cmp.Or(literal(whole), *part.value)
 		}
 		if err := notKnown(setting); err != nil {
-			p.guessName(n, n.file.path, fmt.Sprintf("the setting %s could not be evaluated: %v", part.key, err))
+			p.guessName(n, n.file.path, problem.NameSettingFailed.New(part.key, err))
 			setting = nil
 		}
 		if m == nil {
@@ -126,14 +127,14 @@ func (p *project) placeModel(n *node) {
 		name, err := p.callNamingMacro(n, m, setting, described)
 		switch isNone := name == "" || name == "None" || name == databaseVariable; {
 		case err == nil && isNone && part.key != "database":
-			err = errors.New("it returns no name")
+			err = problem.NameEmpty.New()
 		case err == nil && isNone:
 			*part.value = ""
 		case err == nil:
 			*part.value = name
 		}
 		if err != nil {
-			p.guessName(n, m.file, fmt.Sprintf("the macro %s could not be evaluated: %v", m.name, err))
+			p.guessName(n, m.file, problem.NameMacroFailed.New(m.name, err))
 		}
 	}
 }
@@ -161,11 +162,11 @@ func (p *project) callNamingMacro(n *node, m *macro, custom jinja.Value, describ
 	fault, _ := errors.AsType[*jinja.Error](err)
 	switch {
 	case len(e.needs) > 0:
-		return "", errors.New("it needs " + e.needs[0])
+		return "", problem.NameNeeds.New(e.needs[0])
 	case fault != nil:
 		return "", errors.New(fault.Reason)
 	case strings.Contains(name, "\n"):
-		return "", errors.New("it does not return a valid name")
+		return "", problem.NameInvalid.New()
 	}
 	return name, cmp.Or(err, notKnown(name))
 }

@@ -2,7 +2,6 @@ package dbt
 
 import (
 	"cmp"
-	"fmt"
 	"path"
 	"regexp"
 	"slices"
@@ -10,6 +9,7 @@ import (
 	"unicode"
 
 	"headwater/ingest/internal/jinja"
+	"headwater/internal/problem"
 )
 
 // A node is a model, a seed, a snapshot or a source while its project is being built.
@@ -229,7 +229,7 @@ func (p *project) add(n *node) {
 		names, p.Manifest.Latest[n.Name] = append(names, n.Name), names[0]
 	}
 	if i := slices.IndexFunc(p.byName[names[0]], func(other *node) bool { return other.id == n.id }); i >= 0 {
-		p.report(n.file.path, fmt.Errorf("the %s %s is also defined in %s, which takes precedence", n.ResourceType, n.Name, p.byName[names[0]][i].OriginalFilePath))
+		p.report(n.file.path, problem.DbtNodeDuplicate.New(n.ResourceType, n.Name, p.byName[names[0]][i].OriginalFilePath))
 		return
 	}
 	for _, name := range names {
@@ -255,7 +255,7 @@ func (p *project) disable(n *node) {
 		p.variables = merged(p.variables, jinja.NewDict(m[1], true))
 		n.config = nil
 		if p.parseNode(n); !isOff(n.config.At("enabled")) {
-			p.report(n.file.path, fmt.Errorf("the model is disabled because the variable %[1]s has no value; set it, for example with --var %[1]s=true", m[1]))
+			p.report(n.file.path, problem.DisabledByVariable.New(m[1], m[1]))
 			return
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"headwater/ingest/internal/jinja"
+	"headwater/internal/problem"
 )
 
 // ProjectFile is the name of the file in the root folder of every project.
@@ -256,7 +257,7 @@ func (p *project) read(file string) (text string, ok bool) {
 }
 
 func (p *project) report(file string, err error) {
-	p.Manifest.Problems = append(p.Manifest.Problems, Problem{relativeTo(p.Root, file), err.Error()})
+	p.Manifest.Problems = append(p.Manifest.Problems, Problem{Path: relativeTo(p.Root, file)}.Because(problem.Of(err)))
 }
 
 // variable returns the value of one for the templates of a package. Those of the project override its own.

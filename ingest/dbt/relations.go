@@ -9,6 +9,7 @@ import (
 
 	"headwater/ingest/internal/jinja"
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/problem"
 )
 
 // A relation is a table in a template. Its text is its name in SQL. Parts that are not known are empty.
@@ -191,12 +192,12 @@ func (e *evaluation) refer(r reference, guess *relation) jinja.Value {
 		guess.text = r.name
 	case r.function == "source":
 		guess.database = literal(p.target.At("database"))
-		e.need("the source " + withoutMarks(r.name) + ", which is not declared")
+		e.need(problem.NeedSource.New(withoutMarks(r.name)))
 	case r.pkg != "" && p.packageNamed(r.pkg) == nil && p.mesh[r.pkg] == nil:
-		e.need("the project or package " + r.pkg + ", which is not in the folder; run dbt deps, or scan a folder that has both")
+		e.need(problem.NeedProject.New(r.pkg))
 	default:
 		guess.schema = ""
-		e.need("the model " + withoutMarks(r.name) + ", which is disabled or not in the project")
+		e.need(problem.NeedModel.New(withoutMarks(r.name)))
 	}
 	return guess
 }

@@ -12,6 +12,7 @@ import (
 	"headwater/ingest/internal/models"
 	"headwater/ingest/sql"
 	"headwater/internal/budget"
+	"headwater/internal/problem"
 )
 
 // progress says how far the SQL of a node is.
@@ -91,7 +92,7 @@ func (p *project) render(n *node) {
 	switch {
 	case n.Language == "python":
 		_, _, _ = e.render(n.template) // for its references
-		n.Problem = "the model is written in Python"
+		n.Problem, n.detail = problem.DbtPythonModel.New().Split()
 	case n.ResourceType == "model" || n.ResourceType == "snapshot" || n.ResourceType == "analysis":
 		n.CompiledCode, n.Lines, err = e.renderSQL(n.template)
 		n.Rendered = true
@@ -111,10 +112,10 @@ func (p *project) render(n *node) {
 			n.parents = append(n.parents, parent)
 		}
 	}
-	if n.Problem == "" && err == nil && len(e.needs) > 0 && n.hiddenByMaterialization() == "" {
+	if n.Problem == "" && err == nil && len(e.needs) > 0 && n.hiddenByMaterialization().IsZero() {
 		n.lacks = e.lacks()
 	}
-	n.Problem = cmp.Or(n.Problem, e.problem(err), n.hiddenByMaterialization())
+	n.Problem, n.detail = cmp.Or(n.Why(), e.problem(err), n.hiddenByMaterialization()).Split()
 	if _, isSyntax := n.template.err.(*jinja.Error); isSyntax {
 		n.Fault = "its template is broken: " + n.template.err.Error()
 	} else if e.dangling != "" && !p.mayLackPackages() {
@@ -141,29 +142,31 @@ var (
 )
 
 // hiddenByMaterialization returns a problem if a materialization of the project's own reads a parent that the SQL does not.
-func (n *node) hiddenByMaterialization() string {
+func (n *node) hiddenByMaterialization() problem.Value {
 	if usualMaterialization.MatchString(n.Config.Materialized) {
-		return ""
+		return problem.Value{}
 	}
 	sql := sqlComment.ReplaceAllString(n.CompiledCode, "")
 	if !slices.ContainsFunc(n.parents, func(parent *node) bool { return !strings.Contains(sql, n.project.relationOf(parent).String()) }) {
-		return ""
+		return problem.Value{}
 	}
-	return "the materialization " + n.Config.Materialized + " is not analyzed, but it reads tables that are not in the model's query"
+	return problem.CustomMaterialization.New(n.Config.Materialized)
 }
 
 // problem returns Node.Problem for an evaluation that has ended with an error, or with nil.
-func (e *evaluation) problem(err error) string {
+func (e *evaluation) problem(err error) problem.Value {
 	if exceeded, ok := err.(*budget.Error); ok {
-		return "the template could not be rendered: it " + exceeded.Error()
+		return problem.TemplateOverLimit.New(exceeded)
 	}
 	switch {
+	case len(e.needs) > 0 && e.needs[0].Code() == problem.NeedColumns:
+		return problem.TemplateNeedsColumns.New(problem.NeedBoth.Join(e.needs))
 	case len(e.needs) > 0: // an error may only be a consequence
-		return "the template needs " + strings.Join(e.needs, ", and ")
+		return problem.TemplateNeeds.New(problem.NeedBoth.Join(e.needs))
 	case err != nil:
-		return "the template could not be rendered: " + err.Error()
+		return problem.TemplateFailed.New(err)
 	}
-	return ""
+	return problem.Value{}
 }
 
 func (e *evaluation) render(t parsed) (text string, lines []int, err error) {
@@ -226,7 +229,7 @@ func (e *evaluation) settle(sql string) string {
 		if i, _ := strconv.Atoi(m[1]); i < len(e.unknowns) && strings.EqualFold(e.unknowns[i].Text, m[2]) {
 			e.need(e.unknowns[i].What)
 		} else {
-			e.need("the value of " + m[2]) // it comes from a setting
+			e.need(problem.NeedValue.New(m[2])) // it comes from a setting
 		}
 	}
 	return withoutMarks(sql)
@@ -267,7 +270,7 @@ func (p *project) expandHooks(n *node, setting string, hooks []jinja.Value) []mo
 		return nil
 	}
 	e := p.newEvaluation(n, true)
-	var problems []string
+	var problems []problem.Value
 	for _, hook := range hooks {
 		text := cmp.Or(textOf(hook), textOf(dictOf(hook).At("sql")))
 		e.needs = nil
@@ -275,8 +278,8 @@ func (p *project) expandHooks(n *node, setting string, hooks []jinja.Value) []mo
 		err := e.state.Try(func() { out = e.state.Text(e.expand(text)) })
 		out = e.settle(out)
 		e.statements = append(e.statements, out)
-		if problem := e.problem(err); problem != "" && copying.MatchString(text+out) {
-			problems = append(problems, problem)
+		if why := e.problem(err); !why.IsZero() && copying.MatchString(text+out) {
+			problems = append(problems, why)
 		}
 	}
 	return p.writing(setting, e.statements, problems)
@@ -286,7 +289,7 @@ func (p *project) expandHooks(n *node, setting string, hooks []jinja.Value) []mo
 var copying = regexp.MustCompile(`(?is)\b(insert|merge|create|update|delete|copy|unload|export)\b.*\b(select|from|using|clone)\b`)
 
 // writing returns a hook with those of some statements that write rows from other tables, or nothing if none does.
-func (p *project) writing(name string, statements, problems []string) []models.Hook {
+func (p *project) writing(name string, statements []string, problems []problem.Value) []models.Hook {
 	statements = slices.DeleteFunc(statements, func(text string) bool {
 		return !copying.MatchString(text) || !slices.ContainsFunc(sql.Analyze(text, sql.Options{Dialect: p.dialect()}).Targets, func(t *sql.Target) bool {
 			return t.Table.Kind != sql.QueryTable && slices.ContainsFunc(t.Inputs, func(in *sql.Table) bool { return in != t.Table })
@@ -297,7 +300,7 @@ func (p *project) writing(name string, statements, problems []string) []models.H
 	}
 	hook := models.Hook{Name: name, SQL: strings.Join(statements, "\n;\n")}
 	if len(problems) > 0 {
-		hook.Problem = name + ": " + problems[0]
+		hook.Problem = problem.About.New(name, problems[0])
 	}
 	return []models.Hook{hook}
 }

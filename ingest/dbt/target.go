@@ -13,6 +13,7 @@ import (
 	"headwater/ingest/internal/jinja"
 	"headwater/ingest/sql/syntax"
 	"headwater/internal/identity/dbttarget"
+	"headwater/internal/problem"
 )
 
 // A Target is the database that a project is built in. All fields are empty if the project has no profile.
@@ -220,5 +221,5 @@ func (t targetObject) Attribute(_ *jinja.State, name string) (jinja.Value, bool)
 			return firstOf(t.settings.At(s.Text(a.Get(0, "", nil))), a.Get(1, "", nil))
 		}), true
 	}
-	return firstOf(t.settings.At(name), &jinja.Unknown{What: "target." + name, Text: fmt.Sprintf("${%s}", name)}), true
+	return firstOf(t.settings.At(name), &jinja.Unknown{What: problem.Text("target." + name), Text: fmt.Sprintf("${%s}", name)}), true
 }

@@ -28,7 +28,7 @@ func includeTemporaries(m *models.Model, dialect string) {
 		if isRead {
 			before.WriteString(strings.Join(slices.Compact(statements), ""))
 		}
-		return isRead && h.Problem == "" && !models.MovesData(h.SQL, dialect)
+		return isRead && h.Problem.IsZero() && !models.MovesData(h.SQL, dialect)
 	})
 
 	m.SQL = before.String() + m.SQL

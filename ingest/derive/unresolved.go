@@ -9,6 +9,7 @@ import (
 	"headwater/ingest/internal/scanned"
 	"headwater/ingest/sql"
 	"headwater/internal/mention"
+	"headwater/internal/problem"
 )
 
 // noteUnresolved records the sources of a flow that belong to no known table or have unknown fields, and the
@@ -104,7 +105,8 @@ func (m *contentBuilder) tagGuessedTable() {
 		if _, ok := x.dataStore(u.Candidates[0]); !ok {
 			continue
 		}
-		reason = cmp.Or(reason, u.Name+": "+u.Reason)
+		// Derived lineage has no facet for a code, so the tag keeps the wording that regions recognize.
+		reason = cmp.Or(reason, problem.About.New(u.Name, u.Why()).Key())
 		if u.Table != nil { // the region derives the lineage again when a table of this name appears
 			x.missing([]string{u.Table.Name})
 		}

@@ -3,12 +3,12 @@ package metadata
 import (
 	"encoding/csv"
 	"errors"
-	"fmt"
 	"io"
 	"slices"
 	"strings"
 
 	"headwater/ingest"
+	"headwater/internal/problem"
 )
 
 // csvColumns are the columns that a sheet of data stores may have. It needs the first two.
@@ -49,14 +49,15 @@ func ReadSheet(text string) (stores []*DataStore, problems []ingest.Problem) {
 	r, header := findHeader(text)
 	for _, c := range header {
 		if c != "" && !slices.Contains(csvColumns, c) {
-			problems = append(problems, ingest.Problem{Reason: fmt.Sprintf("the column %q is none of %s, and is ignored", c, strings.Join(csvColumns, ", "))})
+			problems = append(problems,
+				ingest.Problem{}.Because(problem.SheetColumnUnknown.New(c, strings.Join(csvColumns, ", "))))
 		}
 	}
 	byRef := map[Ref]*DataStore{}
 	for {
 		row, err := r.Read()
 		if e, ok := errors.AsType[*csv.ParseError](err); ok {
-			problems = append(problems, ingest.Problem{Line: e.StartLine, Reason: e.Err.Error(), Unread: true})
+			problems = append(problems, ingest.Problem{Line: e.StartLine, Unread: true}.Because(problem.Of(e.Err)))
 			continue
 		} else if errors.Is(err, io.EOF) {
 			return stores, problems
@@ -73,10 +74,10 @@ func ReadSheet(text string) (stores []*DataStore, problems []ingest.Problem) {
 		case strings.TrimSpace(strings.Join(row, "")) == "" || strings.EqualFold(ref.Namespace, "namespace"):
 			continue
 		case ref.Namespace == "" || ref.Name == "":
-			problems = append(problems, ingest.Problem{Line: line, Reason: "the row needs a namespace and a name", Unread: true})
+			problems = append(problems, ingest.Problem{Line: line, Unread: true}.Because(problem.SheetRowUnnamed.New()))
 			continue
 		case len(row) > len(header) && strings.TrimSpace(strings.Join(row[len(header):], "")) != "":
-			problems = append(problems, ingest.Problem{Line: line, Reason: "the row has more cells than the header; quote the text", Unread: true})
+			problems = append(problems, ingest.Problem{Line: line, Unread: true}.Because(problem.SheetRowTooLong.New()))
 			continue
 		case byRef[ref] == nil:
 			byRef[ref] = &DataStore{Ref: ref}

@@ -39,7 +39,7 @@ func checksumOf(u *ingest.Unread) string {
 	if u.Checksum != "" || u.Extent == ingest.UnreadNames {
 		return u.Checksum
 	}
-	parts := []string{u.Reason}
+	parts := []string{u.Why().ShortKey()}
 	for _, t := range u.Mentions.Tables {
 		parts = append(parts, fmt.Sprintf("%d %d %d", t.Schema, t.Name, t.Use))
 	}

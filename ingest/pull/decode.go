@@ -15,6 +15,7 @@ import (
 	"headwater/ingest/metadata"
 	"headwater/internal/budget"
 	"headwater/internal/parallel"
+	"headwater/internal/problem"
 )
 
 // A listing is read twice, a batch at a time. The first pass (this file) checks all of it, so that a rejected listing
@@ -158,14 +159,15 @@ func (t *Tracker) decode(ctx context.Context, name string, u *pendingUpdate, nex
 func (l *decodedListing) add(i int, d *decodedItem, next *state) {
 	item, kind := l.update.Items[i], l.update.Kind
 	if d.Fatal() {
-		l.rejected = append(l.rejected, ingest.Problem{Where: item.Where, Reason: d.Rejected[0].Error(), Unread: true})
+		l.rejected = append(l.rejected,
+			ingest.Problem{Where: item.Where, Unread: true}.Because(problem.Of(d.Rejected[0])))
 		return
 	}
 	if len(d.Deltas) == 0 {
 		return
 	}
 	if len(d.Rejected) > 0 && kind == TaskManager { // other sources have parsed their items, and list this themselves
-		l.warnings = append(l.warnings, ingest.Problem{Where: item.Where, Reason: d.Rejected[0].Error()})
+		l.warnings = append(l.warnings, ingest.Problem{Where: item.Where}.Because(problem.Of(d.Rejected[0])))
 	}
 	next.record(d.Deltas, item.Where, l.listed)
 	if d.digest == nil {

@@ -11,6 +11,7 @@ import (
 	"headwater/ingest"
 	"headwater/ingest/internal/gitsource"
 	"headwater/ingest/scan"
+	"headwater/internal/problem"
 )
 
 // A repository is a folder that is fetched with git before each scan. It is not safe for concurrent use.
@@ -61,9 +62,8 @@ func (r *repository) read(ctx context.Context, _ string) (u Update) {
 	r.last, r.Commit = checkout, checkout.Commit
 	u.Listing, u.Err = r.ReadFolder(ctx, checkout.Folder, r.Options)
 	for _, path := range checkout.Submodules {
-		u.Problems = append(u.Problems, ingest.Problem{
-			Where: path, Reason: "submodules are not fetched; add this one as a source of its own", Unread: true,
-		})
+		u.Problems = append(u.Problems,
+			ingest.Problem{Where: path, Unread: true}.Because(problem.SubmoduleSkipped.New()))
 	}
 	return u
 }

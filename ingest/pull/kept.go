@@ -12,6 +12,7 @@ import (
 	"headwater/ingest/dashboard"
 	"headwater/internal/doubt"
 	"headwater/internal/mention"
+	"headwater/internal/problem"
 )
 
 // hidingPlatforms leave out what the user has no right to, without an error.
@@ -49,8 +50,8 @@ func (s *state) keepHidden(vanished []key, listed map[key]bool, now time.Time) (
 	}
 	s.Hidden = since
 	for _, schema := range slices.Sorted(maps.Keys(since)) {
-		part := ingest.Unread{Where: schema, Reason: "this schema is no longer visible: either it was dropped, or the database user lost access. " +
-			"Its objects are kept until " + since[schema].Add(hiddenFor).UTC().Format(time.DateOnly)}
+		part := ingest.Unread{Where: schema}.
+			Because(problem.SchemaHidden.New(since[schema].Add(hiddenFor).UTC().Format(time.DateOnly)))
 		part.Mentions.Add(tables[schema]...)
 		hidden = append(hidden, part)
 	}
@@ -72,7 +73,7 @@ func (s *state) keptDashboards(listed map[key]bool, problems []ingest.Problem) (
 	}
 	for _, p := range problems {
 		if p.Unread && byFile[p.Where] != nil {
-			part := ingest.Unread{Where: p.Where, Line: p.Line, Reason: p.Reason}
+			part := ingest.Unread{Where: p.Where, Line: p.Line}.Because(p.Why())
 			part.Mentions.Add(byFile[p.Where]...)
 			parts = append(parts, part)
 			delete(byFile, p.Where)

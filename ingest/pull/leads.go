@@ -18,6 +18,7 @@ import (
 	"headwater/ingest/scan"
 	"headwater/internal/doubt"
 	"headwater/internal/mention"
+	"headwater/internal/problem"
 )
 
 // unreadKey, followed by the name of a source, is the name under which its state.Unread is stored, as a compressed JSON array.
@@ -36,7 +37,7 @@ func (s *state) noteUnread(u *Update, problems []ingest.Problem, whole bool) {
 	// An object that could not be read has no text, but it may be named after its table.
 	for _, p := range problems {
 		if p.Unread && !seen[p.Where] && p.Where != "" {
-			part := ingest.Unread{Where: p.Where, Line: p.Line, Reason: p.Reason}
+			part := ingest.Unread{Where: p.Where, Line: p.Line}.Because(p.Why())
 			part.Mentions.Add(mention.Named(p.Where, mention.Writes|mention.Defines))
 			if u.Kind == Folder {
 				part.Mentions.Tables = mention.OfPath(p.Where)
@@ -46,7 +47,12 @@ func (s *state) noteUnread(u *Update, problems []ingest.Problem, whole bool) {
 	}
 	for i := range unread {
 		part := &unread[i]
-		part.Where, part.Reason = shortened(redact.Text(part.Where)), shortened(redact.Text(part.Reason))
+		part.Where = shortened(redact.Text(part.Where))
+		*part = part.Because(part.Why().Edit(redact.Text).Shortened(maxReason))
+		part.Causes = slices.Clone(part.Causes)
+		for j, c := range part.Causes {
+			part.Causes[j] = c.Because(c.Why().Edit(redact.Text))
+		}
 		part.Mentions.Add() // a client may not have sorted them
 		slices.Sort(part.Mentions.Columns)
 		slices.Sort(part.WrittenColumns)
@@ -212,9 +218,9 @@ func (s *state) failedDatabases() (names []string) {
 		return nil
 	}
 	for _, p := range s.Status.Problems {
-		if strings.HasPrefix(p.Reason, "the database was not read: ") {
+		if p.Why().Has(problem.WholeDatabase) {
 			names = append(names, strings.ToLower(p.Where))
-		} else if p.Where == "" || strings.Contains(p.Reason, "were not read: ") {
+		} else if p.Where == "" || p.Why().Has(problem.ListNotRead) {
 			return nil
 		}
 	}

@@ -19,6 +19,7 @@ import (
 
 	"headwater/ingest"
 	"headwater/ingest/querylog"
+	"headwater/internal/problem"
 )
 
 // LogFiles is the kind of a source that is a log in a file or a folder.
@@ -172,7 +173,7 @@ func (f *logFollower) readPart(ctx context.Context, part *io.SectionReader, path
 	flush := func(records []querylog.Record) error {
 		problems, err := f.accept(ctx, records)
 		for _, p := range problems[:min(len(problems), maxProblems-len(u.Problems))] {
-			u.Problems = append(u.Problems, ingest.Problem{Where: path, Reason: p.Reason})
+			u.Problems = append(u.Problems, ingest.Problem{Where: path}.Because(p.Why()))
 		}
 		return err
 	}
@@ -188,7 +189,7 @@ func (f *logFollower) readPart(ctx context.Context, part *io.SectionReader, path
 		return 0, err
 	}
 	if err != nil && len(u.Problems) < maxProblems { // it is no such log, and reading it again would not help
-		u.Problems = append(u.Problems, ingest.Problem{Where: path, Reason: err.Error()})
+		u.Problems = append(u.Problems, ingest.Problem{Where: path}.Because(problem.Of(err)))
 	}
 	resume = -1
 	if isGrowing && err == nil {

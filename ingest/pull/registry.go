@@ -9,6 +9,7 @@ import (
 
 	"headwater/ingest"
 	"headwater/ingest/metadata"
+	"headwater/internal/problem"
 )
 
 // A subjectVersion is a version of a schema in a registry with the API of Confluent's.
@@ -74,8 +75,8 @@ func (p *reading) listSubject(ctx context.Context, subject string, s metadata.Da
 		return fmt.Errorf("%w: %w", ingest.ErrUnreadable, err)
 	}
 	if len(missing) > 0 {
-		reason := "the schema refers to " + strings.Join(missing, ", ") + ", which is not among its references; the fields there are missing"
-		to.Problems = append(to.Problems, ingest.Problem{Where: subject, Reason: reason})
+		reason := problem.SchemaReferenceMissing.New(strings.Join(missing, ", "))
+		to.Problems = append(to.Problems, ingest.Problem{Where: subject}.Because(reason))
 	}
 	if owner := latest.Metadata.Properties["owner"]; owner != "" {
 		s.Owners = []string{owner}

@@ -146,7 +146,8 @@ func (s *state) conclude(u *Update, failure string, problems []ingest.Problem) {
 	status.Problems = slices.Clone(problems[:min(len(problems), maxProblems)])
 	for i := range status.Problems {
 		p := &status.Problems[i]
-		p.Where, p.Reason = shortened(redact.Text(p.Where)), shortened(redact.Text(p.Reason))
+		p.Where = shortened(redact.Text(p.Where))
+		*p = p.Because(p.Why().Edit(redact.Text).Shortened(maxReason))
 	}
 }
 

@@ -20,6 +20,7 @@ import (
 	"headwater/ingest/redact"
 	"headwater/internal/cluster/undo"
 	"headwater/internal/doubt"
+	"headwater/internal/problem"
 )
 
 // A Store durably keeps values by name.
@@ -178,7 +179,7 @@ func (t *Tracker) apply(ctx context.Context, name string, u pendingUpdate) (resu
 	case u.Partial:
 		result.Incomplete = readInPart
 		isCause := func(p ingest.Problem) bool {
-			return u.Kind == AuditLog || u.Kind == Database && strings.Contains(p.Reason, " not read: ")
+			return u.Kind == AuditLog || u.Kind == Database && p.Why().Has(problem.NotRead)
 		}
 		if i := slices.IndexFunc(u.Problems, isCause); i >= 0 {
 			result.Incomplete += ": " + shortened(redact.Text(strings.TrimPrefix(u.Problems[i].Where+": "+u.Problems[i].Reason, ": ")))
@@ -193,7 +194,7 @@ func (t *Tracker) apply(ctx context.Context, name string, u pendingUpdate) (resu
 		case Database:
 			vanished, kept = next.keepHidden(vanished, listed, u.Began)
 			for _, part := range kept {
-				problems = append(problems, ingest.Problem{Where: part.Where, Reason: part.Reason, Unread: true})
+				problems = append(problems, ingest.Problem{Where: part.Where, Unread: true}.Because(part.Why()))
 			}
 		case Folder:
 			kept = old.keptDashboards(listed, problems)

@@ -4,19 +4,20 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
 	"headwater/ingest"
-	"headwater/internal/doubt"
-	"headwater/internal/wording"
+	"headwater/internal/problem"
 )
 
 // maxAdvice is how many steps a summary recommends.
 const maxAdvice = 2
 
-var missingVariable = regexp.MustCompile(`^(?:\$\{([\w.:-]+)\}|.*) has no value`)
+// lacksVariable reports whether a name has a variable without a value.
+func lacksVariable(why problem.Value) bool {
+	return why.HasCode(problem.VariableInName, problem.VariableUnset, problem.PlaceholderUnset)
+}
 
 // advise sets the steps that would add most lineage: those that mend the most files.
 func (s *scanner) advise(projects []*project) {
@@ -28,8 +29,8 @@ func (s *scanner) advise(projects []*project) {
 			counted[[2]string{step, l.Unread[i].Where}] = true
 			gains[step]++
 		}
-		if m := missingVariable.FindStringSubmatch(l.Unread[i].Reason); m != nil && m[1] != "" {
-			variables[m[1]] = true
+		if why := l.Unread[i].Detail; lacksVariable(why) && why.Variable() != "" {
+			variables[why.Variable()] = true
 		}
 	}
 	gains[joinStep] = l.Counts.Split
@@ -57,25 +58,28 @@ const (
 // stepFor returns what would make a file understood, or an empty string.
 func stepFor(u *ingest.Unread, projects []*project) string {
 	switch {
-	case u.Reason == unreadWords || u.Reason == unreadOff || u.Reason == unreadDisabled || u.Reason == unreadArgument || u.Extent == ingest.UnreadNames:
+	case u.Detail.HasCode(problem.WordsInUnsupportedFile, problem.DisabledBySettings, problem.ActionDisabled,
+		problem.TableAsArgument),
+		u.Extent == ingest.UnreadNames:
 		return ""
-	case stepForTool(u.Reason) != "":
-		return stepForTool(u.Reason)
-	case u.Extent == ingest.UnreadColumns && !strings.HasPrefix(u.Reason, "the template needs"):
+	case stepForTool(u.Why()) != "":
+		return stepForTool(u.Why())
+	case u.Extent == ingest.UnreadColumns && !u.Detail.Code().Has(problem.TemplateInput):
 		return "To get the missing column lists, run headwater scan DIRECTORY DATABASE_URL"
-	case slices.Contains([]string{unreadSQL, unreadProgram, unreadNames, unreadString, unreadCall, unreadRemote}, u.Reason):
+	case u.Detail.HasCode(problem.SQLInUnsupportedFile, problem.UnusedSQLInCode, problem.TablesInUnsupportedFile,
+		problem.SQLInString, problem.TableInDynamicCall, problem.RemoteSQL):
 		return observeStep
-	case strings.HasSuffix(u.Reason, wording.FunctionCalls):
+	case u.Detail.HasCode(problem.ThroughFunction):
 		return "Use headwater declare to add the tables that are read through functions"
-	case u.Reason == unreadTarget:
+	case u.Detail.Code() == problem.DestinationUnknown:
 		return "Connect the query log, or use headwater declare to add the tables that the queries write to"
-	case strings.HasPrefix(u.Reason, disabledModel):
+	case u.Detail.HasCode(problem.DisabledByVariable, problem.ModelDisabled):
 		return "Set the variables that enable the dbt models, with --var or in " + SettingsFile
 	case slices.ContainsFunc(projects, func(p *project) bool { return p.has(u.Where) }):
 		return "Run dbt deps and dbt compile, and scan again to use dbt's compiled SQL"
-	case missingVariable.MatchString(u.Reason):
+	case lacksVariable(u.Detail):
 		return variablesStep
-	case doubt.CauseOf(doubt.Unread, u.Reason).Kind == "RUNTIME_VALUE":
+	case u.Why().Cause().Kind == "RUNTIME_VALUE":
 		return observeStep
 	case IsSQL(u.Where):
 		return "Set the SQL dialect (with --dialect, or per directory in " + SettingsFile + "), or fix the listed SQL"

@@ -1,7 +1,6 @@
 package scan
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -11,7 +10,7 @@ import (
 	"headwater/ingest/sql"
 	"headwater/ingest/sql/syntax"
 	"headwater/internal/mention"
-	"headwater/internal/wording"
+	"headwater/internal/problem"
 )
 
 // analyze derives the lineage of all scripts, each after those that make the tables which it reads, and sorts the jobs that way.
@@ -103,7 +102,7 @@ func (s *scanner) levels() (levels [][]*job) {
 func (s *scanner) analyzeJob(j *job) {
 	for _, script := range j.scripts {
 		// The placeholder of a missing macro often breaks the syntax, which is not a problem of its own.
-		hasPlaceholder := j.Type == "dbt" && j.modelProblem != "" && anyUnknown.MatchString(script.SQL)
+		hasPlaceholder := j.Type == "dbt" && !j.modelProblem.IsZero() && anyUnknown.MatchString(script.SQL)
 		for _, p := range script.problems {
 			if !hasPlaceholder || !isSyntaxError(p) {
 				j.report(p)
@@ -125,44 +124,44 @@ func (s *scanner) analyzeJob(j *job) {
 		script.derived = derived
 		lineOf := script.LineFinder()
 		j.stars = append(j.stars, analyzed.openStars(lineOf)...)
-		report := func(offset int32, reason string, r reach) {
-			p := ingest.Problem{Where: j.File, Line: lineOf(int(offset)), Reason: reason}
+		report := func(offset int32, reason problem.Value, r reach) {
+			p := ingest.Problem{Where: j.File, Line: lineOf(int(offset))}.Because(reason)
 			j.report(p)
 			j.limit(p, r)
 		}
 		for _, t := range a.Targets {
 			if n, ok := names.Table(t.Table); ok && t.Table.Kind == sql.BaseTable && !t.Table.Temporary && !t.NoFlow {
 				declared, start := s.catalog.declared[n], t.Statement.Start
-				if reason := misfit(t); reason != "" {
+				if reason := misfit(t); !reason.IsZero() {
 					report(start, reason, analyzed.reachOfColumns(start))
 				} else if columns := undeclaredColumns(t, declared); columns != nil {
-					reason = fmt.Sprintf("%s has no column %s in %s:%d", t.Table, columns[0], declared.file, declared.line)
+					reason = problem.DefinitionLacksColumn.New(t.Table, columns[0], declared.file, declared.line)
 					report(start, reason, reach{writes: []graph.Name{n}, columnsOnly: true, writtenColumns: columns})
 				}
 			}
 		}
 		for _, u := range a.Unresolved {
 			if u.IsMissing() {
-				report(u.Start, u.Name+": "+u.Reason, analyzed.reachOfMissing(&u))
+				report(u.Start, problem.About.New(u.Name, u.Why()), analyzed.reachOfMissing(&u))
 			} else if u.IsForeign() {
-				report(u.Start, unreadRemote, analyzed.reachOfRemote(u.Start))
+				report(u.Start, problem.RemoteSQL.New(), analyzed.reachOfRemote(u.Start))
 			}
 		}
 	}
 }
 
 // misfit returns why what a statement writes may not fit its table, or an empty string.
-func misfit(t *sql.Target) string {
+func misfit(t *sql.Target) problem.Value {
 	insert, ok := t.Statement.Tree.Body.(*syntax.Insert)
 	switch {
 	case t.Surplus > 0:
-		return fmt.Sprintf("the statement has %s too many for %s", plural(t.Surplus, "value"), t.Table)
+		return problem.TooManyValues.New(plural(t.Surplus, "value"), t.Table)
 	case t.Surplus < 0:
-		return fmt.Sprintf("the statement has %s too few for %s", plural(-t.Surplus, "value"), t.Table)
+		return problem.TooFewValues.New(plural(-t.Surplus, "value"), t.Table)
 	case ok && len(insert.Columns) == 0 && !insert.ByName && !t.Table.Known && !t.Table.Connected:
-		return fmt.Sprintf(wording.NoDefinition+" %s, so its column names are inferred from the query", t.Table)
+		return problem.TargetWithoutDefinition.New(t.Table)
 	}
-	return ""
+	return problem.Value{}
 }
 
 // undeclaredColumns returns the columns that a statement writes although the table's DDL, if there is any, lacks them.

@@ -16,8 +16,9 @@ func (s *scanner) listCalls() {
 		s.listOpenNames(j)
 		for _, c := range j.scripts {
 			for _, u := range index.Unread(j.File, c.routines, c.Line) {
-				u.Reason = redact.Text(u.Reason)
-				l.Unread, l.Problems = append(l.Unread, u), append(l.Problems, ingest.Problem{Where: u.Where, Line: u.Line, Reason: u.Reason})
+				u = u.Because(u.Why().Edit(redact.Text))
+				l.Unread = append(l.Unread, u)
+				l.Problems = append(l.Problems, ingest.Problem{Where: u.Where, Line: u.Line}.Because(u.Why()))
 			}
 		}
 	}

@@ -2,7 +2,6 @@ package scan
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"path"
 	"regexp"
@@ -15,7 +14,7 @@ import (
 	"headwater/ingest/naming"
 	"headwater/ingest/task"
 	"headwater/ingest/task/parser"
-	"headwater/internal/wording"
+	"headwater/internal/problem"
 )
 
 // A catalog has the tables that the files define. It may be read concurrently.
@@ -217,8 +216,8 @@ func (c *catalog) create(x *change, file string, columns []metadata.Column, part
 	case rival == nil || rival.follows(file):
 		c.declared[x.table] = t
 	case !slices.EqualFunc(rival.names(), t.names(), strings.EqualFold):
-		reason := fmt.Sprintf("%s "+wording.ConflictingDefinition+" %s:%d, and that definition is used", x.table.Name, rival.file, rival.line)
-		c.problems = append(c.problems, ingest.Problem{Where: file, Line: x.line, Reason: reason})
+		reason := problem.DefinitionsConflict.New(x.table.Name, rival.file, rival.line)
+		c.problems = append(c.problems, ingest.Problem{Where: file, Line: x.line}.Because(reason))
 	}
 }
 

@@ -29,8 +29,8 @@ func (s *scanner) causes(u *ingest.Unread, problems []ingest.Problem, scripts []
 	problems = problems[:min(len(problems), maxCauses)]
 	causes, named := make([]ingest.Cause, len(problems)), make([][]mention.Table, len(problems))
 	for i, p := range problems {
-		causes[i] = ingest.Cause{Line: p.Line, Reason: redact.Text(p.Reason)}
-		for word := range strings.FieldsSeq(p.Reason) {
+		causes[i] = ingest.Cause{Line: p.Line}.Because(p.Why().Edit(redact.Text))
+		for word := range strings.FieldsSeq(p.Why().Quoted()) {
 			if word = strings.TrimRight(word, ",:"); strings.ContainsAny(word, "._/") { // other words may be English
 				named[i] = append(named[i], mention.Named(word, 0))
 			}

@@ -2,7 +2,6 @@ package scan
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"hash/crc32"
 	"regexp"
@@ -14,6 +13,7 @@ import (
 	"headwater/ingest/metadata"
 	"headwater/ingest/naming"
 	"headwater/internal/budget"
+	"headwater/internal/problem"
 	"headwater/internal/usertext"
 )
 
@@ -55,7 +55,8 @@ func (s *scanner) readContracts() {
 			continue
 		}
 		if err := s.readContract(f); err != nil {
-			s.listing.Problems = append(s.listing.Problems, ingest.Problem{Where: f.path, Reason: err.Error(), Unread: true})
+			s.listing.Problems = append(s.listing.Problems,
+				ingest.Problem{Where: f.path, Unread: true}.Because(problem.Of(err)))
 		}
 	}
 }
@@ -69,7 +70,7 @@ func (s *scanner) readContract(f *file) error {
 	if err != nil {
 		err = usertext.ExplainYAML(f.text, err)
 		reason := misplacedValue.ReplaceAllString(strings.TrimPrefix(err.Error(), "yaml: unmarshal errors:"), "this value has the wrong type")
-		return errors.New("the contract could not be read: " + strings.Join(strings.Fields(reason), " "))
+		return problem.ContractInvalid.New(strings.Join(strings.Fields(reason), " "))
 	}
 	if len(c.Schema) == 0 || strings.EqualFold(c.Status, "retired") {
 		return nil
@@ -104,7 +105,7 @@ func (s *scanner) readContract(f *file) error {
 
 var misplacedValue = regexp.MustCompile(`cannot unmarshal .*`)
 
-var errNoServer = errors.New("the contract does not specify a database or Kafka server; add one, or scan with --namespace")
+var errNoServer = problem.ContractWithoutServer.New()
 
 // place returns the namespace of a server, and what precedes the names of its tables.
 func (c *contractServer) place() (metadata.Ref, bool) {

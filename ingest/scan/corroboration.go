@@ -5,6 +5,7 @@ import (
 
 	"headwater/ingest/task"
 	"headwater/internal/mention"
+	"headwater/internal/problem"
 )
 
 // corroboration is the number of tables that must point to a guessed schema or database, and to no other. One match may
@@ -35,7 +36,7 @@ func (g *databaseGuesser) countUnrivaled(units []*unit, database string) int {
 }
 
 // doubtEdges records that the edges which a unit has to or from a table rest on a guess.
-func (g *databaseGuesser) doubtEdges(u *unit, n localName, folder, guess string) {
+func (g *databaseGuesser) doubtEdges(u *unit, n localName, folder string, guess problem.Value) {
 	if g.bare[u][n] {
 		g.guessNames(folder, guess, n.schema+"."+n.name)
 		return

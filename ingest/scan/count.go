@@ -15,6 +15,7 @@ import (
 	"headwater/ingest/metadata"
 	"headwater/ingest/task"
 	"headwater/internal/doubt"
+	"headwater/internal/problem"
 )
 
 // Count returns the counts of items that come from another source than a folder. It analyzes their SQL.
@@ -83,7 +84,8 @@ func (s *scanner) countFiles(projects []*project) {
 		case f.guessed.Clear:
 			s.guess("files that look like %s were read in that encoding (to override, set encoding in %s)", f.guessed.Name, SettingsFile)
 		default:
-			l.Problems = append(l.Problems, ingest.Problem{Where: f.path, Reason: "the file is not valid UTF-8, so it was read as " + f.guessed.Name})
+			l.Problems = append(l.Problems,
+				ingest.Problem{Where: f.path}.Because(problem.GuessedEncoding.New(f.guessed.Name)))
 		}
 	}
 }

@@ -19,6 +19,7 @@ import (
 	"headwater/ingest/dashboard/tool"
 	"headwater/ingest/naming"
 	"headwater/internal/budget"
+	"headwater/internal/problem"
 )
 
 // exportKind is the kind of the files that Superset, Metabase and Grafana export.
@@ -57,7 +58,8 @@ func (s *scanner) readExports() {
 		}
 		_, exceeded := errors.AsType[*budget.Error](err)
 		if err != nil && (used || exceeded || len(s.all.Paths) == 1 || strings.Contains(strings.ToLower(archive), "export")) {
-			s.listing.Problems = append(s.listing.Problems, ingest.Problem{Where: archive, Reason: err.Error(), Unread: true})
+			s.listing.Problems = append(s.listing.Problems,
+				ingest.Problem{Where: archive, Unread: true}.Because(problem.Of(err)))
 		}
 	}
 	var found ingest.Listing
@@ -76,11 +78,11 @@ func (s *scanner) readExports() {
 func (s *scanner) unpack(archive string, kept int, wanted func(name string) bool, f func(tool.File)) error {
 	b, err := s.all.Read(archive)
 	if err != nil {
-		return fmt.Errorf("the archive can't be read: %w", err)
+		return readError{problem.ArchiveUnreadable.New(err), err}
 	}
 	r, err := zip.NewReader(bytes.NewReader(b), int64(len(b)))
 	if err != nil {
-		return fmt.Errorf("the archive is corrupt: %w", err)
+		return problem.ArchiveCorrupt.New(err)
 	}
 	entries := slices.DeleteFunc(r.File, func(e *zip.File) bool {
 		return !wanted(e.Name) || IsForeign(e.Name)
@@ -99,7 +101,7 @@ func (s *scanner) unpack(archive string, kept int, wanted func(name string) bool
 			_ = opened.Close()
 		}
 		if err != nil {
-			return fmt.Errorf("the archive is corrupt: %w", err)
+			return problem.ArchiveCorrupt.New(err)
 		}
 		// Superset names the top folder after the time of the export.
 		name := entry.Name

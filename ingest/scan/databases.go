@@ -2,7 +2,6 @@ package scan
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"path"
 	"slices"
@@ -10,6 +9,7 @@ import (
 
 	"headwater/ingest/internal/procedures"
 	"headwater/internal/mention"
+	"headwater/internal/problem"
 )
 
 // A localName is that of a table within a database of SQL Server.
@@ -254,9 +254,7 @@ func (g *databaseGuesser) choose(units []*unit, database, why string, scope doub
 			folder = path.Dir(folder)
 		}
 	}
-	guess := fmt.Sprintf(guessedDatabase+
-		"%s is assumed to run in database %s, %s (to override, set schema: DATABASE.dbo in %s)",
-		path.Join(g.name, folder), database, why, SettingsFile)
+	guess := problem.GuessedDatabase.New(path.Join(g.name, folder), database, why, SettingsFile)
 	g.guess("%s", guess)
 	if scope == doubtJoined && g.countUnrivaled(units, database) >= corroboration {
 		scope = doubtRivaled
@@ -282,9 +280,6 @@ func (g *databaseGuesser) choose(units []*unit, database, why string, scope doub
 	}
 }
 
-// guessedDatabase begins the guess of a current database.
-const guessedDatabase = "the SQL in "
-
 // spareSourceTables limits the doubt about a guessed database to the readers of a table if no job fills it from
 // another one. It has no upstream lineage in either database.
 func (s *scanner) spareSourceTables() {
@@ -305,8 +300,8 @@ func (s *scanner) spareSourceTables() {
 	for _, t := range mentionsOfNames(all.writes, 0) {
 		written[t.Name] = append(written[t.Name], t)
 	}
-	for reason, u := range s.guessedNames {
-		if strings.HasPrefix(reason, guessedDatabase) {
+	for _, u := range s.guessedNames {
+		if u.Detail.Code() == problem.GuessedDatabase {
 			limitToReading(&u.Mentions, func(t mention.Table) bool {
 				return !slices.ContainsFunc(written[t.Name], t.Matches)
 			})

@@ -2,7 +2,6 @@ package scan
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"path"
 	"regexp"
@@ -16,6 +15,7 @@ import (
 	"headwater/ingest/redact"
 	"headwater/ingest/sql/syntax"
 	"headwater/ingest/task"
+	"headwater/internal/problem"
 )
 
 // A project is one of dbt: its source, its artifacts, or both.
@@ -111,7 +111,8 @@ func (s *scanner) readProjects(projects []*project) (jobs []*job) {
 			built.Artifacts, built.Notes = *artifacts, []string{p.onlyFile + " was scanned as a dbt project, although the project's source files are missing"}
 		}
 		if built.Err != nil {
-			s.listing.Problems = append(s.listing.Problems, ingest.Problem{Where: strings.TrimSuffix(p.root, "/"), Reason: built.Err.Error(), Unread: true})
+			s.listing.Problems = append(s.listing.Problems,
+				ingest.Problem{Where: strings.TrimSuffix(p.root, "/"), Unread: true}.Because(problem.Of(built.Err)))
 			continue
 		}
 		p.manifest, p.Project = &built.Manifest, built.Project()
@@ -140,14 +141,14 @@ func (s *scanner) placeScripts(p *project) {
 	}
 }
 
-// aboutQualifier matches the reason for a guessed name if only the schema or the database is not known.
-var aboutQualifier = regexp.MustCompile(`^the (setting |macro \w*generate_)?(schema|database)`)
+// aboutQualifier matches the name of a setting or a macro that decides only the schema or the database.
+var aboutQualifier = regexp.MustCompile(`^(\w*generate_)?(schema|database)`)
 
 // guessDbtNames records the names of tables that do not follow from a project.
 func (s *scanner) guessDbtNames(p *project) {
 	m := p.manifest
 	if m.GuessedSchema != "" {
-		guess := fmt.Sprintf("no profile sets a schema for the dbt project %s, so the schema is assumed to be %s (to override, set schema in %s)", p.Name, m.GuessedSchema, SettingsFile)
+		guess := problem.GuessedDbtSchema.New(p.Name, m.GuessedSchema, SettingsFile)
 		var tables []string
 		for _, n := range m.Nodes {
 			if n.ResourceType != "test" && strings.Contains(n.Schema, m.GuessedSchema) {
@@ -159,23 +160,27 @@ func (s *scanner) guessDbtNames(p *project) {
 	}
 
 	// A macro may fail differently for each model, and a variable may be in the settings of many. Only the first is reported.
-	reasons := map[string]string{}
+	reasons := map[problem.Value]problem.Value{}
 	for _, id := range slices.Sorted(maps.Keys(m.GuessedNames)) {
 		n, ok := m.Nodes[id]
 		if !ok {
 			n = m.Sources[id]
 		}
-		for _, problem := range m.GuessedNames[id] {
-			key, cause, _ := strings.Cut(problem.Reason, ":")
-			if !strings.HasPrefix(key, "the macro") {
-				key = cause
+		for _, found := range m.GuessedNames[id] {
+			subject := found.Detail.Arg(0)
+			key := subject
+			switch found.Detail.Code() {
+			case problem.NameSettingFailed:
+				key = found.Detail.Arg(1)
+			case problem.SourceNameFailed:
+				key = found.Detail.Arg(2)
 			}
-			if reasons[key] == "" {
-				reasons[key] = problem.Reason
-				s.guess("the dbt project %s may use different table names, because %s (run dbt parse to get the real names)", p.Name, problem.Reason)
+			if reasons[key].IsZero() {
+				reasons[key] = found.Why()
+				s.guess("the dbt project %s may use different table names, because %s (run dbt parse to get the real names)", p.Name, found.Reason)
 			}
-			file, table := p.file(problem.Path), p.ref(n.Table()).Name
-			if aboutQualifier.MatchString(problem.Reason) {
+			file, table := p.file(found.Path), p.ref(n.Table()).Name
+			if aboutQualifier.MatchString(subject.String()) {
 				s.guessQualifiers(file, reasons[key], table)
 			} else {
 				s.guessNames(file, reasons[key], table)
@@ -205,9 +210,10 @@ func (s *scanner) addExposures(p *project) (jobs []*job) {
 			}
 			j.steps[0].Inputs = append(j.steps[0].Inputs, task.Dataset{Ref: in})
 		}
-		for _, problem := range x.Problems {
-			j.Problems = append(j.Problems, redact.Text(problem.Reason))
-			s.listing.Problems = append(s.listing.Problems, ingest.Problem{Where: p.file(problem.Path), Reason: problem.Reason})
+		for _, found := range x.Problems {
+			j.Report(found.Why().Edit(redact.Text))
+			s.listing.Problems = append(s.listing.Problems,
+				ingest.Problem{Where: p.file(found.Path)}.Because(found.Why()))
 		}
 		jobs = append(jobs, j)
 	}
@@ -221,8 +227,9 @@ func (s *scanner) addMetrics(p *project) {
 		if m.URL = s.link(file, 0); len(m.Owners) == 0 {
 			m.Owners = s.owners.of(s.prefix + file)
 		}
-		for _, reason := range m.Summarize(dashboard.Metric).Problems {
-			s.listing.Problems = append(s.listing.Problems, ingest.Problem{Where: file, Reason: "the metric " + m.ID + ": " + reason})
+		for _, reason := range m.Summarize(dashboard.Metric).Reported() {
+			s.listing.Problems = append(s.listing.Problems,
+				ingest.Problem{Where: file}.Because(problem.OfMetric.New(m.ID, reason)))
 		}
 		s.reports = append(s.reports, ingest.Item{Where: file, Body: m.Message(dashboard.Metric)})
 	}

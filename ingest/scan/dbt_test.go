@@ -58,7 +58,7 @@ func TestAModelThatReadsBothNamesakesIsAGuess(t *testing.T) {
 	}
 	for table, want := range map[string]bool{"shop.twice": true, "shop.trips": false} {
 		got := strings.Join(unreadAbout(&l, ingest.UnreadNames, table, mention.Writes), "\n")
-		if strings.Contains(got, namedWithoutRef) != want {
+		if strings.Contains(got, "tables referenced without ref()") != want {
 			t.Errorf("the guesses about %s are %q", table, got)
 		}
 	}

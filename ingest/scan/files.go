@@ -16,6 +16,7 @@ import (
 
 	"headwater/ingest"
 	"headwater/ingest/redact"
+	"headwater/internal/problem"
 	"headwater/internal/usertext"
 )
 
@@ -37,16 +38,16 @@ const (
 )
 
 var (
-	errBinary  = errors.New("the file is binary")
-	errSpecial = errors.New("it is a named pipe, a socket or a device, and is not read")
-	errHuge    = fmt.Errorf("the file is larger than %d MiB", MaxFile>>20)
+	errBinary  = problem.FileBinary.New()
+	errSpecial = problem.FileSpecial.New()
+	errHuge    = problem.FileTooLarge.New(MaxFile >> 20)
 )
 
 // text returns the text of a file in UTF-8. guessed is set if the file is in a code page that nothing names.
 func (f *Files) text(file string) (text string, guessed usertext.Guess, err error) {
 	b, err := f.Read(file)
 	if e, ok := errors.AsType[*fs.PathError](err); ok {
-		return "", guessed, fmt.Errorf("the file can't be read: %w", e.Err)
+		return "", guessed, readError{problem.FileUnreadable.New(e.Err), e.Err}
 	} else if err != nil {
 		return "", guessed, err
 	}
@@ -88,7 +89,7 @@ func walk(ctx context.Context, name string) (*folder, error) {
 		case file == "":
 			return err
 		case err != nil:
-			f.unread(file, "the folder can't be read: %v", errors.Unwrap(err))
+			f.unread(file, problem.FolderUnreadable.New(errors.Unwrap(err)))
 		case d.IsDir() && (IsForeign(file) && !isOfWorkflows(file) || f.isBuild(full)):
 			return filepath.SkipDir
 		case path.Dir(file) == ".github" && !d.IsDir():
@@ -97,7 +98,7 @@ func walk(ctx context.Context, name string) (*folder, error) {
 		case d.Type().IsRegular():
 			f.paths = append(f.paths, file)
 		case !d.IsDir() && IsExpected(file):
-			f.unread(file, "%v", errSpecial)
+			f.unread(file, errSpecial)
 		}
 		return ctx.Err()
 	})
@@ -139,11 +140,11 @@ func (f *folder) follow(link string) {
 	switch separator := string(filepath.Separator); {
 	case IsForeign(link):
 	case errors.Is(err, fs.ErrNotExist):
-		f.unread(link, "the symbolic link is broken")
+		f.unread(link, problem.SymlinkBroken.New())
 	case err != nil || strings.HasPrefix(full, strings.TrimSuffix(target, separator)+separator):
-		f.unread(link, "the symbolic link forms a loop")
+		f.unread(link, problem.SymlinkLoop.New())
 	case !filepath.IsLocal(inside):
-		f.unread(link, "the symbolic link points outside the scanned directory, so it is not analyzed")
+		f.unread(link, problem.SymlinkOutside.New())
 	case IsForeign(path.Dir(filepath.ToSlash(inside))):
 		if info, err := os.Stat(target); err == nil && info.Mode().IsRegular() {
 			f.paths = append(f.paths, link)
@@ -151,8 +152,8 @@ func (f *folder) follow(link string) {
 	}
 }
 
-func (f *folder) unread(where, format string, args ...any) {
-	f.problems = append(f.problems, ingest.Problem{Where: where, Reason: fmt.Sprintf(format, args...), Unread: true})
+func (f *folder) unread(where string, why problem.Value) {
+	f.problems = append(f.problems, ingest.Problem{Where: where, Unread: true}.Because(why))
 }
 
 // read implements Files.Read. It reads only regular files, and none outside the folder.
@@ -187,3 +188,11 @@ func (f *folder) read(file string) ([]byte, error) {
 	_, err = b.ReadFrom(io.LimitReader(opened, limit+1)) // the header of a large seed is still needed
 	return b.Bytes(), err
 }
+
+// A readError is a problem that also matches the error of reading the file, such as fs.ErrNotExist.
+type readError struct {
+	problem.Value
+	cause error
+}
+
+func (e readError) Unwrap() []error { return []error{e.Value, e.cause} }

@@ -8,6 +8,7 @@ import (
 	"headwater/ingest"
 	"headwater/ingest/metadata"
 	"headwater/internal/mention"
+	"headwater/internal/problem"
 )
 
 // doubtFileSystems adds a doubt where the SQL of a program uses a path without a scheme that is also known in HDFS.
@@ -39,7 +40,7 @@ func (s *scanner) doubtFileSystems() {
 					continue
 				}
 				u := ingest.Unread{Where: j.program, Extent: ingest.UnreadInPart}
-				u.Reason = n.Name + " may be an HDFS path, but the program does not set fs.defaultFS"
+				u = u.Because(problem.FileSystemUnknown.New(n.Name))
 				for _, name := range append(slices.Sorted(slices.Values(inHDFS[n.Name])), n.Name) {
 					u.Mentions.Add(mention.Named(name, mention.Reads|mention.Writes))
 				}

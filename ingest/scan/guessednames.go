@@ -1,7 +1,6 @@
 package scan
 
 import (
-	"fmt"
 	"maps"
 	"path"
 	"regexp"
@@ -16,20 +15,21 @@ import (
 	"headwater/ingest/redact"
 	"headwater/ingest/task"
 	"headwater/internal/mention"
+	"headwater/internal/problem"
 )
 
 // guessNames records that the names of some tables in a file rest on a guess.
-func (s *scanner) guessNames(file, reason string, names ...string) {
+func (s *scanner) guessNames(file string, reason problem.Value, names ...string) {
 	s.guessUses(file, reason, mention.Reads|mention.Writes, names...)
 }
 
 // guessUses records that the readers or the writers of some tables rest on a guess.
-func (s *scanner) guessUses(file, reason string, use mention.Use, names ...string) {
+func (s *scanner) guessUses(file string, reason problem.Value, use mention.Use, names ...string) {
 	guessIn(s.guessedNames, file, reason, use, names)
 }
 
 // guessValue records that the name of a table has a guessed value in it.
-func (s *scanner) guessValue(file, reason, value, name string) {
+func (s *scanner) guessValue(file string, reason problem.Value, value, name string) {
 	table := strings.TrimRight(strings.ToLower(name), "/")
 	table, value = table[strings.LastIndexAny(table, "./")+1:], strings.ToLower(value)
 	if strings.Contains(table, value) || strings.Contains(value, table) {
@@ -40,12 +40,13 @@ func (s *scanner) guessValue(file, reason, value, name string) {
 }
 
 // guessIn adds tables to the guess with a reason, and returns that.
-func guessIn(guesses map[string]*ingest.Unread, file, reason string, use mention.Use, names []string) *ingest.Unread {
-	reason = redact.Text(reason)
-	if guesses[reason] == nil {
-		guesses[reason] = &ingest.Unread{Where: file, Reason: reason, Extent: ingest.UnreadNames}
+func guessIn(guesses map[string]*ingest.Unread, file string, reason problem.Value, use mention.Use, names []string) *ingest.Unread {
+	reason = reason.Edit(redact.Text)
+	key := reason.Key()
+	if guesses[key] == nil {
+		guesses[key] = new(ingest.Unread{Where: file, Extent: ingest.UnreadNames}.Because(reason))
 	}
-	u := guesses[reason]
+	u := guesses[key]
 	for u.Where != file && u.Where != "." && !strings.HasPrefix(file, u.Where+"/") {
 		u.Where = path.Dir(u.Where) // the folder of all files with this guess
 	}
@@ -58,9 +59,9 @@ func guessIn(guesses map[string]*ingest.Unread, file, reason string, use mention
 // listGuesses adds the guessed names to the listing.
 func (s *scanner) listGuesses() {
 	for _, guesses := range []map[string]*ingest.Unread{s.guessedNames, s.guessedQualifiers} {
-		for _, reason := range slices.Sorted(maps.Keys(guesses)) {
-			guesses[reason].Mentions.Add() // sorts them
-			s.listing.Unread = append(s.listing.Unread, *guesses[reason])
+		for _, key := range slices.Sorted(maps.Keys(guesses)) {
+			guesses[key].Mentions.Add() // sorts them
+			s.listing.Unread = append(s.listing.Unread, *guesses[key])
 		}
 	}
 	s.ruleOutNamesakes()
@@ -70,7 +71,7 @@ func (s *scanner) listGuesses() {
 // merges one with a table of other files, the edges of the script rest on the guess, unless the guess is
 // corroborated and no other schema has the table.
 func (s *scanner) guessCurrentSchema(
-	c *script, file, reason, schema string, known map[task.Ref][]string, isCorroborated bool,
+	c *script, file string, reason problem.Value, schema string, known map[task.Ref][]string, isCorroborated bool,
 ) {
 	for _, n := range c.tables {
 		if !isUnqualified(n) || isInPgCatalog(n) {
@@ -120,8 +121,7 @@ func (s *scanner) doubtDefaultSchemas() {
 				} else if schema == "" || t.Schema != mention.Hash(schema) || c.spellsSchemaOf(n, schema) {
 					continue
 				}
-				guess := fmt.Sprintf("unqualified tables in %s are assumed to be in schema %s, although other files create some of them in another schema (to override, set schema in %s)",
-					path.Join(s.name, path.Dir(j.File)), schema, SettingsFile)
+				guess := problem.GuessedDefaultSchema.New(path.Join(s.name, path.Dir(j.File)), schema, SettingsFile)
 				s.guess("%s", guess)
 				s.guessQualifiers(j.File, guess, n.Name)
 			}
@@ -150,8 +150,6 @@ func (c *script) usedSchemaOf(n graph.Name) string {
 	return ""
 }
 
-const namedWithoutRef = "tables referenced without ref() are treated as separate from same-named models in the dbt project "
-
 // doubtGuessedSchema records a guess for each model whose database or schema is not known, if SQL reads a table of its name that
 // nothing defines. A table that the model is made of is another one.
 func (s *scanner) doubtGuessedSchema(p *project) {
@@ -174,8 +172,7 @@ func (s *scanner) doubtGuessedSchema(p *project) {
 		model, ok := guessed[mention.Named(n.Name, 0).Name]
 		mayBeOne := schema != "" && strings.Contains(strings.ToLower(model.Name), strings.ToLower(schema)) || strings.HasSuffix(n.Name, "."+model.Name)
 		if ok && mayBeOne && s.catalog.described[n] == nil && sources[n] == nil && !isMadeOf(model, n, sources, map[graph.Name]bool{}) {
-			guess := namedWithoutRef + p.Name +
-				", whose database or schema is unknown (add a profiles.yml or a manifest to provide it)"
+			guess := problem.NamedWithoutRef.New(p.Name)
 			s.guess("%s", guess)
 			s.guessUses(p.file(dbt.ProjectFile), guess, mention.Writes, n.Name)
 			s.guessUses(p.file(dbt.ProjectFile), guess, mention.Reads, model.Name)
@@ -219,8 +216,7 @@ func (s *scanner) doubtSeparateConnections() {
 	}
 	for _, j := range s.jobs {
 		for _, n := range apart[j] {
-			guess := "the connection " + n.Namespace + " is assumed to be a separate server, because a table is copied from it " +
-				"to a table with the same name (set AIRFLOW_CONN_… to provide its address)"
+			guess := problem.GuessedSeparateServer.New(n.Namespace)
 			s.guess("%s", guess)
 			if elsewhere[mention.Named(n.Name, 0).Name] {
 				s.guessNames(j.File, guess, n.Name)
@@ -232,8 +228,7 @@ func (s *scanner) doubtSeparateConnections() {
 // doubtSharedTables records a guess for the tables that may be namesakes on the servers of several connections.
 func (s *scanner) doubtSharedTables() {
 	for _, t := range s.programs.SharedTables() {
-		guess := "the connections " + strings.Join(t.Connections, " and ") +
-			" are assumed to share a server, so same-named tables are merged (set AIRFLOW_CONN_… to override)"
+		guess := problem.GuessedSharedServer.New(strings.Join(t.Connections, " and "))
 		s.guess("%s", guess)
 		for _, file := range t.Files {
 			s.guessNames(file, guess, t.Name)

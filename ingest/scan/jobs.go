@@ -2,7 +2,6 @@ package scan
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"regexp"
 	"slices"
@@ -13,6 +12,7 @@ import (
 	"headwater/ingest/internal/models"
 	"headwater/ingest/task"
 	"headwater/ingest/task/parser"
+	"headwater/internal/problem"
 )
 
 // A root is a file that no other runs, or a task that such a file defines.
@@ -28,7 +28,7 @@ type root struct {
 	children []*root
 	// lines has the line of the file for each line of the text, if that is an expanded template. problem is that of the template.
 	lines   []int
-	problem string
+	problem problem.Value
 	// line is that of the definition of a task in a program, or 0.
 	line int
 }
@@ -43,7 +43,7 @@ type job struct {
 	// stars are those in its SQL that could not be expanded.
 	stars []openStar
 	// modelProblem and modelLacks are those of its model, if it has one.
-	modelProblem string
+	modelProblem problem.Value
 	modelLacks   models.Lack
 	// defined is set for a task that is no file, such as a node of a flow.
 	defined bool
@@ -208,7 +208,7 @@ func (s *scanner) shareVariables(roots []*root) {
 			uses := strings.Contains(r.file.text, "{"+name+"}") || strings.Contains(r.file.text, ":"+name+"}")
 			if r.file.kind == sqlKind && uses && !has && !differs[name] && isName(name, values[name]) {
 				r.task.Variables[name], shared = task.Text(values[name]), true
-				guess := fmt.Sprintf("${%s} is assumed to be %s in standalone SQL files, because scripts pass that value to other files (override with --var)", name, values[name])
+				guess := problem.GuessedVariable.New(name, values[name])
 				s.guess("%s", guess)
 				for _, m := range regexp.MustCompile(regexp.QuoteMeta(name)+`\}\.(\w+)`).FindAllStringSubmatch(r.file.text, -1) {
 					s.guessQualifiers(r.file.path, guess, values[name]+"."+m[1])

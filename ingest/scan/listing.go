@@ -62,7 +62,7 @@ func (s *scanner) list(projects []*project) {
 	l.Unread = append(l.Unread, behindStars...) // the counts have these columns as lacking lineage already
 	s.listAccepted()
 	for i := range l.Problems {
-		l.Problems[i].Reason = redact.Text(l.Problems[i].Reason)
+		l.Problems[i] = l.Problems[i].Because(l.Problems[i].Why().Edit(redact.Text))
 	}
 	slices.SortStableFunc(l.Problems, func(a, b ingest.Problem) int { return cmp.Or(cmp.Compare(a.Where, b.Where), a.Line-b.Line) })
 	l.Problems = slices.Compact(l.Problems)
@@ -144,9 +144,10 @@ func (s *scanner) finish(j *job) task.Task {
 			t.Upstream = append(slices.Clip(t.Upstream), caller.key())
 		}
 	}
+	t.Problems, t.ProblemDetails = slices.Clip(t.Problems), slices.Clip(t.ProblemDetails)
 	for _, p := range j.problems {
 		p.Where = ""
-		t.Problems = append(slices.Clip(t.Problems), redact.Text(p.String()))
+		t.Report(p.Located().Edit(redact.Text))
 	}
 	t.Inputs, t.Outputs = slices.Clip(t.Inputs), slices.Clip(t.Outputs)
 	for _, step := range j.steps {

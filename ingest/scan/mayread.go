@@ -8,6 +8,7 @@ import (
 
 	"headwater/ingest"
 	"headwater/internal/mention"
+	"headwater/internal/problem"
 )
 
 var (
@@ -107,11 +108,12 @@ func (s *scanner) onlyReads(u *ingest.Unread) bool {
 	if u.Mentions.Unnamed&mention.Writes != 0 || IsSQL(u.Where) {
 		return false
 	}
-	if about := u.Where + " " + u.Reason; exportWord.MatchString(about) && !importWord.MatchString(about) {
+	if about := u.Where + " " + u.Why().Quoted(); exportWord.MatchString(about) && !importWord.MatchString(about) {
 		return true
 	}
 	text, _, err := s.all.text(u.Where)
-	if !slices.Contains([]string{unreadWords, unreadProgramWords, unreadProgram, unreadSQL, unreadArgument}, u.Reason) {
+	if !u.Detail.HasCode(problem.WordsInUnsupportedFile, problem.WordsInCode, problem.UnusedSQLInCode,
+		problem.SQLInUnsupportedFile, problem.TableAsArgument) {
 		return exportCommand.MatchString(text) && !importWord.MatchString(text)
 	}
 	return err == nil && !loadingWord.MatchString(u.Where+" "+text) && !writingSQL.MatchString(text)

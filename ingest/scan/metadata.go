@@ -17,6 +17,7 @@ import (
 	"headwater/ingest/metadata"
 	"headwater/ingest/task"
 	"headwater/internal/budget"
+	"headwater/internal/problem"
 	"headwater/internal/usertext"
 )
 
@@ -41,7 +42,7 @@ func (s *scanner) readMetadata() {
 		case !hasExtension(f.path, ".csv", ".tsv"):
 			problems = s.readMessages(f)
 		case len(f.text) > MaxFile:
-			problems = []ingest.Problem{{Reason: errHuge.Error(), Unread: true}}
+			problems = []ingest.Problem{ingest.Problem{Unread: true}.Because(errHuge)}
 		default:
 			var stores []*metadata.DataStore
 			stores, problems = metadata.ReadSheet(f.text)
@@ -76,7 +77,7 @@ func (s *scanner) readMessages(f *file) (problems []ingest.Problem) {
 		var body json.RawMessage
 		if err := in.Decode(&body); err != nil {
 			line += strings.Count(f.text[counted:min(len(f.text), int(in.InputOffset())+1)], "\n")
-			return append(problems, ingest.Problem{Line: line, Reason: "invalid JSON at or after this line: " + err.Error(), Unread: true})
+			return append(problems, ingest.Problem{Line: line, Unread: true}.Because(problem.InvalidJSONLines.New(err)))
 		}
 		start := int(in.InputOffset()) - len(body)
 		line, counted = line+strings.Count(f.text[counted:start], "\n"), start
@@ -99,7 +100,7 @@ func (s *scanner) readMessages(f *file) (problems []ingest.Problem) {
 			valid = t != nil
 		}
 		for _, r := range rejected {
-			problems = append(problems, ingest.Problem{Line: line, Reason: r.Error(), Unread: !valid})
+			problems = append(problems, ingest.Problem{Line: line, Unread: !valid}.Because(problem.Of(r)))
 		}
 	}
 	return problems
@@ -121,7 +122,7 @@ func syntaxProblem(file, text string) ingest.Problem {
 		}
 		if m := yamlLine.FindStringSubmatch(err.Error()); m != nil && !strings.Contains(text, ": @") { // Maven fills in @name@
 			p.Line, _ = strconv.Atoi(m[1])
-			p.Reason = "invalid YAML: " + strings.TrimPrefix(err.Error(), m[0])
+			p = p.Because(problem.InvalidYAML.New(strings.TrimPrefix(err.Error(), m[0])))
 		}
 	case hasExtension(file, ".json") && !jsonComment.MatchString(text):
 		in, err := json.NewDecoder(bytes.NewReader([]byte(text))), error(nil)
@@ -129,9 +130,11 @@ func syntaxProblem(file, text string) ingest.Problem {
 			err = in.Decode(new(json.RawMessage))
 		}
 		if e, ok := errors.AsType[*json.SyntaxError](err); ok {
-			p.Line, p.Reason = lineAt(text, int(e.Offset)), "invalid JSON: "+e.Error()
+			p.Line = lineAt(text, int(e.Offset))
+			p = p.Because(problem.InvalidJSON.New(e))
 		} else if !errors.Is(err, io.EOF) {
-			p.Line, p.Reason = lineAt(text, len(text)), "invalid JSON: the file is truncated"
+			p.Line = lineAt(text, len(text))
+			p = p.Because(problem.TruncatedJSON.New())
 		}
 	}
 	return p

@@ -16,6 +16,7 @@ import (
 	"headwater/ingest/task/parser"
 	"headwater/internal/accept"
 	"headwater/internal/mention"
+	"headwater/internal/problem"
 )
 
 // A modelSet is a project of dbt, SQLMesh or Dataform with its place in the folder and in a database.
@@ -34,8 +35,9 @@ func (s *scanner) addModels(p *modelSet, r rule) (jobs []*job) {
 	for _, guess := range p.Guesses {
 		s.guess("%s", guess)
 	}
-	for _, problem := range p.Problems {
-		s.listing.Problems = append(s.listing.Problems, ingest.Problem{Where: p.file(problem.Path), Reason: problem.Reason, Unread: true})
+	for _, found := range p.Problems {
+		s.listing.Problems = append(s.listing.Problems,
+			ingest.Problem{Where: p.file(found.Path), Unread: true}.Because(found.Reason))
 	}
 	byID := map[string]*job{}
 	for i := range p.Models {
@@ -44,7 +46,7 @@ func (s *scanner) addModels(p *modelSet, r rule) (jobs []*job) {
 			s.addTable(p, *m)
 		}
 		if m.Disabled && m.Table != "" {
-			u := ingest.Unread{Where: p.file(m.File), Reason: unreadDisabled}
+			u := ingest.Unread{Where: p.file(m.File)}.Because(problem.ActionDisabled.New())
 			u.Mentions.Add(mentionOfOutput(p.ref(m.Table).Name))
 			s.listing.Unread = append(s.listing.Unread, u)
 		}
@@ -185,11 +187,11 @@ func (p *modelSet) jobOf(namespace string, m *models.Model) *job {
 	for _, parent := range m.Parents {
 		step.Inputs = append(step.Inputs, task.Dataset{Ref: p.ref(parent)})
 	}
-	if m.Problem != "" {
+	if !m.Problem.IsZero() {
 		j.modelProblem, j.modelLacks = m.Problem, m.Lacks
-		j.report(ingest.Problem{Reason: m.Problem})
+		j.report(ingest.Problem{}.Because(m.Problem))
 	}
-	if m.Problem != "" && m.Template != "" && p.Tool == "dbt" {
+	if !m.Problem.IsZero() && m.Template != "" && p.Tool == "dbt" {
 		j.Tags = map[string]string{mention.TemplateTag: accept.Hash(strings.Fields(m.Template)...)}
 		maps.Copy(j.Tags, m.Settings)
 	}

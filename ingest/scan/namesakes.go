@@ -2,11 +2,11 @@ package scan
 
 import (
 	"slices"
-	"strings"
 
 	"headwater/graph"
 	"headwater/ingest"
 	"headwater/internal/mention"
+	"headwater/internal/problem"
 )
 
 // ruleOutNamesakes completes the lists of tables that stay distinct under any guess of a schema or a database. These
@@ -26,7 +26,7 @@ func (s *scanner) ruleOutNamesakes() {
 	isReported := map[mention.Table]bool{}
 	for _, u := range s.guessedNames {
 		for _, t := range u.Mentions.Tables {
-			isReported[t] = strings.HasPrefix(u.Reason, namedWithoutRef) || isReported[t]
+			isReported[t] = u.Detail.Code() == problem.NamedWithoutRef || isReported[t]
 		}
 	}
 	for _, u := range s.listing.Unread {
@@ -92,7 +92,7 @@ func (s *scanner) sourcesOfTables() map[graph.Name][]graph.Name {
 }
 
 // guessQualifiers records that the schema or the database of some tables is a guess, which matters only to namesakes.
-func (s *scanner) guessQualifiers(file, reason string, names ...string) *ingest.Qualifier {
+func (s *scanner) guessQualifiers(file string, reason problem.Value, names ...string) *ingest.Qualifier {
 	u := guessIn(s.guessedQualifiers, file, reason, mention.Reads|mention.Writes, names)
 	if u.Qualifier == nil {
 		u.Qualifier = &ingest.Qualifier{}

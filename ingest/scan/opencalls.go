@@ -9,10 +9,8 @@ import (
 	"headwater/ingest"
 	"headwater/ingest/internal/procedures"
 	"headwater/internal/mention"
+	"headwater/internal/problem"
 )
-
-// unreadCall is the reason for a table that is named in SQL which is only partly known, or passed to the procedure that builds it.
-const unreadCall = "a table name may be used in SQL that is built at run time and could not be analyzed"
 
 // noteOpenNames adds to the remainder of a unit the tables that its dynamic SQL may use where that was not followed.
 func (u *unit) noteOpenNames(texts []procedures.OpenText) {
@@ -111,7 +109,8 @@ func mentionOfOutput(name string) mention.Table {
 func (s *scanner) listOpenNames(j *job) {
 	for _, rest := range s.remainders[j.File] {
 		if len(rest.openNames.Tables) > 0 {
-			u := ingest.Unread{Where: j.File, Line: rest.openLine, Reason: unreadCall, Extent: ingest.UnreadInPart, Mentions: rest.openNames}
+			u := ingest.Unread{Where: j.File, Line: rest.openLine, Extent: ingest.UnreadInPart, Mentions: rest.openNames}.
+				Because(problem.TableInDynamicCall.New())
 			for _, caller := range j.callers {
 				u.Mentions.Add(caller.outputsThrough(rest.openNames.Tables)...)
 			}

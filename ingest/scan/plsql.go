@@ -1,13 +1,13 @@
 package scan
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
 
 	"headwater/ingest/internal/procedures"
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/problem"
 )
 
 // completePLSQL tells apart from columns the names that PL/SQL uses like them: variables of packages, and functions without parameters.
@@ -137,7 +137,7 @@ func (s *scanner) chooseOwner(units []*unit) {
 	}
 
 	owner = strings.ToUpper(owner)
-	guess := fmt.Sprintf("unqualified tables in %s are assumed to be in schema %s, based on qualified references to many of them (to override, set schema in %s)", s.name, owner, SettingsFile)
+	guess := problem.GuessedOwner.New(s.name, owner, SettingsFile)
 	s.guess("%s", guess)
 	guessed := map[string]bool{}
 	for _, u := range open {

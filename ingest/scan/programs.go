@@ -10,13 +10,7 @@ import (
 	"headwater/ingest/internal/program"
 	"headwater/ingest/task"
 	"headwater/internal/mention"
-	"headwater/internal/wording"
-)
-
-// The reasons for what a program has that its evaluation has not led to a database.
-const (
-	unreadProgram      = "the code contains SQL or a table name, but " + wording.Undetermined + " how it is used"
-	unreadProgramWords = "a string in the code looks like a table name, but " + wording.Undetermined + " how it is used"
+	"headwater/internal/problem"
 )
 
 func isProgramKind(kind string) bool {
@@ -57,8 +51,8 @@ func (s *scanner) confineProblems() {
 	l := &s.listing
 	for _, j := range s.jobs {
 		j.problems = slices.DeleteFunc(j.problems, func(p ingest.Problem) (isConfined bool) {
-			u := ingest.Unread{Where: p.Where, Line: p.Line, Reason: p.Reason, Extent: ingest.UnreadInPart}
-			if byPandera.MatchString(p.Reason) {
+			u := ingest.Unread{Where: p.Where, Line: p.Line, Extent: ingest.UnreadInPart}.Because(p.Why())
+			if p.Detail.HasCode(problem.CheckMayChangeData) {
 				u.Extent = ingest.UnreadColumns
 			}
 			for _, c := range s.programs.TracesOf(p.Where).Confined {
@@ -123,7 +117,7 @@ func (s *scanner) lackingSettings(r *root) (names []string) {
 			lacking = append(lacking, s.programs.TracesOf(call.File).Lacking...)
 		}
 		for _, p := range r.parsed.Problems {
-			reasons.WriteString(p.Reason)
+			reasons.WriteString(p.Why().Quoted())
 		}
 		for _, step := range r.parsed.Steps {
 			reasons.WriteString(quotedOrTag.ReplaceAllString(step.SQL, ""))
@@ -227,17 +221,14 @@ func (a *account) leftInProgram(name string, found mention.Set) []ingest.Unread 
 		return slices.ContainsFunc(a.followed, has) || a.used[t.Name]&t.Use != 0 || a.used[t.Name] != 0 && t.Use&mention.Reads != 0 ||
 			!t.Sure && t.Schema == 0 && len(a.used) > 0
 	})
-	u := ingest.Unread{Where: name, Line: firstLine(&found), Reason: unreadProgram, Mentions: found}
+	u := ingest.Unread{Where: name, Line: firstLine(&found), Mentions: found}.Because(problem.UnusedSQLInCode.New())
 	if u.Line == 0 && len(found.Tables) == 0 {
 		return nil
 	} else if u.Line == 0 {
-		u.Reason = unreadProgramWords
+		u = u.Because(problem.WordsInCode.New())
 	}
 	return []ingest.Unread{u}
 }
-
-// unreadRows is the problem that impact reports for a program whose lineage is only known by table.
-const unreadRows = wording.Undetermined + " how the code transforms the columns"
 
 // hidesColumns reports whether a job is a program that writes rows from somewhere without telling their columns.
 func (j *job) hidesColumns() bool {
@@ -260,7 +251,8 @@ func (s *scanner) hiddenColumns() (list []ingest.Unread) {
 			continue
 		}
 		if text, _, err := s.all.text(j.File); err == nil {
-			list = append(list, ingest.Unread{Where: j.File, Reason: unreadRows, Mentions: mention.Find(program.Code(j.File, text), mention.Program)})
+			list = append(list,
+				ingest.Unread{Where: j.File, Mentions: mention.Find(program.Code(j.File, text), mention.Program)}.Because(problem.TransformationUnknown.New()))
 		}
 	}
 	return list

@@ -93,7 +93,7 @@ func (s *scanner) unreadOfReaches(j *job, isTask bool) (list []ingest.Unread) {
 	}
 	for _, p := range j.problems {
 		for _, r := range j.reaches[p] {
-			u := ingest.Unread{Where: p.Where, Line: p.Line, Reason: redact.Text(p.Reason), Mentions: r.mentioned}
+			u := ingest.Unread{Where: p.Where, Line: p.Line, Mentions: r.mentioned}.Because(p.Why().Edit(redact.Text))
 			u.Mentions.Add(slices.Concat(mentionsOfNames(r.reads, mention.Reads),
 				mentionsOfNames(r.writes, mention.Writes),
 				mentionsOfNames(r.unqualified, mention.Reads|mention.Writes))...)

@@ -9,6 +9,7 @@ import (
 	"headwater/ingest/internal/models"
 	"headwater/ingest/sql"
 	"headwater/internal/mention"
+	"headwater/internal/problem"
 )
 
 var (
@@ -23,7 +24,7 @@ var (
 
 // limitModelProblems limits the problems of a dbt model to its columns, if ref and source tell all of its tables.
 func (s *scanner) limitModelProblems(j *job, c *script) {
-	if j.modelProblem == "" && len(c.problems) == 0 || j.modelProblem != "" && j.modelLacks == models.Anything {
+	if j.modelProblem.IsZero() && len(c.problems) == 0 || !j.modelProblem.IsZero() && j.modelLacks == models.Anything {
 		return
 	}
 	text := commentOfSQL.ReplaceAllString(c.SQL, " ")
@@ -37,13 +38,13 @@ func (s *scanner) limitModelProblems(j *job, c *script) {
 			j.limit(p, r)
 		}
 	}
-	if j.modelProblem == "" {
+	if j.modelProblem.IsZero() {
 		return
 	}
 	if j.modelLacks == models.Values && len(c.problems) == 0 && !models.UnknownItems.MatchString(text) {
 		r.writtenColumns = s.columnsWithUnknowns(c)
 	}
-	j.limit(ingest.Problem{Reason: j.modelProblem}, r)
+	j.limit(ingest.Problem{}.Because(j.modelProblem), r)
 }
 
 // declaresAllTables reports whether the table-level lineage of a model is complete. text is its SQL without comments.
@@ -84,4 +85,6 @@ func (s *scanner) columnsWithUnknowns(c *script) []string {
 	return append(columns, tracer) // a value in a condition concerns no column, and nil would mean all
 }
 
-func isSyntaxError(p ingest.Problem) bool { return !valuelessVariable.MatchString(p.Reason) }
+func isSyntaxError(p ingest.Problem) bool {
+	return p.Detail.Code() != problem.VariableInName
+}

@@ -10,6 +10,7 @@ import (
 	"headwater/ingest"
 	"headwater/ingest/internal/program"
 	"headwater/internal/mention"
+	"headwater/internal/problem"
 )
 
 // limitProgramProblems sets the reach of the problems of shell scripts and programs, where that is known.
@@ -92,7 +93,7 @@ func (j *job) limitCommands(text string) {
 		case j.reaches[p] != nil:
 		case p.Unread || p.Line == 0 || p.Where != j.File || isOfSQL:
 			return
-		case j.Type == sqlKind && !strings.Contains(p.Reason, " depends on a value "):
+		case j.Type == sqlKind && !p.Detail.HasCode(problem.DynamicName):
 			return
 		default:
 			open = append(open, p)
@@ -113,7 +114,7 @@ func (j *job) limitCommands(text string) {
 	}
 	rest := strings.Join(lines, "\n")
 	found := mention.Find(rest, mention.BrokenSQL)
-	if !slices.ContainsFunc(open, func(p ingest.Problem) bool { return !lacksValue.MatchString(p.Reason) }) {
+	if !slices.ContainsFunc(open, func(p ingest.Problem) bool { return !p.Detail.Code().Has(problem.SoundText) }) {
 		found = mention.Find(rest, mention.Script)
 	}
 	if found.Unnamed&mention.Writes != 0 || temporaryTable.MatchString(text) {

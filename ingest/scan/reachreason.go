@@ -1,7 +1,6 @@
 package scan
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
@@ -9,31 +8,19 @@ import (
 	"headwater/ingest"
 	"headwater/ingest/naming"
 	"headwater/internal/mention"
-	"headwater/internal/wording"
-)
-
-var (
-	// valuelessVariable matches the problem of a variable in the name of a table, and captures the variable.
-	valuelessVariable = regexp.MustCompile(`^(.+) ` + wording.UnresolvedVariable)
-	// aboutColumns matches the problems of parsers and programs that leave all table-level edges in place.
-	aboutColumns = regexp.MustCompile(`^\d+ columns are read, but |^\S+ has no column |^the rows have no column |` +
-		`^\S+ has \d+ columns, and none |^no table of the query has the column |` +
-		`^` + wording.SelectionByType + `|` +
-		`^the columns that are set |^the filter of fields `)
-	// byPandera matches the problem of a check that may drop rows or change columns, but reads no table.
-	byPandera = regexp.MustCompile(`\bcheck_(types|input|output|io) ` + wording.MayChangeData + `$`)
+	"headwater/internal/problem"
 )
 
 // limitByReason sets the reach of a problem whose kind tells it.
 func (j *job) limitByReason(p ingest.Problem) {
-	if m := valuelessVariable.FindStringSubmatch(p.Reason); m != nil {
-		j.limitVariable(p, strings.ToLower(m[1]))
+	if p.Detail.Code() == problem.VariableInName {
+		j.limitVariable(p, strings.ToLower(p.Detail.Arg(0).String()))
 		return
 	}
-	if !aboutColumns.MatchString(p.Reason) {
+	if !p.Detail.Code().Has(problem.ColumnsOnly) {
 		return
 	}
-	words := strings.Fields(p.Reason)
+	words := strings.Fields(p.Detail.Quoted())
 	r := j.reachAround(func(n graph.Name) bool { return slices.Contains(words, n.Name) })
 	if r.writes == nil {
 		r.addJob(j)

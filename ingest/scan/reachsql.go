@@ -124,12 +124,12 @@ func (c analyzedScript) limitSyntaxProblems(j *job) {
 	broken, lineOf := map[ingest.Problem][]int{}, c.script.LineFinder()
 	for i, s := range c.analysis.Statements {
 		if len(s.Warnings) > 0 {
-			p := ingest.Problem{Line: lineOf(int(s.Warnings[0].Start)), Reason: s.Warnings[0].Reason}
+			p := ingest.Problem{Line: lineOf(int(s.Warnings[0].Start))}.Because(s.Warnings[0].Why())
 			broken[p] = append(broken[p], i)
 		}
 	}
 	for _, p := range c.script.problems {
-		if r, ok := c.reachOfBroken(broken[ingest.Problem{Line: p.Line, Reason: p.Reason}]); ok {
+		if r, ok := c.reachOfBroken(broken[ingest.Problem{Line: p.Line}.Because(p.Why())]); ok {
 			j.limit(p, r)
 		}
 	}

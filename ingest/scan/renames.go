@@ -10,6 +10,7 @@ import (
 	"headwater/ingest"
 	"headwater/ingest/internal/procedures"
 	"headwater/internal/mention"
+	"headwater/internal/problem"
 )
 
 // renames returns the edits that give the tables of a unit the names which they have for everybody. shared has the new names of
@@ -169,7 +170,8 @@ func (s *scanner) shareTemporaryTables(units []*unit) map[*unit]map[string]strin
 			groups.join(use{owner, x.table}, x)
 		}
 		if len(owners) == 0 && !x.in.outline.IsDynamic {
-			x.in.job.report(ingest.Problem{Line: x.in.Line(int(lines[x])), Reason: "neither this file nor its callers create " + x.table})
+			x.in.job.report(ingest.Problem{Line: x.in.Line(int(lines[x]))}.
+				Because(problem.TemporaryNotCreated.New(x.table)))
 		}
 	}
 	shared := map[*unit]map[string]string{}

@@ -35,6 +35,7 @@ import (
 	"headwater/ingest/redact"
 	"headwater/ingest/task"
 	"headwater/internal/parallel"
+	"headwater/internal/problem"
 	"headwater/internal/usertext"
 )
 
@@ -207,7 +208,7 @@ func (s *scanner) recognize(name string) (f file, p ingest.Problem) {
 	text, guessed, err := s.all.text(name)
 	if err != nil {
 		if IsExpected(name) || program.Kind(name, "") != "" || !errors.Is(err, errBinary) && !errors.Is(err, errHuge) {
-			p = ingest.Problem{Where: name, Reason: err.Error(), Unread: true}
+			p = ingest.Problem{Where: name, Unread: true}.Because(problem.Of(err))
 		}
 		return f, p
 	}

@@ -51,10 +51,12 @@ func TestFolders(t *testing.T) {
 					o.Variables[arg.Key] = arg.Vals[0]
 				}
 			}
-			l, err := Folder(t.Context(), writeFiles(t, files), o)
+			folder := writeFiles(t, files)
+			l, err := Folder(t.Context(), folder, o)
 			if err != nil {
 				return "error: " + err.Error()
 			}
+			checkReworded(t, folder, o, &l)
 			for _, item := range l.Items {
 				if strings.Contains(string(item.Body), "s3cret") {
 					t.Errorf("an item has a password: %s", item.Body)

@@ -10,6 +10,7 @@ import (
 	"headwater/ingest/internal/program"
 	"headwater/ingest/naming"
 	"headwater/ingest/task"
+	"headwater/internal/problem"
 )
 
 // A Script is what a file does, as SQL.
@@ -82,7 +83,7 @@ func Scripts(ctx context.Context, files Files, o Options) (scripts []Script, err
 			scripts = append(scripts, Script{Path: j.File, SQL: strings.Join(inserts, ""), Dialect: "ansi", Lines: []int{1}, Copies: true})
 		}
 		if len(j.problems) == 0 && len(inserts) > 0 && j.hidesColumns() {
-			scripts[len(scripts)-1].Problem = unreadRows
+			scripts[len(scripts)-1].Problem = problem.TransformationUnknown.New().String()
 		}
 		if len(j.problems) > 0 && len(scripts) == first {
 			scripts = append(scripts, Script{Path: j.File})

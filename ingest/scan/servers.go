@@ -2,7 +2,6 @@ package scan
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"path"
 	"regexp"
@@ -15,6 +14,7 @@ import (
 	"headwater/ingest/redact"
 	"headwater/ingest/task"
 	"headwater/ingest/task/parser"
+	"headwater/internal/problem"
 )
 
 var plainName = regexp.MustCompile(`^[\pL_][\pL\d_.]*$`)
@@ -284,8 +284,7 @@ func (s *scanner) chooseSchemas() (changed bool) {
 			schema := script.commonSchema(known)
 			switch {
 			case schema != "" && schema != hiveDefault:
-				guess := fmt.Sprintf("unqualified tables in %s are assumed to be in schema %s, based on how other files refer to them (to override, set schema in %s)",
-					path.Join(s.name, path.Dir(j.File)), schema, SettingsFile)
+				guess := problem.GuessedCurrentSchema.New(path.Join(s.name, path.Dir(j.File)), schema, SettingsFile)
 				s.guess("%s", guess)
 				s.guessCurrentSchema(script, j.File, guess, schema, known, corroborated[schema])
 			case script.Database.Schema == "" && schemeOf(script.Dialect) == "hive" && slices.ContainsFunc(script.tables, isUnqualified):

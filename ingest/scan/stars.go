@@ -10,13 +10,11 @@ import (
 	"headwater/ingest/metadata"
 	"headwater/ingest/sql"
 	"headwater/internal/mention"
-	"headwater/internal/wording"
+	"headwater/internal/problem"
 )
 
 // A SELECT * over a table with unknown columns becomes a table-level edge. Column lineage follows that edge only if no
 // column-level edge joins the same tables. Otherwise the columns behind the star would seem to have no source.
-
-const unreadStar = wording.NoDefinition + " a table that SELECT * reads"
 
 // An openStar copies unknown columns from one table to another.
 type openStar struct {
@@ -160,9 +158,12 @@ func (s *scanner) followStars() (list []ingest.Unread) {
 				continue
 			}
 			u := ingest.Unread{
-				Where: j.File, Line: star.line, Reason: unreadStar, Extent: ingest.UnreadColumns,
-				Job: &ingest.UnreadJob{Namespace: j.Namespace, Name: j.ID}, WrittenColumns: columns,
-			}
+				Where:          j.File,
+				Line:           star.line,
+				Extent:         ingest.UnreadColumns,
+				Job:            &ingest.UnreadJob{Namespace: j.Namespace, Name: j.ID},
+				WrittenColumns: columns,
+			}.Because(problem.StarWithoutDefinition.New())
 			u.Mentions.Add(mention.Named(star.from.Name, mention.Reads), mention.Named(star.to.Name, mention.Writes))
 			if star.keepsNames {
 				u.Mentions.Columns = columns

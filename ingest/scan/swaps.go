@@ -1,13 +1,13 @@
 package scan
 
 import (
-	"fmt"
 	"slices"
 
 	"headwater/graph"
 	"headwater/ingest"
 	"headwater/ingest/redact"
 	"headwater/internal/mention"
+	"headwater/internal/problem"
 )
 
 // listSwaps lists the statements that rename a table which another file fills. The analysis follows rows to the new name only within
@@ -29,10 +29,12 @@ func (s *scanner) listSwaps() {
 				if x.verb != "RENAME" || x.to.IsZero() || len(fillers) == 0 || slices.Contains(fillers, j) || migration.MatchString(j.File) {
 					continue
 				}
-				reason := fmt.Sprintf("%s is replaced by %s through a rename, which is not analyzed across files", x.to.Name, x.table.Name)
-				u := ingest.Unread{Where: j.File, Line: x.line, Reason: redact.Text(reason), Extent: ingest.UnreadInPart}
+				reason := problem.SwapAcrossFiles.New(x.to.Name, x.table.Name)
+				u := ingest.Unread{Where: j.File, Line: x.line, Extent: ingest.UnreadInPart}.
+					Because(reason.Edit(redact.Text))
 				u.Mentions.Add(mention.Named(x.table.Name, mention.Reads), mention.Named(x.to.Name, mention.Writes))
-				l.Unread, l.Problems = append(l.Unread, u), append(l.Problems, ingest.Problem{Where: u.Where, Line: u.Line, Reason: u.Reason})
+				l.Unread = append(l.Unread, u)
+				l.Problems = append(l.Problems, ingest.Problem{Where: u.Where, Line: u.Line}.Because(u.Why()))
 			}
 		}
 	}

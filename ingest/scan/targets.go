@@ -3,7 +3,6 @@ package scan
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"path"
 	"regexp"
 	"slices"
@@ -14,6 +13,7 @@ import (
 	"headwater/ingest/internal/jinja"
 	"headwater/ingest/naming"
 	"headwater/ingest/task"
+	"headwater/internal/problem"
 )
 
 // Many repositories keep bare queries, whose rows a scheduler writes to a table. Its name comes from the first of these:
@@ -76,7 +76,7 @@ func (s *scanner) findTargets(around *surroundings) {
 			continue
 		}
 		if q.table = around.targetOf(q); q.table != "" {
-			s.guessTarget(q, "each query is assumed to write to the table named in its comments or in a nearby config file")
+			s.guessTarget(q, problem.TargetFromComment.New())
 		} else {
 			open = append(open, q)
 		}
@@ -105,8 +105,8 @@ func isBareQuery(j *job) bool {
 		!definesRoutine.MatchString(j.steps[0].SQL)
 }
 
-func (s *scanner) guessTarget(q *bareQuery, guess string) {
-	guess += " (to override, set queries in " + SettingsFile + ")"
+func (s *scanner) guessTarget(q *bareQuery, guess problem.Value) {
+	guess = problem.GuessedTarget.New(guess)
 	s.guess("%s", guess)
 	s.guessNames(q.File, guess, q.table)
 }
@@ -136,7 +136,8 @@ func (a *surroundings) targetOf(q *bareQuery) string {
 		return ""
 	}
 	a.unread = slices.DeleteFunc(a.unread, func(u ingest.Unread) bool {
-		return slices.Contains(configs, u.Where) && u.Reason != unreadSQL && u.Reason != unreadProgram
+		return slices.Contains(configs, u.Where) &&
+			!u.Detail.HasCode(problem.SQLInUnsupportedFile, problem.UnusedSQLInCode)
 	})
 	return table
 }
@@ -244,7 +245,7 @@ func (s *scanner) findTargetsByPath(queries []*bareQuery) {
 		}
 		if table := l.prefix + strings.Join(q.parts[len(q.parts)-l.parts:], "."); l.parts > 1 || q.ofFolder || !q.readsItself(table) {
 			q.table = table
-			s.guessTarget(q, fmt.Sprintf("each query in %s is assumed to write to the table named in its file path", path.Join(s.name, l.folder)))
+			s.guessTarget(q, problem.TargetFromPath.New(path.Join(s.name, l.folder)))
 		}
 	}
 }

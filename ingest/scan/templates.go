@@ -2,7 +2,6 @@ package scan
 
 import (
 	"cmp"
-	"fmt"
 	"path"
 	"regexp"
 	"slices"
@@ -11,6 +10,7 @@ import (
 	"headwater/ingest"
 	"headwater/ingest/internal/jinja"
 	"headwater/ingest/task"
+	"headwater/internal/problem"
 )
 
 var (
@@ -45,12 +45,12 @@ func (s *scanner) expandTemplate(r *root, lookUp func(variable string) (string, 
 			if sql, lines, err := jinja.NewState(host).Render(t); err == nil {
 				text, r.lines, r.problem = sql, lines, host.problem
 			} else {
-				r.problem = "the template could not be rendered: " + err.Error()
+				r.problem = problem.TemplateFailed.New(err)
 			}
 		}
 	}
 	text = withVariablesForFields(text)
-	changed := text != r.file.text || r.problem != ""
+	changed := text != r.file.text || !r.problem.IsZero()
 	r.file.text, r.task.Config = text, task.Text(text)
 	return changed
 }
@@ -96,8 +96,8 @@ func (r *root) restoreLines() {
 			r.parsed.Problems[i].Line = original(p.Line)
 		}
 	}
-	if r.problem != "" {
-		r.parsed.Problems = slices.Insert(r.parsed.Problems, 0, ingest.Problem{Where: r.file.path, Reason: r.problem})
+	if !r.problem.IsZero() {
+		r.parsed.Problems = slices.Insert(r.parsed.Problems, 0, ingest.Problem{Where: r.file.path}.Because(r.problem))
 	}
 }
 
@@ -108,7 +108,7 @@ type templateHost struct {
 	lookUp func(variable string) (string, bool)
 	// objects has the variables whose parts the templates use, such as params.
 	objects map[string]bool
-	problem string
+	problem problem.Value
 }
 
 func (h *templateHost) parse(text string) (*jinja.Template, error) {
@@ -150,7 +150,7 @@ func (h *templateHost) variable(name string, fallback jinja.Value) jinja.Value {
 	if fallback != nil {
 		return fallback
 	}
-	return &jinja.Unknown{What: "the variable " + name, Text: "${" + strings.ReplaceAll(name, ".", "_") + "}"}
+	return &jinja.Unknown{What: problem.NeedVariable.New(name), Text: "${" + strings.ReplaceAll(name, ".", "_") + "}"}
 }
 
 // getter returns a function that finds the variable in its first argument, or else returns the second.
@@ -167,7 +167,7 @@ func (h *templateHost) Missing(_ *jinja.State, name string, _ jinja.Args) jinja.
 
 // Assume implements jinja.Host.
 func (h *templateHost) Assume(u *jinja.Unknown) {
-	h.problem = cmp.Or(h.problem, "the template needs "+u.What+"; set it with --var")
+	h.problem = cmp.Or(h.problem, problem.TemplateNeedsVariable.New(u.What))
 }
 
 // Spell implements jinja.Host.
@@ -177,7 +177,7 @@ func (h *templateHost) Spell(u *jinja.Unknown) string { return u.Text }
 func (h *templateHost) Load(name string) (*jinja.Template, error) {
 	_, text, ok := h.Open(h.file, name)
 	if !ok {
-		return nil, fmt.Errorf("%s was not found", name)
+		return nil, problem.IncludeMissing.New(name)
 	}
 	return h.parse(text)
 }

@@ -14,7 +14,7 @@ import (
 	"headwater/ingest/internal/sqlmesh"
 	"headwater/ingest/task"
 	"headwater/internal/mention"
-	"headwater/internal/wording"
+	"headwater/internal/problem"
 )
 
 // A toolProject is a project of SQLMesh or Dataform.
@@ -155,13 +155,13 @@ func (a *account) leftOverOf(name string, steps []task.Step) []ingest.Unread {
 }
 
 // stepForTool returns what would make a file of SQLMesh or Dataform understood, or an empty string.
-func stepForTool(reason string) string {
+func stepForTool(why problem.Value) string {
 	switch {
-	case strings.HasSuffix(reason, "run dataform install"):
+	case why.HasCode(problem.PackageNotInstalled):
 		return "Run dataform install, and scan again to include the project's packages"
-	case strings.HasSuffix(reason, wording.CreateExternalModels):
+	case why.HasCode(problem.StarMacroNeedsColumns, problem.UnionMacroNeedsColumns):
 		return "Run sqlmesh create_external_models, and scan again so that macros can look up the columns of external tables"
-	case strings.Contains(reason, "is in Python"):
+	case why.Has(problem.InPython):
 		return "Connect the query log, or use headwater declare to add the lineage of SQLMesh's Python code"
 	}
 	return ""
@@ -171,7 +171,7 @@ func stepForTool(reason string) string {
 func (p *toolProject) scripts() (scripts []Script) {
 	for i := range p.Models {
 		m := &p.Models[i]
-		script := Script{Path: p.file(m.File), SQL: m.SQL, Lines: m.Lines, Dialect: cmp.Or(m.Dialect, p.Dialect), Problem: m.Problem}
+		script := Script{Path: p.file(m.File), SQL: m.SQL, Lines: m.Lines, Dialect: cmp.Or(m.Dialect, p.Dialect), Problem: m.Problem.String()}
 		script.Owners, script.MissingMacros, script.Fault = m.Owners, m.MissingMacros, m.Fault
 		if m.Kind != models.Script {
 			script.Table, script.Kind, script.Columns = m.Table, strings.ToLower(string(m.Kind)), m.Added
@@ -191,8 +191,8 @@ func (p *toolProject) scripts() (scripts []Script) {
 			scripts = append(scripts, Script{Path: script.Path, SQL: h.SQL, Lines: []int{1}, Dialect: script.Dialect, Owners: m.Owners})
 		}
 	}
-	for _, problem := range p.Problems {
-		scripts = append(scripts, Script{Path: p.file(problem.Path), Problem: problem.Reason})
+	for _, found := range p.Problems {
+		scripts = append(scripts, Script{Path: p.file(found.Path), Problem: found.Reason.String()})
 	}
 	return scripts
 }

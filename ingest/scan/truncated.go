@@ -9,16 +9,11 @@ import (
 	"headwater/graph"
 	"headwater/ingest"
 	"headwater/internal/mention"
+	"headwater/internal/problem"
 )
 
-const truncatedFile = "the file appears to be truncated, so statements are probably missing from it"
-
-var (
-	// neverClosed matches the syntax errors that are reported where the unfinished construct begins.
-	neverClosed = regexp.MustCompile(`^unclosed comment|^block without END|reached EOF|unclosed here-document`)
-	// properEnd matches the last characters of a file that someone has finished writing.
-	properEnd = regexp.MustCompile(`(?i)(\n|[;)/"']|\b(end|go|fi|done|esac)) ?\z`)
-)
+// properEnd matches the last characters of a file that someone has finished writing.
+var properEnd = regexp.MustCompile(`(?i)(\n|[;)/"']|\b(end|go|fi|done|esac)) ?\z`)
 
 // isTruncated reports whether a problem shows that a file stops in the middle of a statement, string or comment.
 // A file with nothing but one unfinished statement is more likely a draft.
@@ -27,8 +22,8 @@ func isTruncated(text string, p ingest.Problem) bool {
 	if properEnd.MatchString(text[max(0, len(text)-tail):]) {
 		return false
 	}
-	isUnfinished := strings.HasPrefix(p.Reason, "missing ") && p.Line > strings.Count(text, "\n")
-	return neverClosed.MatchString(p.Reason) || isUnfinished && strings.Contains(text, ";")
+	isUnfinished := p.Detail.Code().Has(problem.Unfinished) && p.Line > strings.Count(text, "\n")
+	return p.Detail.Code().Has(problem.NeverClosed) || isUnfinished && strings.Contains(text, ";")
 }
 
 // unreadOfTruncated returns the lost ends of truncated scripts. Their text is gone, so they are suspected of writing
@@ -47,7 +42,7 @@ func (s *scanner) unreadOfTruncated() (list []ingest.Unread) {
 			continue
 		}
 		delete(texts, p.Where)
-		u := ingest.Unread{Where: p.Where, Line: strings.Count(text, "\n") + 1, Reason: truncatedFile}
+		u := ingest.Unread{Where: p.Where, Line: strings.Count(text, "\n") + 1}.Because(problem.FileTruncated.New())
 		u.Mentions.Add(looseEnds().Tables...)
 		if len(u.Mentions.Tables) > 0 {
 			list = append(list, u)

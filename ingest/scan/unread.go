@@ -15,24 +15,8 @@ import (
 	"headwater/ingest/redact"
 	"headwater/internal/accept"
 	"headwater/internal/mention"
-	"headwater/internal/wording"
+	"headwater/internal/problem"
 )
-
-// The reasons for what has lineage that is not derived, although no parser has failed.
-const (
-	unreadSQL      = "the file contains SQL, but " + wording.UnsupportedFile
-	unreadNames    = "the file mentions tables, but " + wording.UnsupportedFile
-	unreadWords    = "a string in the file looks like a table name, but " + wording.UnsupportedFile
-	unreadString   = "some SQL could not be analyzed because it is built at run time or sent to another server"
-	unreadRemote   = "the SQL reads from another system or from an unknown query"
-	unreadTarget   = wording.UnknownDestination
-	unreadArgument = "the script passes a table name to a command that is not analyzed"
-	unreadDisabled = "the action is disabled, so its upstream tables are omitted"
-	unreadOff      = "the project's settings disable this model"
-)
-
-// disabledModel begins the problem of a model of dbt that a variable would enable.
-const disabledModel = "the model is disabled"
 
 // Unread returns the parts of some files that may use tables in ways that [Scripts] does not show.
 func Unread(ctx context.Context, files Files, o Options) ([]ingest.Unread, error) {
@@ -42,7 +26,7 @@ func Unread(ctx context.Context, files Files, o Options) ([]ingest.Unread, error
 	}
 	s.read()
 	isKnown := func(u ingest.Unread) bool {
-		return u.Extent == ingest.UnreadNames || u.Reason == unreadTarget || u.Reason == unreadStar
+		return u.Extent == ingest.UnreadNames || u.Detail.HasCode(problem.DestinationUnknown, problem.StarWithoutDefinition)
 	}
 	return append(slices.DeleteFunc(s.listing.Unread, isKnown), s.hiddenColumns()...), ctx.Err()
 }
@@ -81,11 +65,11 @@ func mentionsOf(file, text string) ingest.Unread {
 	}
 	switch u.Line = firstLine(&u.Mentions); {
 	case u.Line > 0 && HasSQL(text):
-		u.Reason = unreadSQL
+		u = u.Because(problem.SQLInUnsupportedFile.New())
 	case u.Line > 0:
-		u.Reason = unreadNames
+		u = u.Because(problem.TablesInUnsupportedFile.New())
 	case len(u.Mentions.Tables) > 0:
-		u.Reason = unreadWords
+		u = u.Because(problem.WordsInUnsupportedFile.New())
 	}
 
 	// A query whose target is not in the text may fill the table that its file is named after.
@@ -151,10 +135,11 @@ func (s *scanner) listUnread(tasks map[*job]bool, projects []*project) {
 		}
 	}
 	for _, u := range slices.Concat(unread, slices.Concat(found...)) {
-		if slices.Contains([]string{unreadProgram, unreadSQL, unreadNames, unreadString, unreadTarget}, u.Reason) {
-			l.Problems = append(l.Problems, ingest.Problem{Where: u.Where, Line: u.Line, Reason: u.Reason})
+		if u.Detail.HasCode(problem.UnusedSQLInCode, problem.SQLInUnsupportedFile, problem.TablesInUnsupportedFile,
+			problem.SQLInString, problem.DestinationUnknown) {
+			l.Problems = append(l.Problems, ingest.Problem{Where: u.Where, Line: u.Line}.Because(u.Why()))
 		}
-		u.Reason = redact.Text(u.Reason)
+		u = u.Because(u.Why().Edit(redact.Text))
 		l.Unread = append(l.Unread, u)
 	}
 	for _, p := range projects {
@@ -183,7 +168,7 @@ func (s *scanner) unreadOf(name string, f *file, a *account) (list []ingest.Unre
 		return strings.ReplaceAll(text, "\x00", "")
 	}
 	if len(a.problems) > 0 {
-		u := ingest.Unread{Where: name, Line: a.problems[0].Line, Reason: a.problems[0].Reason}
+		u := ingest.Unread{Where: name, Line: a.problems[0].Line}.Because(a.problems[0].Why())
 		flows := a.flows
 		if !isArtifact(name) {
 			var rest string
@@ -218,7 +203,7 @@ func (s *scanner) unreadOf(name string, f *file, a *account) (list []ingest.Unre
 		list = append(list, a.leftOver(name, found)...)
 	}
 	if !a.hasTarget && len(a.flows) > 0 && !testFile.MatchString(name) {
-		u := ingest.Unread{Where: name, Reason: unreadTarget}
+		u := ingest.Unread{Where: name}.Because(problem.DestinationUnknown.New())
 		isRead := func(t mention.Table) bool { return a.used[t.Name] != 0 } // a report is named after what it reads
 		u.Mentions.Add(append(slices.DeleteFunc(mention.OfPath(name), isRead), a.flows...)...)
 		list = append(list, u)
@@ -229,16 +214,13 @@ func (s *scanner) unreadOf(name string, f *file, a *account) (list []ingest.Unre
 // testFile matches the paths of queries whose rows are only looked at.
 var testFile = regexp.MustCompile(`(?i)(^|/)(tests?|checks?)[/_.]`)
 
-// lacksValue matches the problems of a file with whose text nothing is wrong.
-var lacksValue = regexp.MustCompile(`^the template needs|^` + disabledModel + `|which was not found$|only known at run time$`)
-
 // mentionsOfBroken returns what a file with a problem mentions.
 func (a *account) mentionsOfBroken(file, text string) mention.Set {
 	language := mention.BrokenSQL
 	switch own, _ := languageOf(file); {
-	case IsProgram(file), program.Kind(file, "") != "", a.writesOnlyItself && lacksValue.MatchString(a.problems[0].Reason):
+	case IsProgram(file), program.Kind(file, "") != "", a.writesOnlyItself && a.problems[0].Detail.Code().Has(problem.SoundText):
 		language = mention.Program
-	case own == mention.Script && lacksValue.MatchString(a.problems[0].Reason):
+	case own == mention.Script && a.problems[0].Detail.Code().Has(problem.SoundText):
 		language = own
 	}
 	found := mention.Find(program.Code(file, withoutProse(file, text)), language)
@@ -256,7 +238,8 @@ func (a *account) arguments(name string, found mention.Set) []ingest.Unread {
 	if len(tables) == 0 {
 		return nil
 	}
-	return []ingest.Unread{{Where: name, Reason: unreadArgument, Mentions: mention.Set{Tables: tables}}}
+	return []ingest.Unread{ingest.Unread{Where: name, Mentions: mention.Set{Tables: tables}}.
+		Because(problem.TableAsArgument.New())}
 }
 
 // leftOver returns the tables in the text of a file that was understood for which its lineage does not account, if there are any.
@@ -267,7 +250,7 @@ func (a *account) leftOver(name string, found mention.Set) []ingest.Unread {
 	if a.isModel { // the template computes names, and has been rendered
 		found.Unnamed, found.UnnamedLine = 0, 0
 	}
-	u := ingest.Unread{Where: name, Line: firstLine(&found), Reason: unreadString, Mentions: found}
+	u := ingest.Unread{Where: name, Line: firstLine(&found), Mentions: found}.Because(problem.SQLInString.New())
 	if u.Line == 0 {
 		return nil
 	}

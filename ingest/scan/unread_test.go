@@ -9,6 +9,7 @@ import (
 
 	"headwater/ingest"
 	"headwater/internal/mention"
+	"headwater/internal/problem"
 )
 
 func TestUnreadFilesMayOnlyDoWhatTheirKindCan(t *testing.T) {
@@ -53,7 +54,7 @@ func TestUnreadFilesMayOnlyDoWhatTheirKindCan(t *testing.T) {
 		t.Error("only a migration that runs SQL may use the rows of a table")
 	}
 	isNamed := func(u ingest.Unread) bool {
-		return u.Reason == unreadOff && slices.ContainsFunc(u.Mentions.Tables, mention.Named("mart.tolls", 0).Matches)
+		return u.Detail.Code() == problem.DisabledBySettings && slices.ContainsFunc(u.Mentions.Tables, mention.Named("mart.tolls", 0).Matches)
 	}
 	if !slices.ContainsFunc(s.listing.Unread, isNamed) {
 		t.Error("the disabled model is not known by its alias")
@@ -84,7 +85,7 @@ func TestDisabledActionCastsADoubtOnItsSources(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := unreadAbout(&l, "", "quay.logins", mention.Writes); len(got) != 1 || !strings.HasSuffix(got[0], unreadDisabled) {
+	if got := unreadAbout(&l, "", "quay.logins", mention.Writes); len(got) != 1 || !strings.HasSuffix(got[0], problem.ActionDisabled.New().String()) {
 		t.Errorf("the doubts are %q", got)
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"headwater/ingest"
 	"headwater/ingest/dbt"
 	"headwater/internal/mention"
+	"headwater/internal/problem"
 )
 
 // addAliases adds to the files of a project the tables of the models and sources that they mention, where these have other names.
@@ -55,7 +56,8 @@ func (s *scanner) listDisabled(p *project) {
 		i, ok := listed[p.file(file)]
 		if !ok {
 			i, silent = len(s.listing.Unread), append(silent, p.file(file))
-			s.listing.Unread = append(s.listing.Unread, ingest.Unread{Where: p.file(file), Reason: unreadOff})
+			s.listing.Unread = append(s.listing.Unread,
+				ingest.Unread{Where: p.file(file)}.Because(problem.DisabledBySettings.New()))
 		}
 		for _, name := range []string{p.manifest.Disabled[file], strings.TrimSuffix(path.Base(file), path.Ext(file))} {
 			s.listing.Unread[i].Mentions.Add(mention.Table{Name: mention.Hash(name), Use: mention.Defines})

@@ -1,7 +1,6 @@
 package scan
 
 import (
-	"fmt"
 	"maps"
 	"path"
 	"regexp"
@@ -10,6 +9,7 @@ import (
 	"sync"
 
 	"headwater/ingest/task"
+	"headwater/internal/problem"
 )
 
 // A file of SQL that no script runs may still tell the values of its variables: in a comment on how to run it, in a program that
@@ -326,14 +326,14 @@ func (s *scanner) reportGuessedValues(r *root, guessed map[string]guessedValue) 
 		if len(tables) == 0 {
 			continue
 		}
-		guess := fmt.Sprintf("values for SQL variables were taken from %s (override with --var)", v.from)
+		guess := problem.ValuesFromFile.New(v.from)
 		if v.from == r.file.path {
-			guess = "values for SQL variables were taken from usage examples in the files' comments (override with --var)"
+			guess = problem.ValuesFromComments.New()
 		} else if !sharedConfig.MatchString(path.Base(v.from)) || path.Dir(v.from) == path.Dir(r.file.path) && path.Dir(v.from) != "." {
-			guess = "values for SQL variables were taken from code or nearby config files (override with --var)"
+			guess = problem.ValuesFromCode.New()
 		}
 		if isProgramKind(r.file.kind) {
-			guess = "values for program settings were taken from other files (override with --var)"
+			guess = problem.SettingsFromFiles.New()
 		}
 		s.guess("%s", guess)
 		for _, table := range tables {

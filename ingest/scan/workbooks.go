@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -13,6 +12,7 @@ import (
 	"headwater/ingest/dashboard/tool"
 	"headwater/ingest/metadata"
 	"headwater/internal/mention"
+	"headwater/internal/problem"
 )
 
 // workbookKind is the kind of the files of Tableau, Power BI and Looker.
@@ -45,7 +45,8 @@ func (s *scanner) readWorkbooks() {
 			kept += len(f.Text)
 		})
 		if s.files = append(s.files, &file{path: archive, kind: workbookKind}); err != nil {
-			s.listing.Problems = append(s.listing.Problems, ingest.Problem{Where: archive, Reason: err.Error(), Unread: true})
+			s.listing.Problems = append(s.listing.Problems,
+				ingest.Problem{Where: archive, Unread: true}.Because(problem.Of(err)))
 		}
 	}
 	for _, key := range slices.Sorted(maps.Keys(groups)) {
@@ -74,7 +75,8 @@ func (s *scanner) confineWorkbooks() {
 	}
 	for _, p := range l.Problems {
 		if p.Unread && isWorkbook(p.Where) && !seen[p.Where] {
-			u := ingest.Unread{Where: p.Where, Line: p.Line, Reason: p.Reason, Mentions: mention.Set{Tables: mention.OfPath(p.Where)}}
+			u := ingest.Unread{Where: p.Where, Line: p.Line, Mentions: mention.Set{Tables: mention.OfPath(p.Where)}}.
+				Because(p.Why())
 			l.Unread, seen[p.Where] = append(l.Unread, u), true
 		}
 	}
@@ -89,8 +91,7 @@ func (s *scanner) confineWorkbooks() {
 	l.Unread = append(l.Unread, s.workbookWrites...)
 }
 
-// lacksDefinition matches the problems of an item that uses what no file defines.
-var lacksDefinition = regexp.MustCompile(`is missing|is not among the files|has no (?:view|table|field)|no column or measure`)
+func lacksDefinition(why problem.Value) bool { return why.Has(problem.LacksDefinition) }
 
 // withhold takes the items out of a listing that may lack what a broken file defines. What an earlier scan has found for them then stays.
 func withhold(l *ingest.Listing, broken string) {
@@ -99,13 +100,14 @@ func withhold(l *ingest.Listing, broken string) {
 		var members map[dashboard.Kind]dashboard.Item
 		_ = json.Unmarshal(item.Body, &members) // it has just been made
 		for _, it := range members {
-			if !slices.ContainsFunc(it.Problems, lacksDefinition.MatchString) {
+			if !slices.ContainsFunc(it.Reported(), lacksDefinition) {
 				return false
 			}
 		}
 		if !seen[item.Where] {
 			seen[item.Where] = true
-			l.Problems = append(l.Problems, ingest.Problem{Where: item.Where, Unread: true, Reason: "some items were not updated because they may depend on definitions in " + broken})
+			l.Problems = append(l.Problems,
+				ingest.Problem{Where: item.Where, Unread: true}.Because(problem.ItemsWithheld.New(broken)))
 		}
 		return true
 	})

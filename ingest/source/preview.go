@@ -13,6 +13,7 @@ import (
 	"headwater/ingest/internal/footprint"
 	"headwater/internal/budget"
 	"headwater/internal/cluster/undo"
+	"headwater/internal/problem"
 )
 
 // PreviewPath is where a listing is sent to learn what it would change. It is a path of its own, and no parameter,
@@ -51,7 +52,8 @@ func (h *HTTP) DecodeAll(ctx context.Context, s ingest.State, items []ingest.Ite
 			return nil, result, fmt.Errorf("the preview %w", err)
 		}
 		if d.Fatal() {
-			result.Rejected = append(result.Rejected, ingest.Problem{Where: item.Where, Reason: d.Rejected[0].Error()})
+			result.Rejected = append(result.Rejected,
+				ingest.Problem{Where: item.Where}.Because(problem.Of(d.Rejected[0])))
 		} else {
 			events, result.Accepted = append(events, d.Deltas), result.Accepted+1
 		}

@@ -5,6 +5,7 @@ import (
 
 	"headwater/ingest/sql/syntax"
 	"headwater/internal/budget"
+	"headwater/internal/problem"
 )
 
 // Analyze parses a script and analyzes what it does with data. It always returns an Analysis;
@@ -14,7 +15,7 @@ func Analyze(text string, o Options) *Analysis {
 		empty, why := parse("", o.Dialect)
 		empty.Text = text
 		a := AnalyzeScript(empty, why, o)
-		a.cutFrom(syntax.Span{}, outOfTime)
+		a.cutFrom(syntax.Span{}, problem.AnalysisTimedOut.New())
 		return a
 	}
 	script, why := parse(text, o.Dialect)
@@ -102,9 +103,6 @@ func (r *resolver) resolveStatement(tree *syntax.Statement) {
 	r.statementSeq++
 }
 
-// internalError is the Reason of an Unresolved that reports a panic.
-const internalError = "internal error of the analyzer; please report it with the statement"
-
 // resolveRecovering resolves the body of a statement. A panic is reported as unresolved, and
 // affects this statement only.
 func (r *resolver) resolveRecovering(tree *syntax.Statement) {
@@ -116,7 +114,7 @@ func (r *resolver) resolveRecovering(tree *syntax.Statement) {
 				return
 			}
 			r.unresolvedCount += 1 << 20
-			r.addUnresolved(Unresolved{Span: tree.Span, Name: fmt.Sprint(fault), Reason: internalError})
+			r.addUnresolved(Unresolved{Span: tree.Span, Name: fmt.Sprint(fault)}.Because(problem.AnalyzerFailed.New()))
 		}
 	}()
 	r.checkDeadline()

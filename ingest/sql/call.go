@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/problem"
 )
 
 // walkCall adds the dependencies of a function call. The function decides the role of each
@@ -196,7 +197,7 @@ func (r *resolver) walkArgs(x *syntax.Call, name string, s *scope, role, inner K
 		r.walkAll(args, s, cond, in, to)
 		return
 	case "DBLINK", "DBLINK_EXEC", "DBLINK_OPEN", "DBLINK_SEND_QUERY":
-		r.addUnresolved(Unresolved{Span: x.Span, Name: x.Func, Reason: foreignQuery})
+		r.addUnresolved(Unresolved{Span: x.Span, Name: x.Func}.Because(problem.ForeignQuery.New()))
 	}
 	if i := r.keywordArgument(name, args, s, in); i >= 0 {
 		r.walkAll(args[:i], s, inner, in, to)

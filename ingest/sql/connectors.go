@@ -9,6 +9,7 @@ import (
 
 	"headwater/ingest/internal/connector"
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/problem"
 )
 
 // A ServerCatalog is a Catalog that also knows the tables of other servers. See Table.Server.
@@ -46,8 +47,8 @@ type connected struct {
 const flinkCatalog, flinkDatabase = "default_catalog", "default_database"
 
 // warn marks the current statement as one whose lineage is not exact.
-func (r *resolver) warn(at syntax.Span, reason string) {
-	w := syntax.Warning{Span: at, Reason: reason}
+func (r *resolver) warn(at syntax.Span, reason problem.Value) {
+	w := syntax.Warning{Span: at}.Because(reason)
 	if !slices.Contains(r.current.Warnings, w) {
 		r.current.Warnings = append(slices.Clip(r.current.Warnings), w)
 	}
@@ -65,7 +66,7 @@ func optionsOf(list []syntax.Option) connector.Options {
 func (r *resolver) declareCatalog(x *syntax.Other) {
 	c, err := connector.CatalogOf(optionsOf(x.Options))
 	if err != nil {
-		r.warn(x.Span, err.Error()+", so the tables of "+x.Name+" keep their names in Flink")
+		r.warn(x.Span, problem.FlinkCatalogUnresolved.New(err, x.Name))
 	}
 	r.flink.catalogs[x.Name] = c
 }
@@ -127,10 +128,10 @@ func (r *resolver) declareConnected(x *syntax.CreateTable, outer *scope) bool {
 	}
 	var err error
 	if c.Backing, err = connector.Behind(r.tables[id].Name, c.options); err != nil {
-		r.warn(x.Name.Span, err.Error()+", so "+r.tables[id].Name+" keeps its name in Flink")
+		r.warn(x.Name.Span, problem.FlinkTableUnresolved.New(err, r.tables[id].Name))
 		return false
 	}
-	if c.Doubt != "" {
+	if !c.Doubt.IsZero() {
 		r.warn(x.Name.Span, c.Doubt)
 	}
 	for _, s := range c.Stores { // the script names them, whether or not it uses them
@@ -164,7 +165,7 @@ func (r *resolver) declareDataSource(id int32, x *syntax.CreateView) bool {
 	}
 	store, err := connector.OfSpark(x.Using, optionsOf(x.Options))
 	if err != nil {
-		r.warn(x.Name.Span, err.Error())
+		r.warn(x.Name.Span, problem.Of(err))
 		return false
 	}
 	r.internStore(store)
@@ -274,7 +275,7 @@ func (r *resolver) alterConnected(id int32, x *syntax.Alter) bool {
 	if r.infos[id].connected == nil {
 		return false
 	}
-	r.warn(x.Span, "the change of "+cmp.Or(strings.TrimSpace(x.Table.In(r.text)), "a table")+" is not analyzed")
+	r.warn(x.Span, problem.AlterSkipped.New(cmp.Or(strings.TrimSpace(x.Table.In(r.text)), "a table")))
 	return true
 }
 

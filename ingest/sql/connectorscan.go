@@ -6,6 +6,7 @@ import (
 
 	"headwater/ingest/internal/connector"
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/problem"
 )
 
 // scanConnected adds the scans of the data stores behind a table of Flink, and returns its rows. where is the condition of the
@@ -136,7 +137,8 @@ func (r *resolver) checkDeclared(t *Target) {
 				continue
 			}
 			delete(r.flink.declaredAt, d.base) // once is enough
-			r.addUnresolved(Unresolved{Span: at, Name: b.path, Reason: noColumnInTable, Table: r.tables[b.table]})
+			r.addUnresolved(Unresolved{Span: at, Name: b.path, Table: r.tables[b.table]}.
+				Because(problem.ColumnNotInTable.New()))
 		}
 	}
 	check(t.deps)

@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"headwater/internal/problem"
 )
 
 // TestCorpusHasNoInternalErrors analyzes every statement of the shared inputs.
@@ -14,7 +16,7 @@ func TestCorpusHasNoInternalErrors(t *testing.T) {
 	check := func(name, q, dialect string) {
 		n++
 		for _, u := range Analyze(q, Options{Dialect: dialect}).Unresolved {
-			if u.Reason == internalError {
+			if u.Detail.Code() == problem.AnalyzerFailed {
 				t.Errorf("%s: %s", name, u.Name)
 			}
 		}

@@ -9,6 +9,7 @@ import (
 
 	"headwater/ingest/sql/syntax"
 	"headwater/internal/budget"
+	"headwater/internal/problem"
 )
 
 // An analysis ends after budget.SQLSteps, or when Options.Context does. Results are stored, so the limit is no time: a script gives the
@@ -39,9 +40,6 @@ func (w *stopwatch) ask(f func()) {
 	f()
 }
 
-// outOfTime is the Reason of the Unresolved that covers the rest of a script whose analysis timed out.
-const outOfTime = "the analysis ran out of time; the lineage of the rest is missing"
-
 // start returns the context of one analysis.
 func (w *stopwatch) start(o *Options, limit time.Duration) (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithCancel(cmp.Or(o.Context, context.Background()))
@@ -69,7 +67,7 @@ func (w *stopwatch) start(o *Options, limit time.Duration) (context.Context, con
 // nothing for results that are computed on demand.
 func (r *resolver) checkDeadline() {
 	if r.current != nil && r.expired(r.current) {
-		panic(outOfTime)
+		panic(problem.AnalysisTimedOut)
 	}
 }
 
@@ -88,21 +86,21 @@ func (r *resolver) expired(at *Statement) bool {
 	default:
 		return false
 	}
-	r.cut(at, outOfTime)
+	r.cut(at, problem.AnalysisTimedOut.New())
 	return true
 }
 
 // cut ends the analysis at a statement, unless it has ended before.
-func (r *resolver) cut(at *Statement, reason string) {
+func (r *resolver) cut(at *Statement, reason problem.Value) {
 	if !r.analysis.TimedOut {
 		r.analysis.cutFrom(at.Span, reason)
-		at.Warnings = append(slices.Clip(at.Warnings), syntax.Warning{Span: at.Span, Reason: reason, Error: true})
+		at.Warnings = append(slices.Clip(at.Warnings), syntax.Warning{Span: at.Span, Error: true}.Because(reason))
 	}
 }
 
 // cutFrom marks the analysis as cut, from the start of a span to the end of the script.
-func (a *Analysis) cutFrom(from syntax.Span, reason string) {
+func (a *Analysis) cutFrom(from syntax.Span, reason problem.Value) {
 	a.TimedOut, a.Confidence = true, 0
 	rest := syntax.Span{Start: from.Start, End: int32(len(a.Text))}
-	a.Unresolved = append(a.Unresolved, Unresolved{Span: rest, Name: "…", Reason: reason})
+	a.Unresolved = append(a.Unresolved, Unresolved{Span: rest, Name: "…"}.Because(reason))
 }

@@ -4,6 +4,8 @@ import (
 	"context"
 	"strings"
 	"testing"
+
+	"headwater/internal/problem"
 )
 
 // A cancelingCatalog ends a context when it is asked about the table "slow".
@@ -27,10 +29,10 @@ func TestAnalysisEndsWithItsContext(t *testing.T) {
 			if !a.TimedOut || a.Confidence != 0 || len(a.Flows) != 1 || len(a.Unresolved) != 1 {
 				t.Fatalf("timed out %v, confidence %v, %d flows, %v", a.TimedOut, a.Confidence, len(a.Flows), a.Unresolved)
 			}
-			if u := a.Unresolved[0]; u.Reason != outOfTime || !strings.HasPrefix(u.In(text), "INSERT INTO b") {
+			if u := a.Unresolved[0]; u.Detail.Code() != problem.AnalysisTimedOut || !strings.HasPrefix(u.In(text), "INSERT INTO b") {
 				t.Errorf("reported %q about %q", u.Reason, u.In(text))
 			}
-			if w := a.Statements[len(a.Statements)-1].Warnings; len(w) == 0 || w[0].Reason != outOfTime {
+			if w := a.Statements[len(a.Statements)-1].Warnings; len(w) == 0 || w[0].Detail.Code() != problem.AnalysisTimedOut {
 				t.Errorf("the statement that was cut has the warnings %v", w)
 			}
 			if a = Analyze(text, o); !a.TimedOut || len(a.Statements) > 0 {

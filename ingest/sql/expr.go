@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/problem"
 )
 
 // walkExpr adds to the accumulator what e depends on if its value is used in a role, where in is
@@ -79,7 +80,7 @@ func (r *resolver) walkExpr(e syntax.Expr, s *scope, role Kind, in selectClause,
 			r.walkExpr(x.Body, inner, transformedRole(role), in, to)
 		case *syntax.Star:
 			if in == inItems && r.rules.name == "duckdb" && strings.HasPrefix(lower(x.In(r.text)), "columns") {
-				r.addUnresolved(Unresolved{Span: x.Span, Name: "COLUMNS", Reason: "the expression makes a column for each match; they are shown as one"})
+				r.addUnresolved(Unresolved{Span: x.Span, Name: "COLUMNS"}.Because(problem.ColumnsByPattern.New()))
 			}
 			r.walkStar(x, s, role, to)
 		case *syntax.Variable:

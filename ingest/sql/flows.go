@@ -4,6 +4,8 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	"headwater/internal/problem"
 )
 
 // An event changes the contents or the name of a table. The order of events is that of the script.
@@ -99,7 +101,7 @@ func (r *resolver) contractFlows() {
 	}
 	if p.grown || !r.allowContraction(0) {
 		r.limitReported = false
-		r.reportLimit(nil, "too many temporary or renamed tables; not all flows are followed through them")
+		r.reportLimit(nil, problem.TooManyTemporaries.New())
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/problem"
 )
 
 // wholeColumn returns a column of which every part depends on all of column c.
@@ -68,7 +69,7 @@ func (r *resolver) aliasedColumns(call *syntax.Call, c int32, list []outputColum
 		// UNNEST also makes two columns of a map.
 		takesFields := isInline(call) || strings.EqualFold(call.Func, "UNNEST") && len(as) > 2*len(call.Args)
 		if takesFields && slices.ContainsFunc(r.columns[c].deps, dep.keepsFields) {
-			r.addUnresolved(Unresolved{Span: call.Span, Name: call.Func, Reason: unknownFields})
+			r.addUnresolved(Unresolved{Span: call.Span, Name: call.Func}.Because(problem.StructFieldsUnknown.New()))
 			c = r.withValue(c, r.undivided(r.nestedIn(c)))
 		}
 		if len(as) > 1 || isInline(call) {
@@ -272,8 +273,8 @@ func (r *resolver) generatedField(generators []*relation, name string, at *synta
 	if len(possible) <= 1 {
 		return r.openColumn(append(possible, generators[len(generators)-1])[0], name, at)
 	}
-	reason := "several arrays may have this field, and their types are not known"
-	r.addUnresolved(Unresolved{Span: at.Span, Name: name, Reason: reason})
+	reason := problem.ArrayFieldAmbiguous.New()
+	r.addUnresolved(Unresolved{Span: at.Span, Name: name}.Because(reason))
 	acc := r.acquire()
 	defer r.release(acc)
 	for _, rel := range possible {

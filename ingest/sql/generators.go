@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/problem"
 )
 
 // generatedNames are the output columns of generators that have fixed names.
@@ -52,8 +53,8 @@ func (f *fromBuilder) generatorColumn(call *syntax.Call) int32 {
 			continue
 		}
 		if ref, ok := a.(*syntax.Ref); ok && f.mayBeTable(ref) {
-			reason := "no table has this column; it may be a table that " + call.Func + " reads"
-			r.addUnresolved(Unresolved{Span: ref.Span, Name: ref.Span.In(r.text), Reason: reason})
+			reason := problem.ArgumentMayBeTable.New(call.Func)
+			r.addUnresolved(Unresolved{Span: ref.Span, Name: ref.Span.In(r.text)}.Because(reason))
 			continue
 		}
 		r.walkExpr(a, f.scope, Transformation, inFrom, acc)
@@ -199,7 +200,7 @@ func (f *fromBuilder) bindGenerator(
 		return f.bindRef(&syntax.Table{Span: call.Span, Name: name, Alias: alias})
 	}
 	if foreignQueries[strings.ToUpper(call.Func)] {
-		r.addUnresolved(Unresolved{Span: call.Span, Name: call.Func, Reason: foreignQuery})
+		r.addUnresolved(Unresolved{Span: call.Span, Name: call.Func}.Because(problem.ForeignQuery.New()))
 	}
 	if node, ok := f.bindFunctionTable(call, alias); ok {
 		return node
@@ -212,7 +213,8 @@ func (f *fromBuilder) bindGenerator(
 		return f.bindFiles(paths, alias, call)
 	}
 	if len(call.Name.Parts) > 1 && !systemSchemas[strings.ToUpper(call.Name.Parts[0].Text)] && !r.isBuiltInMethod(call) {
-		r.addUnresolved(Unresolved{Span: call.Span, Name: call.Name.In(r.text), Reason: "it is not known what the function reads"})
+		r.addUnresolved(Unresolved{Span: call.Span, Name: call.Name.In(r.text)}.
+			Because(problem.FunctionInputsUnknown.New()))
 	}
 	return f.bindGenerated(call, alias, columns, ordinality, offset)
 }

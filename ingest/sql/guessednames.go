@@ -10,11 +10,14 @@ import (
 
 	"headwater/ingest/internal/namescope"
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/problem"
 )
 
 // IsGuessedTable reports whether u is a short name whose schema or database is uncertain. Its only candidate is the
 // table that was assumed. Table is set as well if a Catalog that has the table would settle it.
-func (u *Unresolved) IsGuessedTable() bool { return strings.HasPrefix(u.Reason, namescope.Reason) }
+func (u *Unresolved) IsGuessedTable() bool {
+	return u.Detail.Code() == problem.SessionDependentName
+}
 
 // nameScope is what the resolver knows about the certainty of short names in one script.
 type nameScope struct {
@@ -157,7 +160,8 @@ func (r *resolver) noteGuess(t *syntax.Table, table *Table, isOffPath bool) {
 	if cause == "" || r.dryRun || s.reported+len(s.guesses) >= maxUnresolved {
 		return
 	}
-	u.Name, u.Reason, u.Candidates = t.Name.In(r.text), namescope.Reason+cause, []*Table{table}
+	u.Name, u.Candidates = t.Name.In(r.text), []*Table{table}
+	u = u.Because(problem.SessionDependentName.New(cause))
 	isSame := func(other Unresolved) bool { return other.Candidates[0] == table }
 	if !systemTable.MatchString(u.Name) && !slices.ContainsFunc(s.guesses, isSame) {
 		s.guesses = append(s.guesses, u)

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"headwater/internal/problem"
 	"headwater/internal/testkit/longtest"
 )
 
@@ -31,7 +32,7 @@ func analyzeWithin(t *testing.T, limit time.Duration, q string, o Options) *Anal
 		t.Errorf("took %s, want at most %s", best, limit)
 	}
 	for _, u := range a.Unresolved {
-		if u.Reason == internalError {
+		if u.Detail.Code() == problem.AnalyzerFailed {
 			t.Errorf("fault: %s", u.Name)
 		}
 	}
@@ -278,7 +279,7 @@ func FuzzAnalyze(f *testing.F) {
 			t.Errorf("took %s", took)
 		}
 		for _, u := range a.Unresolved {
-			if u.Reason == internalError {
+			if u.Detail.Code() == problem.AnalyzerFailed {
 				t.Fatalf("fault: %s", u.Name)
 			}
 		}

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/problem"
 )
 
 // bindJoin binds both sides of a join and resolves its condition.
@@ -92,8 +93,8 @@ func (f *fromBuilder) mergeNatural(start, mid int, x *syntax.Join) {
 	for i := start; i < len(f.scope.tables); i++ {
 		if b := &f.scope.tables[i]; len(b.rel.openSources) > 0 && b.rel.table >= 0 {
 			t := f.r.tables[b.rel.table]
-			reason := "the common columns are not known, because the schema of " + t.String() + " is not"
-			f.r.addUnresolved(Unresolved{Span: x.Span, Name: "NATURAL JOIN", Reason: reason, Table: t})
+			reason := problem.CommonColumnsUnknown.New(t.String())
+			f.r.addUnresolved(Unresolved{Span: x.Span, Name: "NATURAL JOIN", Table: t}.Because(reason))
 		}
 	}
 	for _, n := range common {

@@ -3,6 +3,7 @@ package sql
 import (
 	"headwater/ingest/sql/syntax"
 	"headwater/internal/budget"
+	"headwater/internal/problem"
 )
 
 // Scripts may be hostile, so whatever can make memory or the stack grow faster than the text has a limit;
@@ -37,9 +38,9 @@ func (r *resolver) enter(at syntax.Node) bool {
 	r.checkDeadline()
 	switch {
 	case r.depth >= maxDepth:
-		r.reportLimit(at, "nested too deeply")
+		r.reportLimit(at, problem.AnalysisTooDeep.New())
 	case r.resolvedBytes > maxResolvedBytes+3*len(r.text):
-		r.reportLimit(at, "too many expressions")
+		r.reportLimit(at, problem.TooManyExpressions.New())
 	default:
 		r.depth++
 		return true
@@ -69,14 +70,14 @@ func (r *resolver) allowStar(n int, at syntax.Node) bool {
 	r.starColumns += n
 	err := budget.SQLStars.Check(r.starColumns - r.allowance())
 	if err != nil {
-		r.reportLimit(at, "the script "+err.Error())
+		r.reportLimit(at, problem.SQLOverLimit.New(err))
 	}
 	return err == nil
 }
 
 // cutAtLimit ends the analysis at a statement that has exceeded a limit.
 func (r *resolver) cutAtLimit(at *Statement, exceeded error) {
-	r.cut(at, "the script "+exceeded.Error()+"; the lineage of the rest is missing")
+	r.cut(at, problem.SQLCutAtLimit.New(exceeded))
 }
 
 // checkColumns abandons the statement and the rest of the script, as checkDeadline does, if there is no room for another column.
@@ -128,12 +129,12 @@ func (r *resolver) truncateDeps(s depSet) depSet {
 	if len(s) <= most {
 		return s
 	}
-	r.reportLimit(nil, "too many sources; only some of them are listed")
+	r.reportLimit(nil, problem.TooManySources.New())
 	return s[:most]
 }
 
 // reportLimit adds an Unresolved for an exceeded limit, at most once per statement.
-func (r *resolver) reportLimit(at syntax.Node, reason string) {
+func (r *resolver) reportLimit(at syntax.Node, reason problem.Value) {
 	if r.limitReported {
 		return
 	}
@@ -141,7 +142,7 @@ func (r *resolver) reportLimit(at syntax.Node, reason string) {
 	if n := len(r.analysis.Unresolved); n >= maxUnresolved {
 		r.analysis.Unresolved = r.analysis.Unresolved[:maxUnresolved-1] // a limit is always reported
 	}
-	u := Unresolved{Name: "…", Reason: reason}
+	u := Unresolved{Name: "…"}.Because(reason)
 	if at != nil {
 		u.Span = at.Range()
 	}

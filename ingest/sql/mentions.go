@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/problem"
 )
 
 // A mentionSet checks the lineage of a statement against its text: every name after FROM, JOIN, INTO and similar words
@@ -47,7 +48,7 @@ func (m *mentionSet) warn(s *Statement, answered bool) {
 			return w.Start <= at.Start && at.End <= w.End
 		})
 		if !covered && len(added) < maxMentionWarnings {
-			added = append(added, syntax.Warning{Span: at, Reason: "this name of a table was not understood", Error: !answered})
+			added = append(added, syntax.Warning{Span: at, Error: !answered}.Because(problem.TableNameSkipped.New()))
 		}
 	}
 	if len(added) > 0 {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/problem"
 )
 
 // changedCTE returns the rows of the CTE that a statement names as its target, or nil if it names a table. In PostgreSQL and its
@@ -53,8 +54,8 @@ func (r *resolver) emitChange(w tableWrite, rows *relation) tableWrite {
 	for _, a := range w.assigned {
 		origins := r.originsOf(rows, a.name, a.tree)
 		if len(origins) == 0 {
-			reason := "it is not known to which table the assigned column belongs"
-			r.addUnresolved(Unresolved{Span: a.tree.Range(), Name: a.name, Reason: reason})
+			reason := problem.AssignedColumnAmbiguous.New()
+			r.addUnresolved(Unresolved{Span: a.tree.Range(), Name: a.name}.Because(reason))
 		}
 		for _, base := range origins {
 			to := writeTo(base.table)

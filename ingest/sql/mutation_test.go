@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/problem"
 )
 
 // TestMutatedScripts analyzes scripts of testdata with words removed, repeated, exchanged or taken from another script. None
@@ -46,7 +47,7 @@ func TestMutatedScripts(t *testing.T) {
 		text := strings.Join(words, " ")
 		a := Analyze(text, Options{Dialect: s.dialect})
 		for _, u := range a.Unresolved {
-			if u.Reason == internalError {
+			if u.Detail.Code() == problem.AnalyzerFailed {
 				t.Fatalf("%s: %s\n%s", s.dialect, u.Name, text)
 			}
 		}

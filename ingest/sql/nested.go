@@ -7,6 +7,7 @@ import (
 
 	"headwater/ingest/sql/syntax"
 	"headwater/internal/budget"
+	"headwater/internal/problem"
 )
 
 // A nested is a value that may have fields: a struct, a map, JSON, or an array of these.
@@ -266,7 +267,7 @@ func (r *resolver) allowNesting(depth, n int) bool {
 	r.nestedFields += n
 	err := cmp.Or(budget.SQLFieldDepth.Check(depth), budget.SQLFields.Check(r.nestedFields))
 	if err != nil {
-		r.reportLimit(nil, "the script "+err.Error()+"; further fields are not told apart")
+		r.reportLimit(nil, problem.FieldsOverLimit.New(err))
 	}
 	return err == nil
 }

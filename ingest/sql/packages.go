@@ -4,10 +4,8 @@ import (
 	"slices"
 
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/problem"
 )
-
-// unknownCursor is the reason for a cursor of a package whose query the script does not have.
-const unknownCursor = "the query of the cursor is not known"
 
 // leavePackage removes all variables but the first n, and declares the cursors among them as package.cursor for what follows.
 func (r *resolver) leavePackage(x *syntax.Block, n int) {
@@ -36,7 +34,7 @@ func (r *resolver) fetchedCursor(e syntax.Expr) syntax.Expr {
 	}
 	full := name.Parts[n-2].Text + "." + name.Parts[n-1].Text
 	if !r.isVariable(full) {
-		r.addUnresolved(Unresolved{Span: name.Span, Name: full, Reason: unknownCursor})
+		r.addUnresolved(Unresolved{Span: name.Span, Name: full}.Because(problem.CursorUnknown.New()))
 		return &syntax.Literal{Span: name.Span, Kind: "NULL"}
 	}
 	return &syntax.Ref{Name: syntax.Name{Span: name.Span, Parts: []syntax.Ident{{Span: name.Span, Text: full}}}}

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/problem"
 )
 
 // isFromOnly reports whether a query is FROM without SELECT.
@@ -73,8 +74,8 @@ func (r *resolver) resolvePipeIn(rel *relation, p *syntax.Pipe, verb string, s *
 		}
 		return same()
 	case verb == "CALL":
-		reason := "the columns that the function returns are not known"
-		r.addUnresolved(Unresolved{Span: p.Span, Name: "CALL", Reason: reason})
+		reason := problem.FunctionColumnsUnknown.New()
+		r.addUnresolved(Unresolved{Span: p.Span, Name: "CALL"}.Because(reason))
 		return same()
 	case p.Select != nil:
 		return r.resolvePipeSelect(rel, p, verb, s, f)

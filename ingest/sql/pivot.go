@@ -2,6 +2,7 @@ package sql
 
 import (
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/problem"
 )
 
 // bindSource binds what PIVOT, UNPIVOT or MATCH_RECOGNIZE reads, in a scope of its own.
@@ -70,7 +71,7 @@ func (f *fromBuilder) bindPivot(x *syntax.Pivot) int32 {
 		}
 	}
 	if x.Any || len(x.In) == 0 {
-		r.addUnresolved(Unresolved{Span: x.Span, Name: "*", Reason: "the columns of PIVOT are named after values in the data"})
+		r.addUnresolved(Unresolved{Span: x.Span, Name: "*"}.Because(problem.PivotColumns.New()))
 		for _, v := range values {
 			star := r.columns[v]
 			star.flags |= isStar

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/problem"
 )
 
 // recordIn returns the variable if an expression is a record or an element of a collection, and otherwise nil.
@@ -93,7 +94,7 @@ func (r *resolver) recordRelation(e syntax.Expr, table int32, s *scope) *relatio
 		}
 	}
 	if !isKnown {
-		r.addUnresolved(Unresolved{Span: e.Range(), Name: "*", Reason: "the fields of the record are not known"})
+		r.addUnresolved(Unresolved{Span: e.Range(), Name: "*"}.Because(problem.RecordFieldsUnknown.New()))
 		r.walkExpr(e, s, Identity, inItems, acc)
 		r.addInputs(node, acc.subqueries)
 		return r.newRelation([]outputColumn{{name: "*", col: r.computedColumn(acc, column{node: node, item: e, flags: isStar})}}, node)

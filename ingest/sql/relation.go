@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/problem"
 )
 
 // A column is a value that some part of a query produces. Its ID is its index in resolver.columns.
@@ -190,7 +191,7 @@ func (r *resolver) openColumnOf(rel *relation, o openSource, name string, at syn
 // ambiguousColumn adds a column that one of several tables with unknown schemas may have, and
 // reports it with these tables.
 func (r *resolver) ambiguousColumn(name string, at syntax.Node, candidates []*Table) int32 {
-	u := Unresolved{Name: name, Reason: "several tables may have this column, and their schemas are not known"}
+	u := Unresolved{Name: name}.Because(problem.ColumnTableUnknown.New())
 	if at != nil {
 		u.Span = at.Range()
 	}

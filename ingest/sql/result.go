@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/problem"
 )
 
 // Options control how a script is analyzed. The zero value guesses the dialect and knows no table
@@ -383,4 +384,15 @@ type Unresolved struct {
 	// the tables that a column may belong to.
 	Table      *Table
 	Candidates []*Table
+	// Detail has the code and the arguments of Reason, if they are known.
+	Detail problem.Value `json:"-"`
 }
+
+// Because returns a copy with the Reason and the Detail of a problem.
+func (u Unresolved) Because(why problem.Value) Unresolved {
+	u.Reason, u.Detail = why.Split()
+	return u
+}
+
+// Why returns the problem that Reason and Detail describe.
+func (u Unresolved) Why() problem.Value { return u.Detail.Worded(u.Reason) }

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/problem"
 )
 
 // A scope defines the names that are visible at some place of a query: the tables of FROM, the
@@ -158,7 +159,7 @@ func (r *resolver) resolveUnqualified(ref *syntax.Ref, s *scope, in selectClause
 	if b := s.onlyTable(); b != nil && r.partial {
 		return r.missingColumn(ref, b, 0)
 	}
-	u := Unresolved{Span: ref.Span, Name: name, Reason: noColumnInScope}
+	u := Unresolved{Span: ref.Span, Name: name}.Because(problem.ColumnNotInScope.New())
 	r.addUnresolved(u)
 	return r.unknownTableColumn(ref, name)
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/problem"
 )
 
 // An outputColumn is a column of a select list with its name. Unnamed is set if the engine chooses
@@ -136,8 +137,8 @@ func (r *resolver) starColumn(rel *relation, at syntax.Node) int32 {
 		return c
 	}
 	t := r.tables[rel.table]
-	reason := "the schema of " + t.String() + " is not known"
-	r.addUnresolved(Unresolved{Span: at.Range(), Name: "*", Reason: reason, Table: t})
+	reason := problem.SchemaUnknown.New(t.String())
+	r.addUnresolved(Unresolved{Span: at.Range(), Name: "*", Table: t}.Because(reason))
 	deps := r.identityDep(r.internColumn(rel.table, "*"))
 	c := r.newColumn(column{deps: deps, node: rel.node, item: at, flags: isStar})
 	if rel.openCols == nil {
@@ -198,10 +199,11 @@ func (r *resolver) expandFields(c int32, at syntax.Node, list []outputColumn) []
 			return d.at > 0 && v.shape.find(r.places[d.at-1].name) != nil
 		})
 	}
-	u := Unresolved{Span: at.Range(), Name: "*", Reason: unknownFields}
+	u := Unresolved{Span: at.Range(), Name: "*"}.Because(problem.StructFieldsUnknown.New())
 	for _, d := range v.deps {
 		if b := r.baseColumns[d.base]; b.path == "*" && d.keepsFields() {
-			u.Table, u.Reason = r.tables[b.table], "the schema of "+r.tables[b.table].String()+" is not known"
+			u.Table = r.tables[b.table]
+			u = u.Because(problem.SchemaUnknown.New(r.tables[b.table].String()))
 		}
 	}
 	r.addUnresolved(u)

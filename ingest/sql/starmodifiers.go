@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/problem"
 )
 
 // applyStarModifiers applies EXCEPT, REPLACE, RENAME and patterns to list[start:].
@@ -35,7 +36,7 @@ func (r *resolver) applyStarModifiers(x *syntax.Star, s *scope, list []outputCol
 		kept = append(kept, o)
 	}
 	if len(kept) == start {
-		r.addUnresolved(Unresolved{Span: x.Span, Name: "*", Reason: "it selects no column"})
+		r.addUnresolved(Unresolved{Span: x.Span, Name: "*"}.Because(problem.StarEmpty.New()))
 	}
 	if !unlisted {
 		return kept

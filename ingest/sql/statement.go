@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/problem"
 )
 
 // verbOf returns Statement.Verb.
@@ -219,7 +220,7 @@ func (r *resolver) resolveBlock(x *syntax.Block, outer *scope) {
 		}
 	}
 	if x.Kind == "EXECUTE IMMEDIATE" && len(x.Statements) == 0 {
-		r.addUnresolved(Unresolved{Span: x.Span, Name: "EXECUTE", Reason: "the statement is only known when the script runs"})
+		r.addUnresolved(Unresolved{Span: x.Span, Name: "EXECUTE"}.Because(problem.DynamicStatement.New()))
 	}
 	r.bindPlaceholders(x, outer)
 	if x.Kind == "FUNCTION" || x.Kind == "PROCEDURE" || x.Kind == "EXECUTE IMMEDIATE" && r.rules.name == "tsql" {

@@ -3,6 +3,7 @@ package sql
 import (
 	"headwater/ingest/sql/syntax"
 	"headwater/internal/columntype"
+	"headwater/internal/problem"
 )
 
 // maxTypeText is the length at which a type without fields is cut, such as a long ENUM.
@@ -16,7 +17,7 @@ func (r *resolver) typeText(column string, t *syntax.Type) string {
 		return oneLine(text, maxTypeText)
 	}
 	if err := columntype.Check(column, text); err != nil {
-		r.warn(t.Span, "the type of "+column+" "+err.Error())
+		r.warn(t.Span, problem.TypeOverLimit.New(column, err))
 		return t.Name
 	}
 	return columntype.OneLine(text)

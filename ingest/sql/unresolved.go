@@ -4,27 +4,18 @@ import (
 	"strings"
 
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/problem"
 )
-
-// The reasons of an Unresolved for a column that does not exist.
-const (
-	noColumnInScope = "no table in scope has this column"
-	noColumnInTable = "the known schema of the table has no such column"
-)
-
-// unknownFields is the reason of an Unresolved for a struct that is divided into columns.
-const unknownFields = "the fields of the struct are not known"
-
-// foreignQuery is the reason of an Unresolved for a function such as dblink.
-const foreignQuery = "it reads another system, or tables that it does not name"
 
 // IsForeign reports whether u is the call of a function whose tables are not known, because it queries another system, or a
 // cursor whose query is not known.
-func (u *Unresolved) IsForeign() bool { return u.Reason == foreignQuery || u.Reason == unknownCursor }
+func (u *Unresolved) IsForeign() bool {
+	return u.Detail.Code() == problem.ForeignQuery || u.Detail.Code() == problem.CursorUnknown
+}
 
 // IsMissing reports whether u is a column that does not exist, according to the schemas of all tables that could have it.
 func (u *Unresolved) IsMissing() bool {
-	return u.Reason == noColumnInScope || u.Reason == noColumnInTable
+	return u.Detail.Code() == problem.ColumnNotInScope || u.Detail.Code() == problem.ColumnNotInTable
 }
 
 // ambiguous resolves a name that several tables of s have. If all of them have the same column, it
@@ -36,7 +27,7 @@ func (r *resolver) ambiguous(ref *syntax.Ref, name string, s *scope) resolution 
 			return resolution{c, 1, true}
 		}
 	}
-	u := Unresolved{Span: ref.Span, Name: name, Reason: "several tables have this column"}
+	u := Unresolved{Span: ref.Span, Name: name}.Because(problem.ColumnAmbiguous.New())
 	buf := r.acquire()
 	defer r.release(buf)
 	same := true
@@ -144,8 +135,8 @@ func (r *resolver) unknownQualifier(ref *syntax.Ref, s *scope) resolution {
 	if s == nil || !s.hasTables() || strings.EqualFold(name, "NEXTVAL") || strings.EqualFold(name, "CURRVAL") {
 		return resolution{-1, len(ref.Parts), true}
 	}
-	reason := "no table in scope is named " + ref.Parts[0].Text
-	r.addUnresolved(Unresolved{Span: ref.Span, Name: ref.Span.In(r.text), Reason: reason})
+	reason := problem.QualifierNotInScope.New(ref.Parts[0].Text)
+	r.addUnresolved(Unresolved{Span: ref.Span, Name: ref.Span.In(r.text)}.Because(reason))
 	return r.unknownTableColumn(ref, name)
 }
 
@@ -155,7 +146,7 @@ func (r *resolver) missingColumn(ref *syntax.Ref, b *binding, k int) resolution 
 		return resolution{-1, len(ref.Parts), true}
 	}
 	u := Unresolved{Span: ref.Span, Name: ref.Span.In(r.text)}
-	u.Reason = noColumnInTable
+	u = u.Because(problem.ColumnNotInTable.New())
 	if b.rel.table >= 0 {
 		u.Table = r.tables[b.rel.table]
 		r.addUnresolved(u)
@@ -168,7 +159,7 @@ func (r *resolver) missingColumn(ref *syntax.Ref, b *binding, k int) resolution 
 
 // missingField returns the column for a field that a whole row does not have, such as NEW.x in a trigger after x was renamed.
 func (r *resolver) missingField(row *relation, name string, at syntax.Node) int32 {
-	u := Unresolved{Name: name, Reason: "the row has no field of this name"}
+	u := Unresolved{Name: name}.Because(problem.RowLacksField.New())
 	if at != nil {
 		u.Span = at.Range()
 	}
@@ -179,7 +170,8 @@ func (r *resolver) missingField(row *relation, name string, at syntax.Node) int3
 	if r.isPseudoColumnOfTable(name) {
 		return r.newColumn(column{item: at, node: -1})
 	}
-	u.Table, u.Reason = r.tables[row.table], noColumnInTable
+	u.Table = r.tables[row.table]
+	u = u.Because(problem.ColumnNotInTable.New())
 	r.addUnresolved(u)
 	return r.scanColumn(row, r.internColumn(row.table, name), at)
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/problem"
 )
 
 // A variable is a parameter or variable of a script, a cursor, or the row of a loop. What its value depends on becomes
@@ -136,7 +137,7 @@ func (r *resolver) setField(v *variable, to *syntax.Name, x value) {
 	f, ok := v.field(name)
 	if !ok {
 		if len(v.fields) == maxFields {
-			r.reportLimit(to, "the record has too many fields")
+			r.reportLimit(to, problem.RecordTooWide.New())
 			return
 		}
 		f = &variable{name: name, value: r.fieldValue(v.row, name, to)}
@@ -169,7 +170,7 @@ func (r *resolver) addValue(v *variable, at syntax.Node, x value) {
 		v.values++
 		isCostly := len(v.fields) == 0 && len(r.columns[v.col].deps) >= fewValues
 		if v.values > maxValues || v.values > fewValues && isCostly {
-			r.reportLimit(at, "the variable is set in too many places")
+			r.reportLimit(at, problem.TooManyAssignments.New())
 			return
 		}
 		v.value = r.eitherValue(v.value, x)

@@ -2,7 +2,6 @@ package task
 
 import (
 	"cmp"
-	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -15,7 +14,7 @@ import (
 	"headwater/ingest/sql"
 	"headwater/internal/budget"
 	"headwater/internal/fieldpath"
-	"headwater/internal/wording"
+	"headwater/internal/problem"
 )
 
 // Content returns the flows of a task, given what its parser has found, and all that was not understood.
@@ -25,10 +24,11 @@ import (
 func (t *Task) Content(region string, p Parsed) (graph.Content, []ingest.Problem) {
 	b := contentBuilder{subject: t.process(region, Name{ID: t.ID}), problems: p.Problems, reads: index{}, writes: index{}}
 	if len(p.Tasks) > 0 {
-		b.problem("the configuration defines several tasks: send each on its own, or read the file with headwater scan")
+		b.problem(problem.SeveralTasks.New())
 	}
 	if err := b.addTask(t, p); err != nil {
-		return graph.Content{}, append(b.problems, ingest.Problem{Where: t.File, Reason: "the task " + err.Error(), Unread: true})
+		return graph.Content{}, append(b.problems,
+			ingest.Problem{Where: t.File, Unread: true}.Because(problem.TaskOverLimit.New(err)))
 	}
 	return b.content, b.problems
 }
@@ -85,8 +85,8 @@ type contentBuilder struct {
 	flows int
 }
 
-func (b *contentBuilder) problem(reason string) {
-	b.problems = append(b.problems, ingest.Problem{Reason: reason})
+func (b *contentBuilder) problem(reason problem.Value) {
+	b.problems = append(b.problems, ingest.Problem{}.Because(reason))
 }
 
 // addScript adds a step with SQL.
@@ -160,29 +160,31 @@ func (s *Step) SyntaxProblems(a *sql.Analysis) (problems []ingest.Problem) {
 		if len(statement.Warnings) > 0 {
 			w := statement.Warnings[0]
 			broken := statement.Confidence == 0 && strings.HasPrefix(statement.Verb, "CREATE") // its table has not vanished
-			problems = append(problems, ingest.Problem{Where: s.File, Line: s.Line(int(w.Start)), Reason: w.Reason, Unread: broken})
+			problems = append(problems,
+				ingest.Problem{Where: s.File, Line: s.Line(int(w.Start)), Unread: broken}.Because(w.Why()))
 		}
 	}
 	for _, t := range a.Tables {
 		if v := variableInName.FindString(t.String()); v != "" && !variables[v] && len(problems) < maxSyntaxProblems {
 			variables[v] = true
 			at := strings.Index(strings.ToLower(s.SQL), strings.ToLower(v))
-			reason := fmt.Sprintf("%s "+wording.UnresolvedVariable+" %s", v, t)
-			problems = append(problems, ingest.Problem{Where: s.File, Line: s.Line(max(0, at)), Reason: reason})
+			reason := problem.VariableInName.New(v, t)
+			problems = append(problems, ingest.Problem{Where: s.File, Line: s.Line(max(0, at))}.Because(reason))
 		}
 	}
 	for _, u := range a.Unresolved {
 		// What a catalog may settle is left to the region, which has all schemas.
 		if u.IsGuessedTable() && u.Table == nil && len(problems) < maxSyntaxProblems {
-			reason := u.Name + ": " + u.Reason
-			problems = append(problems, ingest.Problem{Where: s.File, Line: s.Line(int(u.Start)), Reason: reason})
+			reason := problem.About.New(u.Name, u.Why())
+			problems = append(problems, ingest.Problem{Where: s.File, Line: s.Line(int(u.Start))}.Because(reason))
 		}
 	}
 	// A limit of the analysis has no name. Only the first is reported.
 	if i := slices.IndexFunc(a.Unresolved, func(u sql.Unresolved) bool { return u.Name == "…" }); i >= 0 {
 		u := a.Unresolved[i]
 		if !slices.ContainsFunc(problems, func(p ingest.Problem) bool { return p.Reason == u.Reason }) {
-			problems = append(problems, ingest.Problem{Where: s.File, Line: s.Line(int(u.Start)), Reason: "lineage is missing: " + u.Reason})
+			problems = append(problems,
+				ingest.Problem{Where: s.File, Line: s.Line(int(u.Start))}.Because(problem.LineageCut.New(u.Why())))
 		}
 	}
 	return problems
@@ -192,7 +194,7 @@ func (s *Step) SyntaxProblems(a *sql.Analysis) (problems []ingest.Problem) {
 func (b *contentBuilder) addDeclared(t *Task) {
 	c := &b.content
 	if c.SQL != "" && c.Database.Namespace == "" && len(t.Inputs)+len(t.Outputs) == 0 {
-		b.problem("no database is specified, so lineage is recorded only for tables that are already known or match a rule")
+		b.problem(problem.TaskDatabaseUnset.New())
 	}
 	doubtful := len(b.problems) > 0
 	inputsAdded := false

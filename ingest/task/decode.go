@@ -121,10 +121,11 @@ func (t *Task) describe(d *graph.Delta, problems []ingest.Problem) {
 	for _, up := range t.Upstream {
 		c.Processes = append(c.Processes, graph.ProcessFlow{From: t.process(d.Subject.Region, up), To: d.Subject, Kinds: graph.Control})
 	}
-	settings := t.Settings
+	settings, reported := t.Settings, t.Reported()
 	if len(settings.Problems) == 0 { // a sender that has parsed the task knows the lines of the original
 		for _, p := range problems {
-			settings.Problems = append(settings.Problems, redact.Text(p.String()))
+			why := p.Located().Edit(redact.Text)
+			settings.Problems, reported = append(settings.Problems, why.String()), append(reported, why)
 		}
 	}
 	if more := len(settings.Problems) - maxProblems; more > 0 {
@@ -134,6 +135,9 @@ func (t *Task) describe(d *graph.Delta, problems []ingest.Problem) {
 		c.Facts.Tags = append(c.Facts.Tags, graph.Tag{Name: IncompleteTag, Value: settings.Problems[0]})
 	}
 	d.Observed = []graph.Observation{{Name: d.Subject, Facets: ingest.Marshal(Member, settings)}}
+	if len(reported) > 0 {
+		d.Observed = append(d.Observed, ingest.ObserveProblem(d.Subject, reported[0].Edit(redact.Text))...)
+	}
 	if t.Model != (metadata.Model{}) {
 		d.Observed = append(d.Observed, graph.Observation{Name: d.Subject, Facets: ingest.Marshal(metadata.ModelFacet, t.Model)})
 	}

@@ -10,6 +10,7 @@ import (
 
 	"headwater/ingest"
 	"headwater/ingest/metadata"
+	"headwater/internal/problem"
 )
 
 // Member is the member of a message that has a Task, and the name of the facet with its Settings. Origin is that of its delta.
@@ -47,6 +48,8 @@ type Task struct {
 	Parent   Name   `json:"parent,omitzero"`
 
 	Settings
+	// ProblemDetails has the codes and the arguments of Problems, by position, as far as they are known.
+	ProblemDetails []problem.Value `json:"problemDetails,omitempty"`
 	// Model is set if the task builds a model of dbt or a similar tool.
 	Model metadata.Model `json:"model,omitzero"`
 	// UpdatedAt is when this version was made. If it is zero, that is when the message arrives.
@@ -71,6 +74,14 @@ type Settings struct {
 	// Problems are what was not understood, by the sender or by the parser.
 	Problems []string `json:"problems,omitempty"`
 }
+
+// Report adds a problem to Problems and ProblemDetails.
+func (t *Task) Report(why problem.Value) {
+	t.Problems, t.ProblemDetails = problem.Append(t.Problems, t.ProblemDetails, why)
+}
+
+// Reported returns the problems that Problems and ProblemDetails describe.
+func (t *Task) Reported() []problem.Value { return problem.Zip(t.Problems, t.ProblemDetails) }
 
 // Message returns the message that reports the task.
 func (t *Task) Message() []byte { return ingest.Marshal(Member, t) }

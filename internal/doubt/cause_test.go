@@ -3,6 +3,8 @@ package doubt
 import (
 	"strings"
 	"testing"
+
+	"headwater/internal/problem"
 )
 
 func TestCausesOfReasonsStoredByEarlierReleases(t *testing.T) {
@@ -22,7 +24,7 @@ func TestCausesOfReasonsStoredByEarlierReleases(t *testing.T) {
 		},
 	} {
 		for _, reason := range reasons {
-			if got := CauseOf(Unread, reason).Kind; got != kind {
+			if got := causeOfProblem(Unread, problem.Text(reason)).Kind; got != kind {
 				t.Errorf("%q has the cause %s, want %s", reason, got, kind)
 			}
 		}
@@ -37,8 +39,8 @@ func TestNamesInReasonsDoNotSplitACause(t *testing.T) {
 		"values of NAME may reach log through note(), but lineage through parameters is not analyzed",
 		"sales has no column NAME in tables.sql:3",
 	} {
-		a := CauseOf(Unread, strings.ReplaceAll(reason, "NAME", "a"))
-		if b := CauseOf(Unread, strings.ReplaceAll(reason, "NAME", "b")); a.ID != b.ID {
+		a := causeOfProblem(Unread, problem.Text(strings.ReplaceAll(reason, "NAME", "a")))
+		if b := causeOfProblem(Unread, problem.Text(strings.ReplaceAll(reason, "NAME", "b"))); a.ID != b.ID {
 			t.Errorf("%q and %q are two causes", a.Summary, b.Summary)
 		}
 	}
@@ -52,7 +54,7 @@ func TestDynamicSQLIsARunTimeValue(t *testing.T) {
 		"the SQL is built only when the action runs",
 		"the name of a source is computed when the query runs",
 	} {
-		if got := CauseOf(Unread, reason).Kind; got != "RUNTIME_VALUE" {
+		if got := causeOfProblem(Unread, problem.Text(reason)).Kind; got != "RUNTIME_VALUE" {
 			t.Errorf("%q has the cause %s", reason, got)
 		}
 	}

@@ -103,12 +103,12 @@ func (f *finder) describe(h *hit, job *view.Node) Doubt {
 	}
 
 	// The lines of a job's own lead are those of its SQL, which may be a part of the file.
-	file, reason := l.File, l.Reason
+	file, reason := l.File, l.Why()
 	if h.line > 0 && file.Source != "" && l.Kind == Unread {
 		file.Line = h.line
 	}
 	if cause != nil {
-		file.Line, reason = cause.Line, cause.Reason
+		file.Line, reason = cause.Line, cause.Why()
 	}
 	subject := phrase.Text(file.String())
 	if job != nil {
@@ -143,7 +143,7 @@ func (f *finder) describe(h *hit, job *view.Node) Doubt {
 	}
 	d := Of(l.Kind, nodes, message)
 	d.Origin, d.Cause = f.originOf(l), l.rootCause(reason)
-	d.Origin.Label, d.Origin.Reason = subject.String(), reason
+	d.Origin.Label, d.Origin.Reason = subject.String(), reason.String()
 	d.setRemedy(d.Cause.Remedy)
 	if !h.isSure {
 		d.remoteness++

@@ -16,6 +16,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/internal/phrase"
+	"headwater/internal/problem"
 )
 
 // A Kind is a kind of doubt, as GraphQL's DoubtKind names and explains it.
@@ -86,9 +87,7 @@ var remedies = map[Kind]phrase.Phrase{
 	Cut: phrase.New("RAISE_LIMIT", "Raise the limit, or narrow the query."),
 	PartlyUnderstood: phrase.New("MEND_JOB",
 		"Fix the problem in the job, or add the missing lineage with headwater declare and accept the doubt."),
-	Unread: phrase.New("CHECK_FILE",
-		"Check the file. If it moves data, add that lineage with headwater declare. "+
-			"Then accept the doubt with headwater doubts accept."),
+	Unread:      problem.CheckFile(),
 	Twin:        phrase.New("JOIN_TWINS", "If they are the same table, merge them. headwater doctor shows how."),
 	GuessedName: phrase.New("STATE_VALUE", "Set the real value in .headwater.yml, or pass it to headwater scan."),
 	Lapsed: phrase.New("AWAIT_RUNS",

@@ -9,6 +9,7 @@ import (
 	"headwater/graph/view"
 	"headwater/internal/fieldpath"
 	"headwater/internal/mention"
+	"headwater/internal/problem"
 )
 
 // A fieldFault limits a lead to the answers that follow some nested fields through its job. Paths are in lower case.
@@ -67,7 +68,7 @@ func (l *Lead) limitToField(entry string, columns []graph.ColumnLineage) bool {
 			}
 		}
 		l.Field = &fieldFault{Path: to, Removed: from}
-		l.Reason = "it removes or sets " + from + ", but this result still includes the field's earlier lineage"
+		*l = l.Because(problem.FieldRemoved.New(from))
 		return l.Reads != nil
 	}
 
@@ -79,7 +80,7 @@ func (l *Lead) limitToField(entry string, columns []graph.ColumnLineage) bool {
 	}
 	slices.Sort(l.Field.Names)
 	l.Field.Names = slices.Compact(l.Field.Names)
-	l.Reason = "it fills the fields of " + entry + " by position, and a downstream job uses different field names"
+	*l = l.Because(problem.FieldsByPosition.New(entry))
 	return l.Field.Names != nil
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"headwater/graph"
 	"headwater/internal/mention"
+	"headwater/internal/problem"
 )
 
 // OfGuessedSchemas returns the lead for an operation of a service whose spans name tables without a known search path.
@@ -15,7 +16,7 @@ func OfGuessedSchemas(service graph.Name, c *graph.Content) []Lead {
 	}
 	tables := mention.SplitUnresolved(c.Facts.Tags[at].Value)
 	l := Lead{Kind: PartlyUnderstood, Subject: "the service " + service.Name}
-	l.Reason = "its traces do not include a search path, so the schema was guessed for " + enumerate(tables).String()
+	l = l.Because(problem.GuessedTraceSchema.New(enumerate(tables).String()))
 	for _, d := range c.Reads {
 		if slices.Contains(tables, d.Name.Name) {
 			l.Reads = append(l.Reads, d.Name.ID())

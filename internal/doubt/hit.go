@@ -1,13 +1,12 @@
 package doubt
 
 import (
-	"regexp"
 	"slices"
 
 	"headwater/graph"
 	"headwater/ingest"
 	"headwater/internal/mention"
-	"headwater/internal/wording"
+	"headwater/internal/problem"
 )
 
 // A hit is a lead with the nodes of the scope that it concerns.
@@ -73,13 +72,10 @@ func (f *finder) hit(l *Lead, node graph.ID, name string, use mention.Use, line 
 	return h
 }
 
-// noDefinition matches the reason for an unknown column list. A job's own lead begins it with a line number.
-var noDefinition = regexp.MustCompile(`^(line \d+: )?(` + wording.NoDefinition + `|` + formerNoDefinition + `)`)
-
 // lacksOnlyDefinitions reports whether all reasons of a lead are unknown column lists.
 func (l *Lead) lacksOnlyDefinitions() bool {
-	isOther := func(c ingest.Cause) bool { return !noDefinition.MatchString(c.Reason) }
-	return noDefinition.MatchString(l.Reason) && !slices.ContainsFunc(l.Causes, isOther)
+	isOther := func(c ingest.Cause) bool { return !c.Why().Has(problem.OnlyLacksColumnList) }
+	return l.Why().Has(problem.OnlyLacksColumnList) && !slices.ContainsFunc(l.Causes, isOther)
 }
 
 // isAboutColumns reports whether all tables of a lead, or of its job, are known.

@@ -34,7 +34,7 @@ func IDOfFile(path string) string { return newID("file", path) }
 func (l *Lead) originID() string {
 	switch {
 	case l.Kind == GuessedName:
-		return newID("guess", strings.Replace(l.Reason, " in "+l.File.Source, " in ", 1))
+		return newID("guess", strings.Replace(l.Why().ShortKey(), " in "+l.File.Source, " in ", 1))
 	case l.File.Path != "":
 		return IDOfFile(l.File.Path)
 	}

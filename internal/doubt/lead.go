@@ -12,6 +12,7 @@ import (
 	"headwater/ingest/naming"
 	"headwater/internal/accept"
 	"headwater/internal/mention"
+	"headwater/internal/problem"
 )
 
 // A Lead is something that may hold flows which the graph lacks.
@@ -61,11 +62,23 @@ type Lead struct {
 	OfDefinition, Precise, Partial bool `json:",omitempty"`
 	// Twins are two data stores that are probably one. If one has the better name, it is the second.
 	Twins [2]graph.ID
+	// Detail has the code and the arguments of Reason, if they are known.
+	Detail problem.Value `json:",omitzero"`
 }
+
+// Because returns a copy with the Reason and the Detail of a problem.
+func (l Lead) Because(why problem.Value) Lead {
+	l.Reason, l.Detail = why.Split()
+	return l
+}
+
+// Why returns the problem that Reason and Detail describe.
+func (l Lead) Why() problem.Value { return l.Detail.Worded(l.Reason) }
 
 // OfUnread returns the lead for a part of a source.
 func OfUnread(source string, u *ingest.Unread) Lead {
-	l := Lead{Kind: Unread, Reason: u.Reason, Causes: u.Causes, File: File{source, u.Where, u.Line}, Mentions: u.Mentions}
+	l := Lead{Kind: Unread, Causes: u.Causes, File: File{source, u.Where, u.Line}, Mentions: u.Mentions}.
+		Because(u.Why())
 	l.WrittenColumns, l.Qualifier, l.Precise = u.WrittenColumns, u.Qualifier, u.Job != nil && u.Job.Complete
 	l.Partial = u.Job != nil && !u.Job.Complete
 	switch u.Extent {
@@ -90,9 +103,10 @@ func (l *Lead) causeOf(name string, use mention.Use) *ingest.Cause {
 
 // LimitToColumns makes a lead that of a job in whose SQL some columns belong to no known table. If columns is nil, any may.
 func (l *Lead) LimitToColumns(columns []string) {
-	l.ColumnsOnly, l.Unresolved, l.Reason = true, true, "the sources of many columns are not known"
+	l.ColumnsOnly, l.Unresolved = true, true
+	*l = l.Because(problem.ManyColumnsUnresolved.New())
 	if columns != nil {
-		l.Reason = "the sources of " + enumerate(columns).String() + " are not known"
+		*l = l.Because(problem.ColumnsUnresolved.New(enumerate(columns).String()))
 	}
 	for _, name := range columns {
 		outer, _, _ := strings.Cut(name, ".")
@@ -105,7 +119,7 @@ func (l *Lead) LimitToColumns(columns []string) {
 // SQL in PostgreSQL or MySQL cannot use other platforms, nor in PostgreSQL other databases. A lead whose reason reports a call to
 // another system is left unchanged.
 func (l *Lead) Confine(platform, within string) {
-	if platform != "postgres" && platform != "mysql" || strings.Contains(l.Reason, "another system") {
+	if platform != "postgres" && platform != "mysql" || l.Why().Has(problem.OtherSystem) {
 		return
 	}
 	l.Platforms, l.Confined = []string{platform}, true

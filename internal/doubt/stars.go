@@ -7,7 +7,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/internal/mention"
-	"headwater/internal/wording"
+	"headwater/internal/problem"
 )
 
 // hiddenStars returns the tables whose unknown columns a SELECT * copies to an output without an edge for them. The
@@ -48,10 +48,13 @@ func OfStars(job graph.ID, c *graph.Content) (leads []Lead) {
 		w := &c.Writes[i]
 		for _, from := range hiddenStars(w) {
 			l := Lead{
-				Kind: PartlyUnderstood, Job: job, ColumnsOnly: true, Unresolved: true,
-				Reason: wording.NoDefinition + " a table that SELECT * reads",
-				Reads:  []graph.ID{from.ID()}, Writes: []graph.ID{w.Name.ID()},
-			}
+				Kind:        PartlyUnderstood,
+				Job:         job,
+				ColumnsOnly: true,
+				Unresolved:  true,
+				Reads:       []graph.ID{from.ID()},
+				Writes:      []graph.ID{w.Name.ID()},
+			}.Because(problem.StarWithoutDefinition.New())
 			for _, named := range w.Lineage.Columns {
 				l.BesideStar = append(l.BesideStar, outermostHash(named.Column))
 			}

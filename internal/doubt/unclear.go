@@ -5,6 +5,7 @@ import (
 
 	"headwater/graph"
 	"headwater/internal/mention"
+	"headwater/internal/problem"
 )
 
 // OfUnclearUses returns the leads for the data stores that an operation of a service uses in a way that its spans do
@@ -28,7 +29,7 @@ func OfUnclearUses(service graph.Name, c *graph.Content) []Lead {
 		l.Reads = append(l.Reads, d.Name.ID())
 	}
 	slices.Sort(names)
-	l.Reason = "its traces do not show exactly what it reads and writes in " + enumerate(slices.Compact(names)).String()
+	l = l.Because(problem.TraceUseUnclear.New(enumerate(slices.Compact(names)).String()))
 	l.Reads = graph.SortedSet(l.Reads)
 	l.Writes = l.Reads
 	return []Lead{l}

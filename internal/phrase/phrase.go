@@ -1,7 +1,7 @@
 // Package phrase builds sentences from kinds and values, so that clients can translate them.
 //
 // The English template of a kind stands where it is used, in a call of [New]. The translations are in
-// web/page/src/api/phrases, and a test compares them with these calls.
+// web/page/src/api/phrases, and a test compares them with these calls. Package problem has a table instead.
 package phrase
 
 import (

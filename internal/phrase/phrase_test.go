@@ -50,10 +50,11 @@ func literal(e ast.Expr) (text string) {
 	return text
 }
 
-// callsOfNew returns those of the whole module.
+// callsOfNew returns those of the whole module, except for package problem, which has a table and tests it.
 func callsOfNew(t *testing.T) (calls []*ast.CallExpr) {
 	err := filepath.WalkDir("../..", func(path string, d fs.DirEntry, err error) error {
-		if err == nil && d.IsDir() && slices.Contains([]string{".git", "node_modules", "testdata"}, d.Name()) {
+		skipped := []string{".git", "node_modules", "testdata", "problem"}
+		if err == nil && d.IsDir() && slices.Contains(skipped, d.Name()) {
 			return fs.SkipDir
 		}
 		if err != nil || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {
@@ -97,6 +98,10 @@ func TestEveryKindIsTranslated(t *testing.T) {
 		}
 		templates[kind] = english
 	}
+	causes, err := os.ReadFile("../problem/causes.go")
+	if err != nil {
+		t.Fatal(err)
+	}
 	for _, language := range []string{"ja", "zh"} {
 		var translations map[string]string
 		text, err := os.ReadFile("../../web/page/src/api/phrases/" + language + ".json")
@@ -113,7 +118,9 @@ func TestEveryKindIsTranslated(t *testing.T) {
 			delete(translations, kind)
 		}
 		for kind := range translations {
-			t.Errorf("%s.json: %s is not used", language, kind)
+			if !strings.Contains(string(causes), strconv.Quote(kind)) {
+				t.Errorf("%s.json: %s is not used", language, kind)
+			}
 		}
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"headwater/graph/view"
 	"headwater/ingest/metadata"
 	"headwater/internal/mention"
+	"headwater/internal/problem"
 )
 
 // A node implements the GraphQL interface Node: *dataStore, *column or *process.
@@ -59,7 +60,7 @@ func (n listedNode) Facets() JSON {
 	var b []byte
 	// The hashes of names tell people nothing, and might tell restricted readers too much. A model has its own fields.
 	names := slices.DeleteFunc(slices.Sorted(maps.Keys(n.Node.Observed)), func(name string) bool {
-		return name == mention.Facet || name == metadata.ModelFacet
+		return name == mention.Facet || name == metadata.ModelFacet || name == problem.Facet
 	})
 	if len(names) == 0 {
 		return nil

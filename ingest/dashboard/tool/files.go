@@ -2,7 +2,6 @@ package tool
 
 import (
 	"cmp"
-	"fmt"
 	"path"
 	"strings"
 
@@ -13,6 +12,7 @@ import (
 	"headwater/ingest/internal/bi/powerbi"
 	"headwater/ingest/internal/bi/tableau"
 	"headwater/ingest/task/parser"
+	"headwater/internal/problem"
 )
 
 // The tools that are only read from files, as the schemes of their namespaces.
@@ -44,10 +44,10 @@ func readProject(to *ingest.Listing, tool string, files []File, o Options) {
 	for i, f := range files {
 		given[i] = bi.File(f)
 	}
-	project := fileReaders[tool](given, bi.Databases{Columns: o.Columns, Connect: func(name, platform, host, database string) (dashboard.Connection, string) {
+	project := fileReaders[tool](given, bi.Databases{Columns: o.Columns, Connect: func(name, platform, host, database string) (dashboard.Connection, problem.Value) {
 		var it dashboard.Item
 		c := l.connect(&it, name, address(platform, host, "", database))
-		return c, strings.Join(it.Problems, "")
+		return c, cmp.Or(it.Reported()...)
 	}})
 	to.Problems = append(to.Problems, project.Problems...)
 	to.Unread = append(to.Unread, project.Writes...)
@@ -72,7 +72,9 @@ func readProject(to *ingest.Listing, tool string, files []File, o Options) {
 	}
 	for _, d := range project.Dashboards {
 		it := l.itemOf(d.About)
-		it.Problems = d.Problems
+		for _, why := range d.Problems {
+			it.Report(why)
+		}
 		for _, c := range d.Charts {
 			it.Charts = append(it.Charts, charts[c])
 		}
@@ -85,9 +87,10 @@ func readProject(to *ingest.Listing, tool string, files []File, o Options) {
 // has its problems.
 func oncePerCause(problems []ingest.Problem) (first []ingest.Problem) {
 	var others []int
-	seen := map[string]int{}
+	seen := map[problem.Value]int{}
 	for _, p := range problems {
-		_, cause, hasItem := strings.Cut(p.Reason, `": `)
+		ofItem, hasItem := p.Detail.Find(problem.OfItem)
+		cause := ofItem.Arg(2)
 		if i, ok := seen[cause]; ok && hasItem {
 			others[i]++
 			continue
@@ -96,7 +99,7 @@ func oncePerCause(problems []ingest.Problem) (first []ingest.Problem) {
 	}
 	for i, count := range others {
 		if count > 0 {
-			first[i].Reason += fmt.Sprintf(" (and so for %d more)", count)
+			first[i] = first[i].Because(problem.RepeatedForItems.New(first[i].Why(), count))
 		}
 	}
 	return first
@@ -113,8 +116,8 @@ func (l *lister) addField(it *dashboard.Item, c bi.Column) {
 
 // sourcesOf returns the sources of a value, and gives its problems to an item.
 func (l *lister) sourcesOf(it *dashboard.Item, v bi.Value) (sources []dashboard.Source) {
-	for _, problem := range v.Problems {
-		it.AddProblem("%s", problem)
+	for _, why := range v.Problems {
+		it.Report(why)
 	}
 	for _, s := range v.Sources {
 		source := dashboard.Source{Ref: s.Ref, Column: s.Column, Kinds: s.Kinds.Names(), Masking: s.Masked}

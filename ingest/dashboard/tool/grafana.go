@@ -15,6 +15,7 @@ import (
 	"headwater/ingest/metadata"
 	"headwater/ingest/task/parser"
 	"headwater/ingest/task/parser/config"
+	"headwater/internal/problem"
 	"headwater/internal/sqlshape"
 )
 
@@ -126,9 +127,9 @@ func (g *grafana) list() {
 		}
 		switch {
 		case model == nil:
-			g.unread(d.where, "the dashboard is too large")
+			g.unread(d.where, problem.DashboardTooLarge.New())
 		case first[b.item.ID] != "":
-			g.unread(d.where, "the dashboard has the same uid as that in %s, which counts", first[b.item.ID])
+			g.unread(d.where, problem.DashboardDuplicate.New(first[b.item.ID]))
 		default:
 			first[b.item.ID] = d.where
 			b.list()
@@ -172,7 +173,7 @@ func (b *board) list() {
 		if uid := panel.Text("libraryPanel.uid"); uid != "" && b.library[uid] != nil {
 			panel = b.library[uid]
 		} else if uid != "" && panel.Get("targets") == nil {
-			b.item.AddProblem("the library panel %s is missing", panel.Text("libraryPanel.name", "libraryPanel.uid"))
+			b.item.Report(problem.LibraryPanelMissing.New(panel.Text("libraryPanel.name", "libraryPanel.uid")))
 		}
 		chart := dashboard.Item{ID: id, Title: cmp.Or(panel.Text("title"), "Panel "+id), Description: panel.Text("description"), URL: link}
 		if kind := panel.Text("type"); kind != "row" && kind != "text" {
@@ -259,7 +260,7 @@ func (b *board) listChart(chart *dashboard.Item) {
 func (b *board) addSQL(chart *dashboard.Item, source dataSource, sql string) {
 	b.connect(chart, source.name, source.connection)
 	if source.variable != "" {
-		chart.AddProblem("the variable %s chooses the data source; it is taken to be %s", source.variable, source.name)
+		chart.Report(problem.DataSourceFromVariable.New(source.variable, source.name))
 	}
 	chart.SQL = expandMacros(b.expandVariables(chart, sql), chart.Dialect, 0)
 }
@@ -271,7 +272,7 @@ func (b *board) addWhole(chart *dashboard.Item, source dataSource) {
 	if !slices.ContainsFunc(chart.Reads, func(r dashboard.Read) bool { return r.Ref == ref }) {
 		chart.Reads = append(chart.Reads, dashboard.Read{Ref: ref})
 	}
-	b.generalProblem(chart, "queries of the data source %s that are not SQL are not read, so their charts depend on all of it", source.name)
+	b.generalProblem(chart, problem.QueriesNotSQL.New(source.name))
 }
 
 // A dataSource is what is known of a data source.

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"headwater/ingest/dashboard"
+	"headwater/internal/problem"
 )
 
 var (
@@ -40,7 +41,7 @@ func (b *board) expandVariables(chart *dashboard.Item, sql string) string {
 			out.WriteString(text)
 		case identifier.MatchString(value) && !beforeValue.MatchString(sql[max(0, at[0]-lookBehind):at[0]]):
 			if out.WriteString(value); v.Text("type") != "constant" {
-				chart.AddProblem("the variable %s chooses a table or a column; it is taken to be %s", name, value)
+				chart.Report(problem.NameFromVariable.New(name, value))
 			}
 		default:
 			out.WriteString("${" + name + "}")

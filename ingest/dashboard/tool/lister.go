@@ -16,6 +16,7 @@ import (
 	"headwater/ingest/sql/syntax"
 	"headwater/ingest/task/parser"
 	"headwater/ingest/task/parser/config"
+	"headwater/internal/problem"
 )
 
 // A lister adds the items of one tool to a listing.
@@ -70,11 +71,12 @@ func (l *lister) emit(where string, kind dashboard.Kind, it *dashboard.Item) das
 	}
 	it.Namespace, it.SQL = l.namespace, redact.SQL(it.SQL)
 	summary := it.Summarize(kind)
-	it.Problems = summary.Problems
-	for _, reason := range summary.Problems {
-		if !l.general[reason] {
-			reason = fmt.Sprintf("the %s %q: %s", kind, cmp.Or(it.Title, it.ID), reason)
-			l.listing.Problems = append(l.listing.Problems, ingest.Problem{Where: where, Reason: reason})
+	it.Problems, it.ProblemDetails = nil, nil
+	for _, reason := range summary.Reported() {
+		it.Report(reason)
+		if !l.general[reason.String()] {
+			reason = problem.OfItem.New(kind, cmp.Or(it.Title, it.ID), reason)
+			l.listing.Problems = append(l.listing.Problems, ingest.Problem{Where: where}.Because(reason))
 		}
 	}
 	l.listing.Items = append(l.listing.Items, ingest.Item{Where: where, Body: it.Message(kind)})
@@ -82,17 +84,17 @@ func (l *lister) emit(where string, kind dashboard.Kind, it *dashboard.Item) das
 }
 
 // unread lists a part of the source whose items are missing. Those that it had before then stay.
-func (l *lister) unread(where, format string, args ...any) {
-	p := ingest.Problem{Where: where, Reason: redact.Text(fmt.Sprintf(format, args...)), Unread: true}
+func (l *lister) unread(where string, why problem.Value) {
+	p := ingest.Problem{Where: where, Unread: true}.Because(why.Edit(redact.Text))
 	l.listing.Problems = append(l.listing.Problems, p)
 }
 
 // generalProblem adds a problem to an item that has the same cause for many.
-func (l *lister) generalProblem(it *dashboard.Item, format string, args ...any) {
-	reason := redact.Text(fmt.Sprintf(format, args...))
-	if it.AddProblem("%s", reason); !l.general[reason] {
-		l.general[reason] = true
-		l.listing.Problems = append(l.listing.Problems, ingest.Problem{Reason: reason})
+func (l *lister) generalProblem(it *dashboard.Item, why problem.Value) {
+	reason := why.Edit(redact.Text)
+	if it.Report(reason); !l.general[reason.String()] {
+		l.general[reason.String()] = true
+		l.listing.Problems = append(l.listing.Problems, ingest.Problem{}.Because(reason))
 	}
 }
 
@@ -109,7 +111,7 @@ func (l *lister) connect(it *dashboard.Item, name string, c dashboard.Connection
 	}
 	if c.Namespace == "" {
 		c.Namespace = parser.StandIn(cmp.Or(c.Scheme, "sql"), l.options.Name)
-		l.generalProblem(it, "the server of the database %s is not known, so it is called %s (--namespace)", name, c.Namespace)
+		l.generalProblem(it, problem.ConnectionServerUnknown.New(name, c.Namespace))
 	}
 	c.Dialect = cmp.Or(c.Dialect, "ansi")
 	it.Database, it.Dialect = c.URL(), c.Dialect

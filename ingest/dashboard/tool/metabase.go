@@ -7,6 +7,7 @@ import (
 
 	"headwater/ingest/dashboard"
 	"headwater/ingest/task/parser/config"
+	"headwater/internal/problem"
 )
 
 // A metabase has the documents of a Metabase by key. In the API that is a number. In a serialization it is an entity ID, or a
@@ -146,7 +147,7 @@ func (m *metabase) listCard(card document) dashboard.Item {
 	t.asMetric = isMetric(card)
 	it.SQL = t.card(card).sql
 	if t.lacks != "" {
-		m.unread(card.where, "the %s %q needs a %s that could not be read", kind, it.Title, t.lacks)
+		m.unread(card.where, problem.ItemPartUnread.New(kind, it.Title, t.lacks))
 	} else {
 		m.listed[key] = m.emit(card.where, kind, &it)
 	}
@@ -165,7 +166,7 @@ func (m *metabase) listDashboard(d document) {
 			switch card := m.cards[key]; {
 			case key == "" || shown[key] || card.Text("archived") == "true":
 			case card.Value == nil:
-				it.AddProblem("the card %s is missing", key)
+				it.Report(problem.CardMissing.New(key))
 			case isMetric(card):
 				it.Metrics = append(it.Metrics, m.listCard(card))
 			default:
@@ -193,7 +194,7 @@ func (m *metabase) listFilter(d document, to *dashboard.Item, mapping *config.Va
 	t := m.newTranslator(&it, card)
 	it.SQL = t.values(card, parseClause(target.argument(0)))
 	if t.lacks != "" {
-		m.unread(d.where, "the filter %q needs a %s that could not be read", name, t.lacks)
+		m.unread(d.where, problem.FilterPartUnread.New(name, t.lacks))
 	} else if !done[it.Database+it.SQL] {
 		done[it.Database+it.SQL] = true
 		to.Charts = append(to.Charts, m.emit(d.where, dashboard.Chart, &it))

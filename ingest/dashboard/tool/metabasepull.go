@@ -9,6 +9,7 @@ import (
 
 	"headwater/ingest"
 	"headwater/ingest/task/parser/config"
+	"headwater/internal/problem"
 )
 
 // metabasePage is the size of a page of a collection.
@@ -26,7 +27,7 @@ func (m *metabase) pull(ctx context.Context, api API) (err error) {
 		case path == "api/card" && errors.Is(err, ingest.ErrUnreadable) && !errors.Is(err, ErrRefused):
 			// One broken card fails the whole list. The collections have most of the others.
 			m.failed["card"] = true
-			m.unread("card", "%v; the cards of collections and dashboards were read one by one", err)
+			m.unread("card", problem.CardListFailed.New(err))
 		case err != nil:
 			return err
 		case !cmp.Or(v.Get("data"), v).IsList():

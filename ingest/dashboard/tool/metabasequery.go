@@ -9,6 +9,7 @@ import (
 
 	"headwater/ingest/dashboard"
 	"headwater/ingest/task/parser/config"
+	"headwater/internal/problem"
 )
 
 // A translator writes a query of Metabase as SQL. It reads both forms of MBQL: the nested one, and the one with stages that
@@ -33,7 +34,7 @@ const maxExpansions = 500
 // enter reports whether another query or definition may be expanded. The caller then has to call leave.
 func (t *translator) enter() bool {
 	if t.expansions++; t.depth > 2*maxDepth || t.expansions > maxExpansions {
-		t.item.AddProblem("it refers to itself, or to too many other questions")
+		t.item.Report(problem.QuestionCycle.New())
 		return false
 	}
 	t.depth++
@@ -43,8 +44,8 @@ func (t *translator) enter() bool {
 func (t *translator) leave() { t.depth-- }
 
 // missing reports something that the query refers to. part is the part of the API that should have had it.
-func (t *translator) missing(part, format string, args ...any) {
-	t.item.AddProblem(format, args...)
+func (t *translator) missing(part string, why problem.Value) {
+	t.item.Report(why)
 	if t.failed[part] {
 		t.lacks, _, _ = strings.Cut(part, "/")
 	}
@@ -98,7 +99,7 @@ func stagesOf(q *config.Value) (stages []*config.Value) {
 func (t *translator) stages(stages []*config.Value, outermost bool) relation {
 	r := unknownRelation
 	if len(stages) == 0 {
-		t.item.AddProblem("it has no query")
+		t.item.Report(problem.QuestionEmpty.New())
 	}
 	for i, v := range stages {
 		if native := v.Text("native", "query"); native != "" {
@@ -130,7 +131,7 @@ func isNumber(text string) bool {
 
 func (t *translator) cardByKey(key string) relation {
 	if t.cards[key].Value == nil {
-		t.missing("card", "the card %s is missing", key)
+		t.missing("card", problem.CardMissing.New(key))
 		return unknownRelation
 	}
 	return t.card(t.cards[key])
@@ -144,7 +145,7 @@ func (t *translator) table(ref *config.Value) relation {
 		schema, name = path[1], path[2]
 	}
 	if name == "" {
-		t.missing(t.database, "the table %s is missing", ref.String())
+		t.missing(t.database, problem.QuestionTableMissing.New(ref.String()))
 		return unknownRelation
 	}
 	if t.connection.Scheme == "bigquery" && !strings.Contains(t.connection.Path, ".") {
@@ -174,11 +175,11 @@ func (t *translator) native(sql string, tags *config.Value) string {
 		snippet, isSnippet := strings.CutPrefix(name, "snippet:")
 		switch m := cardTag.FindStringSubmatch(name); {
 		case size > maxSQL:
-			t.item.AddProblem("the SQL is too long with all that it refers to")
+			t.item.Report(problem.QuestionTooLong.New())
 		case m != nil:
 			text = enclosed(t.cardByKey(cmp.Or(tag.Text("card-id"), m[1])).sql)
 		case isSnippet && t.snippets[strings.TrimSpace(snippet)] == nil:
-			t.missing("snippet", "the snippet %s is missing", strings.TrimSpace(snippet))
+			t.missing("snippet", problem.SnippetMissing.New(strings.TrimSpace(snippet)))
 		case isSnippet && t.enter():
 			text = closed(t.native(t.snippets[strings.TrimSpace(snippet)].Text("content"), tags))
 			t.leave()
@@ -210,7 +211,7 @@ func (t *translator) tableVariable(tag *config.Value, name string) string {
 func (t *translator) fieldFilter(tag *config.Value) string {
 	f := t.fieldAt(cmp.Or(parseClause(tag.Get("dimension")).argument(0), tag.Get("field-id"))) // the latter since version 66
 	if f.name == "" {
-		t.missing(t.database, "the field of the filter %s is missing", tag.Text("name"))
+		t.missing(t.database, problem.FilterFieldMissing.New(tag.Text("name")))
 		return "NULL"
 	}
 	table := t.tables[f.table.String()].Text("name")

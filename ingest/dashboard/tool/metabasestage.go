@@ -10,6 +10,7 @@ import (
 
 	"headwater/ingest/dashboard"
 	"headwater/ingest/task/parser/config"
+	"headwater/internal/problem"
 )
 
 // A clause is an expression of MBQL. Its options come first in one form of MBQL, and last in the other.
@@ -251,7 +252,7 @@ func (s *stage) column(c clause) (expression, name string) {
 		alias, from, column = sourceAlias, s.relations[sourceAlias], name
 	}
 	if column = cmp.Or(from.names[f.key], column); f.name == "" {
-		s.missing(s.database, "the field %s is missing, so it may be any column", f.key)
+		s.missing(s.database, problem.QuestionFieldMissing.New(f.key))
 		return "any_column(" + dashboard.Quote(s.item.Dialect, alias) + ".*)", "field " + f.key
 	}
 	return tableName(s.item.Dialect, alias, column), name
@@ -267,7 +268,7 @@ func (s *stage) addImplicitJoin(via, table *config.Value) string {
 		if name := s.fields[s.fields[key.key].Text("fk_target_field_id")].Text("name"); name != "" {
 			other = tableName(s.item.Dialect, alias, name)
 		} else {
-			s.item.AddProblem("the column that the foreign key %s leads to is not known", key.name)
+			s.item.Report(problem.ForeignKeyUnknown.New(key.name))
 		}
 		own, _ := s.column(clause{operator: "field", arguments: []*config.Value{via}})
 		s.from += "\nLEFT JOIN " + target.in(s.item.Dialect, alias) + " ON " + own + " = " + other
@@ -343,7 +344,7 @@ func (s *stage) saved(kind, key string) string {
 	}
 	stages := stagesOf(definition)
 	if len(stages) == 0 {
-		s.missing(part, "the %s %s is missing", kind, key)
+		s.missing(part, problem.QuestionPartMissing.New(kind, key))
 		return "NULL"
 	}
 	// Its custom columns are its own, and its tables those of the stage.

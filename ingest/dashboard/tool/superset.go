@@ -12,6 +12,7 @@ import (
 	"headwater/ingest"
 	"headwater/ingest/dashboard"
 	"headwater/ingest/task/parser/config"
+	"headwater/internal/problem"
 )
 
 // A superset has the documents of a Superset. An export refers to them by UUID and the API by number: that is their key.
@@ -37,7 +38,7 @@ func (s *superset) add(where string, v *config.Value) {
 	d, key := document{v, where}, v.Text("uuid")
 	switch {
 	case key == "":
-		s.unread(where, "the file has no uuid")
+		s.unread(where, problem.UUIDMissing.New())
 	case v.Get("slice_name") != nil:
 		s.charts[key] = d
 	case v.Get("dashboard_title") != nil:
@@ -211,9 +212,9 @@ func (s *superset) listChart(c document) dashboard.Item {
 	it.URL = s.link("/explore/?slice_id=", cmp.Or(c.Text("id"), s.numbers[key]))
 	dataset := s.datasetOf(c)
 	if dataset.Value == nil || cmp.Or(c.Text("datasource_type"), "table") != "table" {
-		s.unread(c.where, "the data set of the chart %q is missing", it.Title)
+		s.unread(c.where, problem.ChartDatasetMissing.New(it.Title))
 		ref := it.Reference(nil)
-		ref.AddProblem("the data set of the chart %q is missing", it.Title)
+		ref.Report(problem.ChartDatasetMissing.New(it.Title))
 		return ref
 	}
 	q := s.newQuery(&it, dataset)
@@ -229,10 +230,13 @@ func (s *superset) listDashboard(d document, keys []string, charts map[string]da
 	for _, key := range keys {
 		ref, ok := charts[key]
 		if !ok {
-			it.AddProblem("the chart %s is missing", key)
+			it.Report(problem.ChartMissing.New(key))
 			continue
 		}
-		it.Problems, ref.Problems = append(it.Problems, ref.Problems...), nil
+		for _, why := range ref.Reported() {
+			it.Report(why)
+		}
+		ref.Problems, ref.ProblemDetails = nil, nil
 		it.Charts = append(it.Charts, ref)
 		if dataset := s.datasetOf(s.charts[key]); dataset.Value != nil && !slices.Contains(datasets, dataset) {
 			datasets = append(datasets, dataset)
@@ -242,7 +246,7 @@ func (s *superset) listDashboard(d document, keys []string, charts map[string]da
 		s.listFilter(d, &it, filter, datasets)
 	}
 	if s.lacksDatasets && len(it.Problems) > 0 && len(nativeFilters(d)) > 0 {
-		s.unread(d.where, "filters of the dashboard %q may need a data set that could not be read", it.Title)
+		s.unread(d.where, problem.FilterDatasetUnread.New(it.Title))
 	}
 	s.emit(d.where, dashboard.Dashboard, &it)
 }
@@ -256,7 +260,7 @@ func (s *superset) listFilter(d document, to *dashboard.Item, filter *config.Val
 			continue
 		}
 		if own.Value == nil {
-			to.AddProblem("the data set of the filter %q is missing", filter.Text("name"))
+			to.Report(problem.FilterDatasetMissing.New(filter.Text("name")))
 		}
 		for i, dataset := range append([]document{own}, others...) {
 			if named(dataset.Get("columns"), "column_name", column) == nil || i > 0 && dataset == own {

@@ -8,6 +8,7 @@ import (
 
 	"headwater/ingest/dashboard"
 	"headwater/ingest/task/parser/config"
+	"headwater/internal/problem"
 )
 
 // The parameters of Superset's types of charts that name columns, and those that name metrics. A mixed chart has them again with _b.
@@ -83,7 +84,7 @@ func (q *supersetQuery) expand(sql string, depth int) string {
 		dataset, metric := q.datasets[m[1]], named(q.dataset.Get("metrics"), "metric_name", m[2])
 		switch {
 		case depth >= maxDepth || size > maxSQL || dataset.Value == nil && metric == nil:
-			q.item.AddProblem("%s could not be expanded", call)
+			q.item.Report(problem.CallNotExpanded.New(call))
 			return call
 		case metric != nil:
 			text = enclosed(q.expand(metric.Text("expression"), depth+1))
@@ -108,7 +109,7 @@ func (q *supersetQuery) column(name string) string {
 		return enclosed(q.expand(expression, 0))
 	}
 	if c == nil && len(q.dataset.Get("columns").Items()) > 0 {
-		q.item.AddProblem("the data set %s has no column %s", q.dataset.Text("table_name"), name)
+		q.item.Report(problem.DatasetLacksColumn.New(q.dataset.Text("table_name"), name))
 	}
 	return dashboard.Quote(q.item.Dialect, name)
 }
@@ -143,7 +144,7 @@ func (q *supersetQuery) metric(v *config.Value) (expression, name string, saved 
 	switch column := v.Text("column.column_name"); {
 	case v.String() != "":
 		if saved = named(q.dataset.Get("metrics"), "metric_name", v.String()); saved == nil {
-			q.item.AddProblem("the data set %s has no metric %s", q.dataset.Text("table_name"), v.String())
+			q.item.Report(problem.DatasetLacksMetric.New(q.dataset.Text("table_name"), v.String()))
 		}
 		return q.expand(saved.Text("expression"), 0), v.String(), saved
 	case v.Text("expressionType") == "SQL":
@@ -209,7 +210,7 @@ func (q *supersetQuery) addChart(params *config.Value, vizType string, timeFilte
 	switch {
 	case len(q.items) > 0:
 	case len(q.item.Metrics) == 0:
-		q.item.AddProblem("the columns of a chart of the type %s are not known", vizType)
+		q.item.Report(problem.ChartTypeUnknown.New(vizType))
 		q.items = []string{"*"}
 	case len(q.where)+len(q.having)+len(q.orderBy) == 0: // all of its data comes through its metrics
 		return

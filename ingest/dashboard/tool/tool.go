@@ -15,6 +15,7 @@ import (
 	"headwater/graph"
 	"headwater/ingest"
 	"headwater/ingest/task/parser/config"
+	"headwater/internal/problem"
 )
 
 // The tools, as the schemes of their namespaces.
@@ -197,7 +198,8 @@ func Read(to *ingest.Listing, tool string, files []File, o Options) {
 		}
 		document, err := parse(f.Text)
 		if e, ok := errors.AsType[*config.Error](err); ok {
-			to.Problems = append(to.Problems, ingest.Problem{Where: f.Path, Line: e.Line, Reason: "the file is broken: " + e.Reason, Unread: true})
+			to.Problems = append(to.Problems,
+				ingest.Problem{Where: f.Path, Line: e.Line, Unread: true}.Because(problem.FileBroken.New(e.Reason)))
 			continue
 		}
 		r.add(f.Path, document)

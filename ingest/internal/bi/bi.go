@@ -13,6 +13,7 @@ import (
 	"headwater/graph"
 	"headwater/ingest"
 	"headwater/ingest/metadata"
+	"headwater/internal/problem"
 )
 
 // A File is one of a tool. Path has slashes; that of a file in an archive begins with the archive's.
@@ -51,8 +52,8 @@ func (p *Project) UniqueID(kind, id string) string {
 }
 
 // Unread records a file whose items are missing.
-func (p *Project) Unread(file string, line int, format string, args ...any) {
-	p.Problems = append(p.Problems, ingest.Problem{Where: file, Line: line, Reason: fmt.Sprintf(format, args...), Unread: true})
+func (p *Project) Unread(file string, line int, why problem.Value) {
+	p.Problems = append(p.Problems, ingest.Problem{Where: file, Line: line, Unread: true}.Because(why))
 }
 
 // An About has what all items have. ID is unique for the kind of item, and is its name too.
@@ -87,7 +88,7 @@ func (c *Chart) AddColumn(name string, v Value, how graph.Kinds) {
 type Dashboard struct {
 	About
 	Charts   []*Chart
-	Problems []string
+	Problems []problem.Value
 }
 
 // A Column is a named value. Formula is in the language of the tool, or empty for a copy.
@@ -100,7 +101,7 @@ type Column struct {
 type Value struct {
 	Sources []Source
 	// Problems say why sources may be missing or wrong.
-	Problems []string
+	Problems []problem.Value
 }
 
 // A Source is a column of a data store, all of a data store if Column is empty, or else a metric.
@@ -117,8 +118,8 @@ type Source struct {
 func OfMetric(m *Metric) Value { return Value{Sources: []Source{{Metric: m, Kinds: graph.Identity}}} }
 
 // Unknown returns a value that has only a problem.
-func Unknown(format string, args ...any) Value {
-	return Value{Problems: []string{fmt.Sprintf(format, args...)}}
+func Unknown(why problem.Value) Value {
+	return Value{Problems: []problem.Value{why}}
 }
 
 // Add adds another value, which reaches this one in some way: as it is with graph.Identity, as a filter with graph.Filter.
@@ -132,15 +133,15 @@ func (v *Value) Add(other Value, how graph.Kinds) {
 			v.Sources = append(v.Sources, s)
 		}
 	}
-	for _, problem := range other.Problems {
-		v.Doubt("%s", problem)
+	for _, why := range other.Problems {
+		v.Doubt(why)
 	}
 }
 
 // Doubt adds a problem, unless the value has it.
-func (v *Value) Doubt(format string, args ...any) {
-	if problem := fmt.Sprintf(format, args...); !slices.Contains(v.Problems, problem) {
-		v.Problems = append(v.Problems, problem)
+func (v *Value) Doubt(why problem.Value) {
+	if !slices.Contains(v.Problems, why) {
+		v.Problems = append(v.Problems, why)
 	}
 }
 

@@ -15,6 +15,7 @@ import (
 	"headwater/ingest/sql"
 	"headwater/ingest/task"
 	"headwater/internal/mention"
+	"headwater/internal/problem"
 )
 
 // A Relation is a table or a query as a tool sees it.
@@ -30,7 +31,7 @@ type Relation interface {
 // A Store is a relation that is one data store. Problem, unless empty, is why that may be another one.
 type Store struct {
 	metadata.Ref
-	Problem string
+	Problem problem.Value
 }
 
 // Column implements Relation.
@@ -42,8 +43,8 @@ func (s Store) Column(name string) Value {
 
 // Rows implements Relation.
 func (s Store) Rows() (v Value) {
-	if s.Problem != "" {
-		v.Problems = []string{s.Problem}
+	if !s.Problem.IsZero() {
+		v.Problems = []problem.Value{s.Problem}
 	}
 	return v
 }
@@ -52,13 +53,13 @@ func (s Store) Rows() (v Value) {
 func (s Store) Tables() Value { return s.Column("") }
 
 // Missing is a relation of which nothing is known, for this reason.
-type Missing string
+type Missing problem.Value
 
 // Column implements Relation.
 func (m Missing) Column(string) Value { return m.Rows() }
 
 // Rows implements Relation.
-func (m Missing) Rows() Value { return Unknown("%s", string(m)) }
+func (m Missing) Rows() Value { return Unknown(problem.Value(m)) }
 
 // Tables implements Relation.
 func (m Missing) Tables() Value { return m.Rows() }
@@ -78,7 +79,7 @@ func FileAt(location, part string) Store {
 type Databases struct {
 	// Connect returns the connection for a platform, a host and a database, of which any may be empty, and a problem if its server is
 	// a guess. name is what the files call it.
-	Connect func(name, platform, host, database string) (c dashboard.Connection, problem string)
+	Connect func(name, platform, host, database string) (c dashboard.Connection, why problem.Value)
 	// Columns, unless nil, has the schemas of tables.
 	Columns derive.Columns
 }
@@ -90,7 +91,7 @@ type Database struct {
 	Schema string
 	// InitialSQL runs in the session before each query, and may make temporary tables for it.
 	InitialSQL string
-	problem    string
+	problem    problem.Value
 	columns    derive.Columns
 	place      string
 }
@@ -105,11 +106,11 @@ func (d Database) At(place string) Database {
 
 // Open returns a database; see Databases.Connect.
 func (d Databases) Open(name, platform, host, database string) Database {
-	c, problem := d.Connect(name, platform, host, database)
+	c, why := d.Connect(name, platform, host, database)
 	if c.Path == database && strings.Contains(database, ".") && platform != "bigquery" { // no schema follows that dot
 		c.Path = naming.Identifier(c.Namespace, database, true)
 	}
-	return Database{Connection: c, problem: problem, columns: d.Columns}
+	return Database{Connection: c, problem: why, columns: d.Columns}
 }
 
 // Table returns the table with some parts of a name, as the database stores them.
@@ -132,7 +133,7 @@ type query struct {
 	inner  map[string]Relation
 	inputs []*sql.Table
 	// problems concern all of it.
-	problems []string
+	problems []problem.Value
 	// writes are those of the initial SQL to tables that last.
 	writes []*sql.Target
 }
@@ -161,7 +162,7 @@ func (d Database) Query(text string, inner map[string]Relation) Relation {
 	}
 	analysis, names := new(derive.Deriver).Analyze(graph.Name{}, content, columns)
 	q.names, q.inputs = names, analysis.Inputs
-	if d.problem != "" {
+	if !d.problem.IsZero() {
 		q.problems = append(q.problems, d.problem)
 	}
 	for _, flow := range analysis.Flows {
@@ -176,16 +177,16 @@ func (d Database) Query(text string, inner map[string]Relation) Relation {
 	}
 	for _, p := range (&task.Step{SQL: text}).SyntaxProblems(analysis) {
 		if start == 0 || p.Line > strings.Count(text[:start], "\n") {
-			q.problems = append(q.problems, "the SQL"+d.place+" was only partly analyzed: "+p.Reason)
+			q.problems = append(q.problems, problem.CustomSQLPartial.New(d.place, p.Why()))
 		}
 	}
 	for _, u := range analysis.Unresolved {
 		if u.IsForeign() && int(u.Start) >= start {
-			q.problems = append(q.problems, u.Name+": "+u.Reason)
+			q.problems = append(q.problems, problem.About.New(u.Name, u.Why()))
 		}
 	}
 	if q.target == nil {
-		q.problems = append(q.problems, "the SQL is not a query, so its columns are unknown")
+		q.problems = append(q.problems, problem.NotAQuery.New())
 	}
 	return q
 }
@@ -208,7 +209,7 @@ func (q *query) followInitialSQL(analysis *sql.Analysis) (usesIt bool) {
 		usesIt = usesIt || strings.Contains(strings.ToLower(q.InitialSQL), name)
 		mayBeTemporary := t.Temporary || strings.HasPrefix(name, "#") || !t.Known && !strings.Contains(own, "."+name)
 		if calls && mayBeTemporary && q.inner[name] == nil {
-			q.problems = append(q.problems, "the initial SQL runs code that is not analyzed, and that may fill "+t.Name)
+			q.problems = append(q.problems, problem.InitialSQLCode.New(t.Name))
 		}
 	}
 	return usesIt
@@ -223,7 +224,7 @@ func (p *Project) AddInitialWrites(file string, d Database) {
 			continue
 		}
 		if len(p.Writes) == 0 || p.Writes[len(p.Writes)-1].Where != file {
-			p.Writes = append(p.Writes, ingest.Unread{Where: file, Reason: "its initial SQL fills the table"})
+			p.Writes = append(p.Writes, ingest.Unread{Where: file}.Because(problem.InitialSQLWrites.New()))
 		}
 		p.Writes[len(p.Writes)-1].Mentions.Add(mention.Named(name.Name, mention.Writes))
 	}
@@ -231,11 +232,15 @@ func (p *Project) AddInitialWrites(file string, d Database) {
 
 // Expression returns the value of an expression over the tables in a clause FROM, which are among inner.
 func (d Database) Expression(text, from string, inner map[string]Relation) Value {
-	d.problem = "" // its tables have it, if it has any
+	d.problem = problem.Value{} // its tables have it, if it has any
 	const name = "value_of_it"
 	v := d.Query("SELECT "+text+"\nAS "+name+" FROM "+from, inner).Column(name)
-	if i := slices.IndexFunc(v.Problems, func(p string) bool { return strings.HasSuffix(p, name) }); i >= 0 {
-		v.Problems[i] = "a field's SQL is not a single expression"
+	lacksName := func(p problem.Value) bool {
+		return p.HasCode(problem.TableLacksColumn, problem.QueryLacksColumn, problem.ReportColumnMissing) &&
+			strings.HasSuffix(p.Quoted(), name)
+	}
+	if i := slices.IndexFunc(v.Problems, lacksName); i >= 0 {
+		v.Problems[i] = problem.NotAnExpression.New()
 	}
 	return v
 }
@@ -247,9 +252,9 @@ func (q *query) relationOf(t *sql.Table) Relation {
 	}
 	name, ok := q.names.DataStore(t)
 	if t.Name == "" || ok && name.Name == "" {
-		return Missing("the name of a table is empty; a constant or a parameter may lack its value")
+		return Missing(problem.TableNameEmpty.New())
 	} else if !ok {
-		return Missing("the table " + t.String() + " is not known")
+		return Missing(problem.ReportTableUnknown.New(t.String()))
 	}
 	return Store{Ref: metadata.Ref{Namespace: name.Namespace, Name: name.Name}}
 }
@@ -261,7 +266,7 @@ func (q *query) add(v *Value, s sql.Source, column string) {
 	switch {
 	case s.Table == nil:
 		from = q.Tables()
-		from.Doubt("cannot tell which table has the column %s; scan the database too", s.Column)
+		from.Doubt(problem.ReportColumnAmbiguous.New(s.Column))
 	case s.Column == "*" && column == "":
 		from = q.relationOf(s.Table).Tables()
 	case s.Column == "*":
@@ -306,14 +311,14 @@ func (q *query) Column(name string) Value {
 	}
 	switch outer, _, isNested := strings.Cut(name, "."); {
 	case stars > 1:
-		v.Doubt("cannot tell which table has the column %s; scan the database too", name)
+		v.Doubt(problem.ReportColumnAmbiguous.New(name))
 	case stars == 0 && isNested:
 		return q.Column(outer)
 	case stars == 0 && len(q.inputs) == 1 && len(q.target.Dependencies) == 0 && q.inputs[0].Known:
 		v.Add(q.relationOf(q.inputs[0]).Column(name), graph.Identity)
-		v.Doubt("%s has no column %s", q.inputs[0], name)
+		v.Doubt(problem.TableLacksColumn.New(q.inputs[0], name))
 	case stars == 0:
-		v.Doubt("its query has no column %s", name)
+		v.Doubt(problem.QueryLacksColumn.New(name))
 	}
 	return v
 }
@@ -327,7 +332,7 @@ func (q *query) Rows() Value {
 		v.Add(q.relationOf(t).Rows(), graph.Identity)
 	}
 	for _, w := range q.writes {
-		v.Doubt("the initial SQL fills %s, which is not in the lineage of that table", w.Table)
+		v.Doubt(problem.InitialSQLHidden.New(w.Table))
 		for _, t := range w.Inputs {
 			v.Add(q.relationOf(t).Tables(), graph.Conditional)
 		}
@@ -363,7 +368,7 @@ func (f Fields) Column(name string) Value {
 	if outer, path, isNested := strings.Cut(name, "."); isNested {
 		return f.Column(outer).Member(path)
 	}
-	return Unknown("there is no column %s", name)
+	return Unknown(problem.ReportColumnMissing.New(name))
 }
 
 // Rows implements Relation.

@@ -4,7 +4,6 @@ package clickhouse
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"net"
 	"net/url"
 	"regexp"
@@ -12,6 +11,7 @@ import (
 
 	"headwater/ingest/metadata"
 	"headwater/ingest/naming"
+	"headwater/internal/problem"
 )
 
 // A Backing says what has the rows of a table or a dictionary. At most one of Stores, Pattern and Query is set.
@@ -30,7 +30,7 @@ type Backing struct {
 // A Pattern matches the names of tables, and those of their databases.
 type Pattern struct{ Database, Table *regexp.Regexp }
 
-var errNotNamed = errors.New("its definition does not name the source, as when a named collection or a macro has it")
+var errNotNamed = problem.EngineSourceUnnamed.New()
 
 // OfTable returns the backing of a table in a database, given engine_full of system.tables. It is nil if the table has rows of its own.
 func OfTable(database, engineFull string) (*Backing, error) {
@@ -64,7 +64,7 @@ func OfTable(database, engineFull string) (*Backing, error) {
 		return files(e.named(0, "url"))
 	case "ODBC", "JDBC", "MongoDB", "Redis", "SQLite", "Hive", "RabbitMQ", "NATS", "AzureBlobStorage", "AzureQueue", "IcebergAzure",
 		"DeltaLakeAzure", "Executable", "ExecutablePool", "ExternalDistributed", "ArrowFlight", "YTsaurus", "FileLog", "Proxy":
-		return nil, fmt.Errorf("the source behind the engine %s is not analyzed", e.name)
+		return nil, problem.EngineSkipped.New(e.name)
 	}
 	return nil, nil
 }
@@ -105,7 +105,7 @@ func OfDictionary(database, statement string) (*Backing, error) {
 	case source.name == "FILE":
 		return files(s["path"])
 	case scheme == "":
-		return nil, fmt.Errorf("a source of the kind %s is not analyzed", source.name)
+		return nil, problem.DictionaryKindSkipped.New(source.name)
 	case isLocal && s["query"] != "":
 		return &Backing{Query: s["query"], In: metadata.Ref{Name: cmp.Or(s["db"], database)}}, nil
 	case isLocal:

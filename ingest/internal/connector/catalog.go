@@ -2,10 +2,10 @@ package connector
 
 import (
 	"cmp"
-	"fmt"
 	"strings"
 
 	"headwater/ingest/internal/address"
+	"headwater/internal/problem"
 )
 
 // A Catalog has tables that exist outside of Flink.
@@ -36,10 +36,10 @@ func CatalogOf(o Options) (*Catalog, error) {
 	case "jdbc":
 		db = hostless.Connect("", o.text("base-url"))
 	default:
-		return nil, fmt.Errorf("catalogs of the type %q are not known", kind)
+		return nil, problem.CatalogTypeUnknown.New(kind)
 	}
 	if db.Namespace == "" {
-		return nil, fmt.Errorf("the catalog has no URL that names a database")
+		return nil, problem.CatalogWithoutURL.New()
 	}
 	return &Catalog{db.Namespace, cmp.Or(o.text("default-database"), db.Schema, "default")}, nil
 }

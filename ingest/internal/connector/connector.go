@@ -3,12 +3,12 @@ package connector
 
 import (
 	"cmp"
-	"fmt"
 	"regexp"
 	"strings"
 
 	"headwater/ingest/internal/address"
 	"headwater/ingest/naming"
+	"headwater/internal/problem"
 )
 
 // Options are those in the WITH clause of a table or a catalog.
@@ -52,7 +52,7 @@ type Backing struct {
 	// Stores is empty if the connector makes its rows up, or discards them.
 	Stores []Store
 	// Doubt, unless empty, says why the stores may not be all, or not exact.
-	Doubt string
+	Doubt problem.Value
 }
 
 // hostless names a server without a host by its scheme.
@@ -112,14 +112,14 @@ func Behind(table string, o Options) (Backing, error) {
 	case kind == "filesystem" || kind == "hudi" || kind == "paimon" || kind == "delta":
 		path := o.text("path", "table-path")
 		if path == "" {
-			return Backing{}, fmt.Errorf("the connector %s has no path", kind)
+			return Backing{}, problem.ConnectorWithoutPath.New(kind)
 		}
 		return Backing{Stores: []Store{{Name: address.WithoutCredentials(path)}}}, nil
 	case kind == "iceberg":
 		c := inMetastore(kind, o.text("catalog-type"), o.text("uri"))
 		db, names = c, []string{qualified(cmp.Or(o.text("catalog-database"), "default_database"), cmp.Or(o.text("catalog-table"), table))}
 	default:
-		return Backing{}, fmt.Errorf("the connector %s is not supported", o.Connector())
+		return Backing{}, problem.ConnectorUnsupported.New(o.Connector())
 	}
 	return inDatabase(kind, db, names, isPattern)
 }
@@ -138,7 +138,7 @@ func qualified(prefix, name string) string {
 // inDatabase returns the stores with some names, which are regular expressions if isPattern is set.
 func inDatabase(kind string, db address.Database, names []string, isPattern bool) (b Backing, err error) {
 	if db.Namespace == "" {
-		return b, fmt.Errorf("the connector %s has no URL that names a database", kind)
+		return b, problem.ConnectorWithoutURL.New(kind)
 	}
 	for _, name := range names {
 		if name = strings.TrimSpace(name); name == "" {
@@ -147,13 +147,13 @@ func inDatabase(kind string, db address.Database, names []string, isPattern bool
 		if isPattern {
 			pattern := name
 			if name = wildcards(pattern); strings.Contains(name, "*") {
-				b.Doubt = fmt.Sprintf("all that matches %s is called %s", pattern, name)
+				b.Doubt = problem.PatternAsName.New(pattern, name)
 			}
 		}
 		b.Stores = append(b.Stores, Store{db.Namespace, db.Table(name)})
 	}
 	if b.Stores == nil {
-		return b, fmt.Errorf("the options of the connector %s name no topic or table", kind)
+		return b, problem.ConnectorWithoutTable.New(kind)
 	}
 	return b, nil
 }

@@ -2,12 +2,12 @@ package connector
 
 import (
 	"cmp"
-	"fmt"
 	"regexp"
 	"slices"
 	"strings"
 
 	"headwater/ingest/internal/address"
+	"headwater/internal/problem"
 )
 
 // sparkSystems has the platform of a data source of Spark by a word in its name, and that of a driver of JDBC by a word in its class.
@@ -84,9 +84,9 @@ func OfSpark(format string, options Options) (Store, error) {
 	case db.Namespace == "" && path != "":
 		return Store{Name: address.WithoutCredentials(path)}, nil
 	case db.Namespace == "":
-		return Store{}, fmt.Errorf("the data source %s is not supported", format)
+		return Store{}, problem.SparkSourceUnsupported.New(format)
 	case table == "" || strings.ContainsAny(table, "(,"):
-		return Store{}, fmt.Errorf("the options of the data source %s do not name one table", format)
+		return Store{}, problem.SparkSourceWithoutTable.New(format)
 	}
 	return Store{db.Namespace, db.Table(table)}, nil
 }

@@ -31,7 +31,7 @@
       host.enter(fileName);
       f();
     } catch (e) {
-      errors.push({ fileName, actionTarget, message: String((e && e.message) || e) });
+      errors.push({ fileName, actionTarget, message: String((e && e.message) || e), detail: e && e.headwaterProblem });
     }
     if (host.clockReads() > clockReads) usingClock.add(fileName);
   }
@@ -77,7 +77,8 @@
     if (/^(node:.*|fs|path|os|crypto|https?|net|child_process|util)$/.test(name)) {
       throw new Error(`the module ${name} of Node.js is not available`);
     }
-    throw new Error(`the package ${name} is not installed; run dataform install`);
+    const headwaterProblem = { code: "PACKAGE_NOT_INSTALLED", args: [name, "dataform install"] };
+    throw Object.assign(new Error(`Cannot find module '${name}'`), { headwaterProblem });
   }
 
   const modules = new Map();
@@ -240,15 +241,15 @@
   function compile(action, result) {
     const s = action.settings;
     const target = result.target;
-    const complain = (message) => errors.push({ fileName: action.file, actionTarget: target, message });
+    const complain = (code, ...args) => errors.push({ fileName: action.file, actionTarget: target, detail: { code, args } });
 
     // find returns the table that a reference means. If there is not exactly one, the action has an error, and gets a guess.
     function find(t) {
       const matches = (other) => (!t.schema || t.schema === other.schema) && (!t.database || t.database === other.database);
       const found = (byName.get(t.name) || []).filter((a) => matches(a.getTarget()));
       const names = new Set(found.map((a) => written(a.stored())));
-      if (names.size > 1) complain(`${written(t)} may be ${[...names].join(" or ")}`);
-      if (names.size === 0) complain(`the project neither defines nor declares ${written(t)}`);
+      if (names.size > 1) complain("REFERENCE_AMBIGUOUS", written(t), [...names].join(" or "));
+      if (names.size === 0) complain("REFERENCE_UNDEFINED", written(t));
       const guess = { database: t.database || settings.defaultDatabase, schema: t.schema || settings.defaultSchema, name: t.name };
       return found.length > 0 ? found[0].stored() : guess;
     }
@@ -279,7 +280,7 @@
       const statements = evaluate(s.query, false);
       if (s.type === "operations") result.queries = statements;
       else result.query = statements[0];
-      if (s.type !== "operations" && statements.length > 1) complain("only operations may have several statements");
+      if (s.type !== "operations" && statements.length > 1) complain("SEVERAL_STATEMENTS");
       result.preOps = evaluate(s.preOps, false);
       result.postOps = evaluate(s.postOps, false);
       if (s.type === "incremental") {
@@ -290,7 +291,7 @@
       }
       evaluated = true;
       if (unset.size > 0 && stringify(result).includes("undefined")) {
-        complain("${" + (unset.get(action.file) || [...unset.values()][0]) + "} has no value");
+        complain("VARIABLE_UNSET", unset.get(action.file) || [...unset.values()][0]);
       }
     } finally {
       for (const d of s.dependencies) depend(targetOf(typeof d === "string" ? d.split(".") : d));

@@ -21,6 +21,7 @@ import (
 	"headwater/ingest/internal/javascript"
 	"headwater/ingest/internal/models"
 	"headwater/internal/budget"
+	"headwater/internal/problem"
 	"headwater/internal/usertext"
 )
 
@@ -46,7 +47,7 @@ func isDefinition(file string) bool {
 func Read(ctx context.Context, files models.Files, variables map[string]string) (p *models.Project, used []string) {
 	s, file, err := readSettings(files, variables)
 	if err != nil {
-		return &models.Project{Tool: Tool, Dialect: "bigquery", Problems: []models.Problem{{Path: file, Reason: err.Error()}}}, nil
+		return &models.Project{Tool: Tool, Dialect: "bigquery", Problems: []models.Problem{{Path: file, Reason: problem.Of(err)}}}, nil
 	}
 	g, used, err := compile(ctx, files, s)
 	if err != nil {

@@ -9,6 +9,7 @@ import (
 
 	"headwater/ingest/internal/models"
 	"headwater/internal/budget"
+	"headwater/internal/problem"
 )
 
 // A graph is a compiled project.
@@ -25,6 +26,8 @@ type graph struct {
 type compilationError struct {
 	FileName, Message string
 	ActionTarget      target
+	// Detail replaces Message for the problems that compile.js finds itself.
+	Detail problem.Value
 }
 
 // A target is the name of an action, and of its table.
@@ -113,8 +116,8 @@ func ReadCompiled(files models.Files, file string) *models.Project {
 		m := &p.Models[i]
 		m.File, m.Job = file, file+"/"+m.ID
 	}
-	for i, problem := range p.Problems {
-		p.Problems[i] = models.Problem{Path: file, Reason: problem.Path + ": " + problem.Reason}
+	for i, found := range p.Problems {
+		p.Problems[i] = models.Problem{Path: file, Reason: problem.About.New(found.Path, found.Reason)}
 	}
 	return p
 }

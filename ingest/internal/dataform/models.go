@@ -2,7 +2,6 @@ package dataform
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"path"
 	"regexp"
@@ -12,6 +11,7 @@ import (
 
 	"headwater/ingest/internal/models"
 	"headwater/ingest/sql"
+	"headwater/internal/problem"
 )
 
 // project returns the models of a graph.
@@ -43,7 +43,7 @@ func (g *graph) project() *models.Project {
 	add := func(a *action, kind models.Kind) {
 		if first, ok := defined[a.Target]; ok {
 			if kind != models.Source {
-				p.Problems = append(p.Problems, models.Problem{Path: a.FileName, Reason: fmt.Sprintf("%s defines %s too", first, a.Target)})
+				p.Problems = append(p.Problems, models.Problem{Path: a.FileName, Reason: problem.ModelDuplicate.New(first, a.Target)})
 			}
 			return
 		}
@@ -59,8 +59,8 @@ func (g *graph) project() *models.Project {
 		if m.Kind != models.Source {
 			a.setSQL(&m, p.Dialect)
 			m.Problem = cmp.Or(problems[a.Target], m.Problem)
-			if _, name, dangles := strings.Cut(m.Problem, "the project neither defines nor declares "); dangles && allRead {
-				m.Fault = "it refers to " + name + ", which does not exist"
+			if undefined, dangles := m.Problem.Find(problem.ReferenceUndefined); dangles && allRead {
+				m.Fault = "it refers to " + undefined.Arg(0).String() + ", which does not exist"
 			}
 			for _, t := range a.DependencyTargets {
 				parent := t.String()
@@ -91,14 +91,14 @@ func (g *graph) project() *models.Project {
 		}
 	}
 	for _, a := range g.DataPreparations {
-		problems[a.Target] = "data preparations are not read"
+		problems[a.Target] = problem.DataPreparationSkipped.New()
 		add(a, models.Table)
 	}
 	for _, a := range g.Declarations {
 		add(a, models.Source)
 	}
 	for _, a := range g.Notebooks {
-		p.Problems = append(p.Problems, models.Problem{Path: a.FileName, Reason: "the notebook " + a.Target.Name + " is not read"})
+		p.Problems = append(p.Problems, models.Problem{Path: a.FileName, Reason: problem.NotebookSkipped.New(a.Target.Name)})
 	}
 	if len(disabled) > 0 {
 		p.Guesses = append(p.Guesses, "disabled Dataform actions were skipped in "+some(slices.Compact(disabled))+" (override with --var)")
@@ -114,16 +114,17 @@ func (g *graph) project() *models.Project {
 var position = regexp.MustCompile(`^(SyntaxError: )*\S+\.sqlx: Line \d+:\d+ | at \S+\.sqlx:\d+:\d+$| \(and \d+ more errors\)`)
 
 // problems adds the errors of whole files to a project, and returns the first error of each action.
-func (g *graph) problems(p *models.Project) map[target]string {
+func (g *graph) problems(p *models.Project) map[target]problem.Value {
 	const longest = 300 // a script may throw any text
-	ofActions, listed := map[target]string{}, map[string]bool{}
+	ofActions, listed := map[target]problem.Value{}, map[string]bool{}
 	for _, e := range g.GraphErrors.CompilationErrors {
-		reason := strings.Join(strings.Fields(position.ReplaceAllString(e.Message, "")), " ")
-		if len(reason) > longest {
-			reason = strings.ToValidUTF8(reason[:longest], "") + "…"
+		message := strings.Join(strings.Fields(position.ReplaceAllString(e.Message, "")), " ")
+		if len(message) > longest {
+			message = strings.ToValidUTF8(message[:longest], "") + "…"
 		}
-		if !strings.HasSuffix(reason, "} has no value") {
-			reason = "the file could not be compiled: " + reason
+		reason := cmp.Or(e.Detail, problem.Text(message))
+		if reason.Code() != problem.VariableUnset {
+			reason = problem.CompilationFailed.New(reason)
 		}
 		if e.ActionTarget.Name != "" {
 			ofActions[e.ActionTarget] = cmp.Or(ofActions[e.ActionTarget], reason)
@@ -174,7 +175,7 @@ func tagsOf(names []string) map[string]string {
 // setSQL sets the query and the hooks of a model.
 func (a *action) setSQL(m *models.Model, dialect string) {
 	if a.JitCode != "" {
-		m.Problem = "the SQL is built only when the action runs"
+		m.Problem = problem.DynamicAction.New()
 		return
 	}
 	if m.Kind == models.Script {
@@ -182,7 +183,7 @@ func (a *action) setSQL(m *models.Model, dialect string) {
 		return
 	}
 	if isBlank(a.Query) {
-		m.Problem = "the action has no query"
+		m.Problem = problem.ActionWithoutQuery.New()
 		return
 	}
 

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"headwater/internal/budget"
+	"headwater/internal/problem"
 )
 
 // A testHost has an unknown value, one with a guess, and a template to include.
@@ -17,14 +18,14 @@ type testHost struct{ assumed []string }
 
 func (h *testHost) Global(_ *State, name string) (Value, bool) {
 	v, ok := map[string]Value{
-		"modules": Modules, "rows": &Unknown{What: "rows", Text: "?"}, "columns": &Unknown{What: "columns", Text: "*", Guess: NewList("a")},
+		"modules": Modules, "rows": &Unknown{What: problem.Text("rows"), Text: "?"}, "columns": &Unknown{What: problem.Text("columns"), Text: "*", Guess: NewList("a")},
 		"return": Func(func(s *State, a Args) Value { return s.Return(a.Get(0, "", nil)) }),
 	}[name]
 	return v, ok
 }
 
 func (h *testHost) Missing(s *State, name string, _ Args) Value { return s.Fail("%s is missing", name) }
-func (h *testHost) Assume(u *Unknown)                           { h.assumed = append(h.assumed, u.What) }
+func (h *testHost) Assume(u *Unknown)                           { h.assumed = append(h.assumed, u.What.String()) }
 func (h *testHost) Spell(u *Unknown) string                     { return u.Text }
 
 func (h *testHost) Load(name string) (*Template, error) {

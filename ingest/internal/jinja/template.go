@@ -16,6 +16,7 @@ import (
 	"strings"
 
 	"headwater/internal/budget"
+	"headwater/internal/problem"
 )
 
 // A Template is a parsed text. It is immutable, so it can be evaluated concurrently.
@@ -51,7 +52,11 @@ type Error struct {
 	Line   int
 	Macro  string
 	Reason string
+	cause  error
 }
+
+// Unwrap returns the problem of the host that has led to the error, or nil.
+func (e *Error) Unwrap() error { return e.cause }
 
 func (e *Error) Error() string {
 	if e.Macro != "" {
@@ -189,6 +194,11 @@ func (s *State) Fail(format string, args ...any) Value {
 	e := &Error{Line: s.line, Reason: strings.Join(strings.Fields(fmt.Sprintf(format, args...)), " ")}
 	if len(e.Reason) > longest {
 		e.Reason = strings.ToValidUTF8(e.Reason[:longest], "") + "…"
+	}
+	for _, arg := range args {
+		if why, ok := arg.(problem.Value); ok {
+			e.cause = why
+		}
 	}
 	if s.macro != nil {
 		e.Macro = s.macro.definition.name

@@ -11,6 +11,7 @@ import (
 	"unicode/utf8"
 
 	"headwater/internal/budget"
+	"headwater/internal/problem"
 )
 
 // A Value is nil, a bool, an int, a float64, a string, a *List, a *Dict, an Undefined, an *Unknown, a Callable or an Object.
@@ -27,7 +28,8 @@ type Undefined struct{ Name string }
 // An Unknown is a value that only a database or a scheduler has. What is computed from it is unknown, too.
 type Unknown struct {
 	// What describes it, and Text is for the host to write in its place.
-	What, Text string
+	What problem.Value
+	Text string
 	// Guess, unless nil, is taken for it wherever it is not just passed on or written.
 	Guess Value
 	// truth is assumed in a condition.
@@ -104,7 +106,7 @@ func kindOf(v Value) string {
 	case Undefined:
 		return v.Name + ", which has no value,"
 	case *Unknown:
-		return v.What
+		return v.What.String()
 	case Callable:
 		return "a function"
 	}

@@ -6,6 +6,7 @@ import (
 	"regexp"
 
 	"headwater/ingest/metadata"
+	"headwater/internal/problem"
 )
 
 // A Project has what a tool would build.
@@ -27,7 +28,10 @@ type Project struct {
 }
 
 // A Problem is a file that could not be read. Path is below the root folder of the project.
-type Problem struct{ Path, Reason string }
+type Problem struct {
+	Path   string
+	Reason problem.Value
+}
 
 // A Kind says what becomes of a model.
 type Kind string
@@ -94,7 +98,8 @@ type Model struct {
 	After []string
 	Hooks []Hook
 	// Problem is why the SQL is missing or may be wrong, or empty. Fault is why the tool would certainly refuse the model.
-	Problem, Fault string
+	Problem problem.Value
+	Fault   string
 	// Lacks is what the SQL may lack because of Problem.
 	Lacks Lack
 }
@@ -135,5 +140,5 @@ type Hook struct {
 	// Name is that of the setting, such as post_hook.
 	Name, SQL string
 	// Problem is why the SQL may lack some, or empty.
-	Problem string
+	Problem problem.Value
 }

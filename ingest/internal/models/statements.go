@@ -47,7 +47,7 @@ func (m *Model) MayRead(table string) bool {
 	has := func(text string) bool {
 		return name.MatchString(comparedString.ReplaceAllString(text, "")) || strings.Contains(text, "*`") || hidden.MatchString(text) // a wildcard may match it
 	}
-	return m.Problem != "" || has(m.SQL) || slices.ContainsFunc(m.Hooks, func(h Hook) bool { return has(h.SQL) })
+	return !m.Problem.IsZero() || has(m.SQL) || slices.ContainsFunc(m.Hooks, func(h Hook) bool { return has(h.SQL) })
 }
 
 // Extends reports whether a query has all words of another, in their order.

@@ -71,6 +71,3 @@ func (d Doubts) Cause(dialect string, written int) string {
 	}
 	return cmp.Or(d[:]...)
 }
-
-// Reason begins the explanation of a doubt about a name. Its cause follows.
-const Reason = "it may be in another schema or database because of "

@@ -8,6 +8,7 @@ import (
 
 	"headwater/ingest/internal/program/eval"
 	"headwater/ingest/task"
+	"headwater/internal/problem"
 )
 
 // This file has the structure of DAGs. airflowtasks.go makes tasks of them, and airflowproviders.go says what each does.
@@ -281,7 +282,7 @@ func (r *reader) link(before, after eval.Value) {
 
 func (r *reader) linkOne(first, second eval.Value) {
 	if eval.IsUnknown(first) || eval.IsUnknown(second) {
-		r.confine(r.m.Line(), "this line sets a dependency on an unknown task", nil, nil)
+		r.confine(r.m.Line(), problem.DependencyUnknown.New(), nil, nil)
 	}
 	for _, o := range r.operatorsIn(second, false) {
 		for _, up := range r.operatorsIn(first, true) {

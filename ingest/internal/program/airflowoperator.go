@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"headwater/ingest/internal/program/eval"
+	"headwater/internal/problem"
 )
 
 // An operatorType is the class of an operator, or what its method partial returns.
@@ -189,7 +190,7 @@ func (o *operator) rendered(v eval.Value, depth int) eval.Value {
 		if isSQLFile(x) && !strings.ContainsAny(x, " \n") && depth >= 0 {
 			text, ok := r.m.Read(x).(string)
 			if !ok {
-				r.problem("runs %s, which was not found", r.text(x))
+				r.problem(problem.ScriptMissing.New(r.text(x)))
 				return nil
 			}
 			x = text

@@ -2,7 +2,6 @@ package program
 
 import (
 	"cmp"
-	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -10,6 +9,7 @@ import (
 	"headwater/ingest/internal/connector"
 	"headwater/ingest/internal/program/eval"
 	"headwater/ingest/task"
+	"headwater/internal/problem"
 )
 
 // run finds what the operator does. A mapped one runs once for each value of its first argument.
@@ -101,18 +101,18 @@ func (o *operator) execute() eval.Value {
 		return c.rows
 	case o.startPrograms(), idleClass.MatchString(class), o.instance != nil && class == "BaseOperator":
 	default:
-		o.unknown("the task uses %s, whose lineage cannot be derived from the DAG file", class)
+		o.unknown(problem.OperatorUnsupported.New(class))
 	}
 	return nil
 }
 
 // unknown says that a task may do more than is known. That casts no doubt on the other tasks in its file.
-func (o *operator) unknown(format string, args ...any) {
+func (o *operator) unknown(why problem.Value) {
 	if o.dag == nil {
 		return
 	}
-	if t, reason := o.r.tasks[o.dag.id+"."+o.id], fmt.Sprintf(format, args...); t != nil && !slices.Contains(t.Task.Problems, reason) {
-		t.Task.Problems = append(t.Task.Problems, reason)
+	if t := o.r.tasks[o.dag.id+"."+o.id]; t != nil && !slices.Contains(t.Task.Problems, why.String()) {
+		t.Task.Report(why)
 	}
 }
 
@@ -139,7 +139,7 @@ func (o *operator) call() eval.Value {
 			}
 		}
 	} else if u, ok := callee.(*eval.Unknown); ok {
-		o.unknown("the task calls %s, which was not found", cmp.Or(u.Path, u.Name))
+		o.unknown(problem.CallableMissing.New(cmp.Or(u.Path, u.Name)))
 	}
 	result := r.m.Call(callee, a)
 	if o.class == "@bash" {
@@ -273,7 +273,7 @@ func (o *operator) copy(from, to string) {
 	}
 	targets := o.end(to, false)
 	if rows.Rows == nil && targets == nil || platformOf(from+to) == "" && storageOf(from) == "" && storageOf(to) == "" {
-		o.unknown("the task uses %s, whose lineage cannot be derived from the DAG file", o.class)
+		o.unknown(problem.OperatorUnsupported.New(o.class))
 	}
 	if targets == nil && rows.Rows != nil {
 		r.transfer(Transfer{}, rows)

@@ -9,6 +9,7 @@ import (
 	"headwater/ingest/internal/program/eval"
 	"headwater/ingest/naming"
 	"headwater/ingest/task"
+	"headwater/internal/problem"
 )
 
 // runTasks makes tasks of the DAGs and operators that the program has defined since the last call, and follows each.
@@ -49,7 +50,7 @@ func (r *reader) taskOf(d *dag, id string, line int) *Task {
 		return nil
 	}
 	if isUnknown(id) || d.id == "" || strings.HasSuffix(id, ".") {
-		r.problemAt(line, "the name of the task "+id+" depends on a value that is only known at run time")
+		r.problemAt(line, problem.DynamicTaskName.New(id))
 		return nil
 	}
 	t := r.tasks[id]

@@ -5,6 +5,7 @@ import (
 
 	"headwater/ingest/internal/program/eval"
 	"headwater/ingest/task"
+	"headwater/internal/problem"
 )
 
 func init() {
@@ -173,6 +174,6 @@ func (b *bigQuery) job(configuration eval.Value) {
 			r.write(to, r.rowsIn(b.table(field(extract, "sourceTable"))))
 		}
 	} else {
-		r.problem("the configuration of the job is only known at run time")
+		r.problem(problem.DynamicJobConfiguration.New())
 	}
 }

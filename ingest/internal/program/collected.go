@@ -9,6 +9,7 @@ import (
 	"headwater/ingest/internal/program/eval"
 	"headwater/ingest/internal/program/frame"
 	"headwater/ingest/task"
+	"headwater/internal/problem"
 )
 
 // This file has the values that a program takes from rows, and puts into a column or into SQL.
@@ -29,7 +30,7 @@ func (r *reader) scalarOver(v eval.Value) *frame.Column {
 }
 
 func (r *reader) collectedDoubt(v eval.Value) frame.Doubt {
-	const reason = "a value is extracted from query results by code that is not analyzed"
+	reason := problem.CollectedValue.New()
 	rows, ok := v.(*eval.Unknown)
 	if !ok {
 		rows = r.m.Derived(v)

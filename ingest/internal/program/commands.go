@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"headwater/ingest/internal/program/eval"
+	"headwater/internal/problem"
 )
 
 func init() {
@@ -15,7 +16,7 @@ func init() {
 				return r.m.Derived()
 			},
 			"exec": func(r *reader, _ eval.Args) eval.Value {
-				r.problem("code passed to exec is not analyzed")
+				r.problem(problem.ExecSkipped.New())
 				return nil
 			},
 		},

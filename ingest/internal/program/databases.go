@@ -9,6 +9,7 @@ import (
 	"headwater/ingest/internal/pgsession"
 	"headwater/ingest/internal/program/eval"
 	"headwater/ingest/task"
+	"headwater/internal/problem"
 )
 
 func init() {
@@ -230,7 +231,7 @@ func (c *connection) execute(sql eval.Value, parameters []eval.Value) *eval.Unkn
 		return c.rows
 	}
 	if c.dialect == "duckdb" && attachment.MatchString(text) {
-		r.problem("tables on the attached server are treated as DuckDB tables")
+		r.problem(problem.AttachedServer.New())
 	}
 	if c.dialect == "duckdb" { // it finds the variables of the program
 		for _, m := range tableAfterFrom.FindAllStringSubmatch(text, -1) {

@@ -6,6 +6,7 @@ import (
 
 	"headwater/ingest/internal/program/eval"
 	"headwater/ingest/internal/program/frame"
+	"headwater/internal/problem"
 )
 
 func init() {
@@ -114,7 +115,7 @@ func (r *reader) setColumns(v eval.Value) (names, values []*frame.Column) {
 		}
 	}
 	if d == nil || d.Open {
-		r.problem("the columns that are set are only known at run time")
+		r.problem(problem.DynamicAssignments.New())
 	}
 	return names, values
 }

@@ -9,6 +9,7 @@ import (
 
 	"headwater/ingest/internal/program/eval"
 	"headwater/ingest/task"
+	"headwater/internal/problem"
 )
 
 // An environment of Flink is known by its methods. Its streams are unknown values with rows.
@@ -174,7 +175,7 @@ func (r *reader) sink(stream *eval.Unknown, sink eval.Value) {
 		before := len(r.work.Transfers) + len(r.work.statements)
 		r.callEach(own, stream, "open", "invoke")
 		if len(r.work.Transfers)+len(r.work.statements) == before && r.work.isNew(own.ClassName()) {
-			r.problem("the data is sent to %s, which is not analyzed", own.ClassName())
+			r.problem(problem.SinkClassSkipped.New(own.ClassName()))
 		}
 		return
 	}
@@ -233,7 +234,7 @@ func (r *reader) endpoints(v eval.Value, what string) (refs []task.Ref) {
 		names = either(r.topicOfRecords(settings[name]), names)
 	}
 	if names == nil {
-		r.problem("the topics or tables of the %s are not known", what)
+		r.problem(problem.StreamStoresUnknown.New(what))
 	}
 	for _, name := range r.texts(names) {
 		for part := range strings.SplitSeq(name, ",") {

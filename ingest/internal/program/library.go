@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"headwater/ingest/internal/program/eval"
+	"headwater/internal/problem"
 )
 
 // A library is the table of the calls of one. In its maps an entry may have several names, with spaces between them.
@@ -172,9 +173,9 @@ func (r *reader) Call(callee *eval.Unknown, a eval.Args) (eval.Value, bool) {
 		}
 		return rows, true
 	} else if at >= 0 && !examining.MatchString(name) {
-		r.problem("passes SQL to %s, which is not a recognized database client", cmp.Or(name, "a function"))
+		r.problem(problem.SQLToUnknownClient.New(cmp.Or(name, "a function")))
 	} else if name != "write" && name != "insert" && r.m.RowsOf(values...) != nil && storing.MatchString(name) {
-		r.problem("%s", passesRows(name))
+		r.problem(problem.DataToUnknownCode.New(name))
 	}
 	r.noteHandoff(callee, a)
 	return nil, false

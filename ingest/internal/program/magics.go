@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"headwater/ingest/internal/program/eval"
+	"headwater/internal/problem"
 )
 
 // magicFunction is what a notebook calls for a cell or a line that is not in its language.
@@ -68,7 +69,7 @@ func runMagic(r *reader, a eval.Args) eval.Value {
 		if file := r.findProgram(name); file != "" && r.Source(file) != nil {
 			m.Include(r.Source(file))
 		} else {
-			r.problem("runs %s, which was not found", name)
+			r.problem(problem.ScriptMissing.New(name))
 		}
 	case "sh", "bash":
 		r.shell(m.Substitute(text, shellUse, func(groups []string) string {
@@ -76,7 +77,7 @@ func runMagic(r *reader, a eval.Args) eval.Value {
 		}), nil)
 	case "scala", "r", "python", "py":
 		if usesLibrary(text) {
-			r.problem("the cell is not analyzed because its language differs from the notebook's")
+			r.problem(problem.CellLanguage.New())
 		}
 	}
 	return m.Derived()
@@ -128,7 +129,7 @@ func (r *reader) start(name string, arguments, settings eval.Value) {
 		c.Arguments = r.texts(arguments)
 	}
 	if c.File == "" {
-		r.problem("runs %s, which was not found", name)
+		r.problem(problem.ScriptMissing.New(name))
 		return
 	}
 	r.command(c)

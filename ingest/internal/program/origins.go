@@ -10,10 +10,8 @@ import (
 	"headwater/ingest/internal/program/eval"
 	"headwater/ingest/internal/program/frame"
 	"headwater/ingest/task"
-	"headwater/internal/wording"
+	"headwater/internal/problem"
 )
-
-const unknownColumnOrigin = "a column gets its value from code that is not analyzed"
 
 // reportUnknownOrigins reports the data stores that some work fills only with rows of unknown origin.
 func (r *reader) reportUnknownOrigins(w *Work) {
@@ -29,8 +27,8 @@ func (r *reader) reportUnknownOrigins(w *Work) {
 			continue
 		}
 		isExplained[t.To] = true
-		reason := "the data in " + t.To.Name + " " + wording.UnknownOrigin
-		p := ingest.Problem{Where: r.program.Path, Line: t.Line, Reason: reason}
+		reason := problem.DataOriginUnknown.New(t.To.Name)
+		p := ingest.Problem{Where: r.program.Path, Line: t.Line}.Because(reason)
 		w.Problems = append(w.Problems, p)
 		r.Confined = append(r.Confined, Confined{Problem: p, Writes: []task.Ref{t.To}})
 	}
@@ -52,6 +50,6 @@ func (r *reader) withOriginDoubt(df dataFrame, data eval.Value) dataFrame {
 	if r.m.RowsOf(data) != nil || r.m.IsGenerated(r.flat(data)...) {
 		return df
 	}
-	reason := "a DataFrame gets its data from " + originOf(data) + ", which is not analyzed"
+	reason := problem.FrameOriginSkipped.New(originOf(data))
 	return r.wrap(df.Doubted(frame.Doubt{Line: r.m.Line(), Reason: reason, OfOrigin: true}))
 }

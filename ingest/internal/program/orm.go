@@ -5,6 +5,7 @@ import (
 
 	"headwater/ingest/internal/program/eval"
 	"headwater/ingest/task"
+	"headwater/internal/problem"
 )
 
 // The tables and mapped classes of SQLAlchemy. The statements that it builds from them are followed by table.
@@ -98,7 +99,7 @@ func (c *connection) executeBuilt(statement *eval.Unknown, parameters []eval.Val
 	if !isBuilt {
 		return nil
 	} else if _, hasQuery := settingsOf(statement)["from_select"]; hasQuery || len(reads)+len(writes) == 0 {
-		r.problem("a statement built with SQLAlchemy is not analyzed")
+		r.problem(problem.SQLAlchemySkipped.New())
 	}
 	rows := r.m.Derived(r.read(reads...))
 	for _, table := range writes {

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"headwater/ingest/internal/program/eval"
+	"headwater/internal/problem"
 )
 
 // ParameterTable is the one from which the Statement of a Transfer selects its parameters.
@@ -71,7 +72,7 @@ func (c *connection) bind(t *Transfer, sql string, arguments []eval.Value) {
 		}
 		if c.r.hasUnknownOrigin(v) {
 			reach := Reach{Confined: Confined{Writes: c.filled}, ColumnsOnly: true}
-			c.r.problemWithin(m.Line(), unknownColumnOrigin, reach)
+			c.r.problemWithin(m.Line(), problem.ColumnOriginUnknown.New(), reach)
 		}
 		p.Key = eval.FieldOf(v)
 		parameters = append(parameters, p)

@@ -6,6 +6,7 @@ import (
 
 	"headwater/ingest/internal/program/eval"
 	"headwater/ingest/internal/program/frame"
+	"headwater/internal/problem"
 )
 
 // Declarative pipelines are those of Databricks (dlt) and of Spark (pyspark.pipelines). A view may be read in another file of the
@@ -39,7 +40,7 @@ func declareFlow(r *reader, declared eval.Args) eval.Value {
 				if c := r.expression(condition); !c.isVague {
 					rows = rows.Filter(line, c.Column)
 				} else {
-					rows = rows.Doubted(frame.Doubt{Line: line, Reason: "an expectation that drops rows is only known at run time", IsConfined: true})
+					rows = rows.Doubted(frame.Doubt{Line: line, Reason: problem.DynamicExpectation.New(), IsConfined: true})
 				}
 			}
 			r.m.SetLine(line)

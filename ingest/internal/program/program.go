@@ -17,6 +17,7 @@ import (
 	"headwater/ingest/internal/program/eval"
 	"headwater/ingest/task"
 	"headwater/ingest/task/shell"
+	"headwater/internal/problem"
 )
 
 // An Env is what is known around a program.
@@ -117,11 +118,13 @@ func (repo *Repository) Read(env Env, p Program) *Result {
 		r.reportMistakes(source)
 		repo.record(p.Path, reached, r.Traces)
 		if !whole && len(r.result.Scripts)+len(r.result.Transfers)+len(r.result.Tasks) > 0 {
-			r.result.Problems = append(r.result.Problems, ingest.Problem{Where: p.Path, Reason: "the program has too many branches to analyze them all"})
+			r.result.Problems = append(r.result.Problems,
+				ingest.Problem{Where: p.Path}.Because(problem.TooManyBranches.New()))
 		}
 	}
 	if err != nil {
-		r.result.Problems = append(r.result.Problems, ingest.Problem{Where: p.Path, Line: line, Reason: "the program was only partly read because it " + err.Error(), Unread: true})
+		r.result.Problems = append(r.result.Problems,
+			ingest.Problem{Where: p.Path, Line: line, Unread: true}.Because(problem.ProgramOverLimit.New(err)))
 	}
 	return r.result
 }
@@ -129,7 +132,8 @@ func (repo *Repository) Read(env Env, p Program) *Result {
 // reportMistakes reports the first statement of a file that was not understood. What a broken file had before has not vanished.
 func (r *reader) reportMistakes(s *eval.Source) {
 	if len(s.Bad) > 0 {
-		p := ingest.Problem{Where: s.Path, Line: s.Bad[0].Line(), Reason: "the statement was not understood: " + s.Bad[0].Reason, Unread: true}
+		p := ingest.Problem{Where: s.Path, Line: s.Bad[0].Line(), Unread: true}.
+			Because(problem.ProgramSyntax.New(s.Bad[0].Reason))
 		r.result.Problems = append(r.result.Problems, p)
 	}
 }
@@ -259,12 +263,12 @@ func (r *reader) Variable(name string) (string, bool) {
 }
 
 // problem reports what was not followed at the current line.
-func (r *reader) problem(format string, args ...any) {
-	r.problemAt(r.m.Line(), fmt.Sprintf(format, args...))
+func (r *reader) problem(why problem.Value) {
+	r.problemAt(r.m.Line(), why)
 }
 
-func (r *reader) problemAt(line int, reason string) {
-	if p := (ingest.Problem{Where: r.program.Path, Line: line, Reason: eval.Spell(reason)}); !r.m.Importing() && r.work.isNew(p) {
+func (r *reader) problemAt(line int, reason problem.Value) {
+	if p := (ingest.Problem{Where: r.program.Path, Line: line}.Because(reason.Edit(eval.Spell))); !r.m.Importing() && r.work.isNew(p) {
 		r.work.Problems = append(r.work.Problems, p)
 	}
 }

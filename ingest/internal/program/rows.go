@@ -12,7 +12,7 @@ import (
 	"headwater/ingest/internal/program/frame"
 	"headwater/ingest/naming"
 	"headwater/ingest/task"
-	"headwater/internal/wording"
+	"headwater/internal/problem"
 )
 
 // A Transfer writes rows that have passed through a program, or only reads them.
@@ -166,11 +166,11 @@ func IsNamed(name string, isPath bool) bool {
 func (r *reader) checked(what, name string) bool {
 	switch {
 	case !IsNamed(name, what == "path"):
-		r.problem("the %s %s depends on a value that is only known at run time", what, name)
+		r.problem(problem.DynamicName.New(what, name))
 		r.work.hasUnnamedStore = r.work.hasUnnamedStore || !r.m.Importing()
 		return false
 	case isUnknown(name) && !r.m.Importing() && r.work.isNew(variable.FindString(name)):
-		r.problem("%s "+wording.UnresolvedVariable+" %s", variable.FindString(name), name)
+		r.problem(problem.VariableInName.New(variable.FindString(name), name))
 	}
 	return true
 }

@@ -10,6 +10,7 @@ import (
 	"headwater/ingest/internal/program/eval"
 	"headwater/ingest/internal/program/frame"
 	"headwater/ingest/task"
+	"headwater/internal/problem"
 )
 
 // A target is where SQL runs.
@@ -103,7 +104,7 @@ func (r *reader) sqlOf(v eval.Value) (string, bool) {
 		text = r.m.Text(v)
 	}
 	if spelled := r.text(text); strings.HasPrefix(strings.TrimSpace(spelled), "${") {
-		r.problem("the SQL comes from %s, which is only known at run time", variable.FindString(spelled))
+		r.problem(problem.DynamicSQL.New(variable.FindString(spelled)))
 		return "", false
 	}
 	return text, strings.TrimSpace(text) != ""
@@ -152,7 +153,7 @@ func (r *reader) marked(text, file string) string {
 		}
 	}
 	if name := unknownFragment(r.text(text)); name != "" {
-		r.problemInSQL(text, "a part of the SQL%s is %s, which is only known at run time", r.inFile(text), name)
+		r.problemInSQL(text, problem.DynamicSQLPart.New(r.inFile(text), name))
 	}
 	if origin.File != file {
 		return frame.Mark(r.m.Line(), r.text(text))
@@ -167,7 +168,7 @@ func (r *reader) marked(text, file string) string {
 // runText adds SQL that the program has. If it has read that from a file of SQL, it belongs to this.
 func (r *reader) runText(t target, text string, before ...string) {
 	if m := tableOfUnknownColumns.FindStringSubmatch(r.text(text)); m != nil && t.dialect != "flink" {
-		r.problem("the columns of %s%s are only known at run time", m[1], r.inFile(text)) // as a schema, the known ones would refuse the others
+		r.problem(problem.DynamicTableColumns.New(m[1], r.inFile(text))) // as a schema, the known ones would refuse the others
 		return
 	}
 	s := statement{target: t, file: r.program.Path}

@@ -9,6 +9,7 @@ import (
 	"headwater/ingest/internal/program/eval"
 	"headwater/ingest/internal/program/frame"
 	"headwater/ingest/task"
+	"headwater/internal/problem"
 )
 
 func init() {
@@ -115,7 +116,7 @@ func init() {
 		"createTable createExternalTable": func(r *reader, a eval.Args) eval.Value {
 			table := a.Get(0, "tableName")
 			if files := r.files(a.Get(1, "path")); files != nil {
-				r.confine(r.m.Line(), a.Name+" creates a table from files, which is not analyzed", files, []task.Ref{{Name: r.text(table)}})
+				r.confine(r.m.Line(), problem.TableFromFiles.New(a.Name), files, []task.Ref{{Name: r.text(table)}})
 			}
 			return r.wrap(r.sparkTable(table))
 		},
@@ -272,14 +273,14 @@ func (r *reader) sparkTable(v eval.Value) *frame.Frame {
 		return f.Alias(line, lastPart(text))
 	}
 	if !IsNamed(text, false) {
-		return r.unknownFrame("the table " + text + " depends on a value that is only known at run time")
+		return r.unknownFrame(problem.DynamicName.New("table", text))
 	}
 	name, _ := r.sparkName(v)
 	return frame.Table(line, name, "").Having(r.evidence.of(name))
 }
 
 // unknownFrame returns rows from somewhere that is not known. That is reported only if they are written.
-func (r *reader) unknownFrame(reason string) *frame.Frame {
+func (r *reader) unknownFrame(reason problem.Value) *frame.Frame {
 	return frame.Opaque(r.m.Line(), nil, nil).Doubted(frame.Doubt{Line: r.m.Line(), Reason: reason})
 }
 

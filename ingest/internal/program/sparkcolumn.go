@@ -10,6 +10,7 @@ import (
 	"headwater/ingest/internal/program/eval"
 	"headwater/ingest/internal/program/frame"
 	"headwater/ingest/internal/program/syntax"
+	"headwater/internal/problem"
 )
 
 // A column is one of Spark.
@@ -35,7 +36,7 @@ func (r *reader) column(c *frame.Column, from ...*column) *column {
 	return &column{r: r, Column: c, isVague: slices.ContainsFunc(from, func(c *column) bool { return c.isVague })}
 }
 
-func (r *reader) unknownColumn(reason string) *column {
+func (r *reader) unknownColumn(reason problem.Value) *column {
 	c := r.column(frame.Unknown(frame.Doubt{Line: r.m.Line(), Reason: reason, ColumnsOnly: true}))
 	c.isVague = true
 	return c
@@ -48,7 +49,7 @@ func (r *reader) columnNamed(of *frame.Frame, name eval.Value) *column {
 	}
 	text := r.text(name)
 	if isUnknown(text) {
-		c := r.unknownColumn("the column " + text + " depends on a value that is only known at run time")
+		c := r.unknownColumn(problem.DynamicName.New("column", text))
 		if u, ok := name.(*eval.Unknown); ok && !u.IsExamined && u.Member == "" {
 			df, _ := u.Of.(dataFrame)
 			c.allOf = df.Frame
@@ -75,7 +76,7 @@ func (r *reader) columnOf(v eval.Value) *column {
 		if args := r.columnsAmong(x.Args.Values()); args != nil { // a function of a library, which may be a UDF
 			return r.column(frame.Call(functionName(x.Callee.Member), unwrapped(args)...), args...)
 		}
-		return r.unknownColumn("a column is computed by " + cmp.Or(x.Callee.Member, "a function") + ", which is not analyzed")
+		return r.unknownColumn(problem.ColumnFunctionSkipped.New(cmp.Or(x.Callee.Member, "a function")))
 	}
 	return r.literal(v)
 }
@@ -105,7 +106,7 @@ func (r *reader) expression(v eval.Value) *column {
 	}
 	text = r.text(text)
 	if isUnknown(quotedOrEnd.ReplaceAllString(comparedVariable.ReplaceAllString(text, ""), "")) {
-		return r.unknownColumn(fmt.Sprintf("the expression %.60s depends on a value that is only known at run time", text))
+		return r.unknownColumn(problem.DynamicName.New("expression", fmt.Sprintf("%.60s", text)))
 	}
 	if m := castColumn.FindStringSubmatch(text); m != nil {
 		text += " AS " + m[1]
@@ -148,7 +149,7 @@ func (r *reader) literal(v eval.Value) *column {
 	}
 	c := frame.Operand(cmp.Or(text, r.withoutSecrets(frame.String(r.text(v)))))
 	if r.hasUnknownOrigin(v) {
-		c = c.Doubted(frame.Doubt{Line: r.m.Line(), Reason: unknownColumnOrigin, ColumnsOnly: true, OfOrigin: true})
+		c = c.Doubted(frame.Doubt{Line: r.m.Line(), Reason: problem.ColumnOriginUnknown.New(), ColumnsOnly: true, OfOrigin: true})
 	}
 	return r.column(c)
 }
@@ -303,7 +304,7 @@ func init() {
 		"over": func(_ *eval.Machine, c *column, a eval.Args) eval.Value {
 			w, ok := a.Get(0, "window").(*window)
 			if !ok && len(a.List) > 0 {
-				w = &window{keys: []*column{c.r.unknownColumn("a window is only known at run time")}}
+				w = &window{keys: []*column{c.r.unknownColumn(problem.DynamicWindow.New())}}
 			}
 			return c.r.column(frame.Operand(c.Column, " OVER (", w.sql(), ")"), c)
 		},

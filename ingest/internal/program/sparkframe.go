@@ -8,7 +8,7 @@ import (
 	"headwater/ingest/internal/program/eval"
 	"headwater/ingest/internal/program/frame"
 	"headwater/internal/budget"
-	"headwater/internal/wording"
+	"headwater/internal/problem"
 )
 
 // A dataFrame is one of Spark. It is also the eval.Rows of what is computed from it.
@@ -105,7 +105,7 @@ func (df dataFrame) describe(what string) eval.Value {
 		return &structType{names}
 	}
 	if what == "dtypes" {
-		df.r.problem(wording.SelectionByType)
+		df.r.problem(problem.SelectionByType.New())
 	}
 	item := func(name eval.Value) eval.Value {
 		if what == "dtypes" {
@@ -125,7 +125,7 @@ func (df dataFrame) describe(what string) eval.Value {
 
 // doubted returns the frame as it is, with a doubt that something was done to columns which are not known.
 func (df dataFrame) doubted(operation string) dataFrame {
-	reason := "the columns that " + operation + " gets are only known at run time"
+	reason := problem.DynamicOperands.New(operation)
 	return df.r.wrap(df.Doubted(frame.Doubt{Line: df.r.m.Line(), Reason: reason, ColumnsOnly: true}))
 }
 

@@ -8,7 +8,7 @@ import (
 
 	"headwater/ingest/internal/program/eval"
 	"headwater/ingest/internal/program/frame"
-	"headwater/internal/wording"
+	"headwater/internal/problem"
 )
 
 // This file has the DataFrames that come from code which is not followed.
@@ -18,7 +18,7 @@ func (r *reader) frameOver(v eval.Value, names []string) dataFrame {
 	from := r.framesIn(v)
 	u, _ := v.(*eval.Unknown)
 	if u != nil && u.Unchanged && len(from) == 1 && names == nil {
-		if source, _ := u.Rows[0].(Source); source.SQL == "" && source.doubt.Reason == "" {
+		if source, _ := u.Rows[0].(Source); source.SQL == "" && source.doubt.Reason.IsZero() {
 			return r.wrap(from[0])
 		}
 	}
@@ -27,7 +27,7 @@ func (r *reader) frameOver(v eval.Value, names []string) dataFrame {
 	}
 	f := frame.Opaque(r.m.Line(), from, names)
 	if from != nil {
-		const reason = "the columns of a DataFrame are computed by code that is not analyzed"
+		reason := problem.FrameColumnsUnknown.New()
 		_, isOneFrame := v.(dataFrame) // a built-in operation on one DataFrame reads no further table
 		f = f.Doubted(frame.Doubt{Line: r.m.Line(), Reason: reason, ColumnsOnly: isOneFrame})
 	}
@@ -95,7 +95,7 @@ func (r *reader) adoptFrame(u *eval.Unknown, attribute string) eval.Value {
 	}
 	df := r.frameOver(u, nil)
 	if u.Rows == nil && !strings.HasPrefix(attribute, "toD") {
-		df = r.wrap(r.unknownFrame(wording.Undetermined + " where " + cmp.Or(u.Name, "a DataFrame") + " comes from"))
+		df = r.wrap(r.unknownFrame(problem.FrameOriginUnknown.New(cmp.Or(u.Name, "a DataFrame"))))
 	}
 	if r.spark.adopted == nil {
 		r.spark.adopted = map[*eval.Unknown]dataFrame{}

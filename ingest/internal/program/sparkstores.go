@@ -14,6 +14,7 @@ import (
 	"headwater/ingest/internal/program/frame"
 	"headwater/ingest/naming"
 	"headwater/ingest/task"
+	"headwater/internal/problem"
 )
 
 // sparkOptions are those of a reader or a writer.
@@ -220,16 +221,16 @@ func (s *sparkReader) source(path eval.Value) *frame.Frame {
 		}
 		return all
 	case db.Namespace != "":
-		return r.unknownFrame("the table of the data source " + s.format + " is only known at run time")
+		return r.unknownFrame(problem.DynamicSourceTable.New(s.format))
 	case path == nil:
-		return r.unknownFrame("the data source " + s.format + " is not supported")
+		return r.unknownFrame(problem.SparkSourceUnsupported.New(s.format))
 	case s.format == "iceberg" && !strings.Contains(r.text(path), "/"):
 		return r.sparkTable(path)
 	}
 	if name, ok := r.pathName(s.format, path); ok {
 		return frame.Table(r.m.Line(), name, "")
 	}
-	return r.unknownFrame("the path " + r.text(path) + " depends on a value that is only known at run time")
+	return r.unknownFrame(problem.DynamicName.New("path", r.text(path)))
 }
 
 // header returns the columns in the first line of a file of the repository, or nil.
@@ -281,7 +282,7 @@ func (r *reader) remoteQuery(db task.Database, query eval.Value) *frame.Frame {
 		return m[1] + m[2] + frame.Quote(lastPart(name))
 	})
 	if len(tables) == 0 {
-		return r.unknownFrame("the query of the data source is only known at run time")
+		return r.unknownFrame(problem.DynamicSourceQuery.New())
 	} else if len(views) < len(tables) {
 		return r.frameOver(r.rowsFrom(Source{SQL: text, Dialect: t.dialect, Database: db}), nil).Frame
 	}

@@ -6,6 +6,7 @@ import (
 
 	"headwater/ingest/internal/program/eval"
 	"headwater/ingest/internal/program/frame"
+	"headwater/internal/problem"
 )
 
 // A sparkWriter is a DataFrameWriter, one of the second version, or a DataStreamWriter.
@@ -46,7 +47,7 @@ func (w *sparkWriter) Attribute(_ *eval.Machine, name string) (eval.Value, bool)
 		case "jdbc":
 			w.save(nil)
 		case "foreach":
-			w.r.problem("the data is sent to a function, which is not analyzed")
+			w.r.problem(problem.SinkFunctionSkipped.New())
 			return w
 		default:
 			if name != "save" && name != "start" && !slices.Contains(fileFormats, name) {
@@ -133,7 +134,7 @@ func (w *sparkWriter) save(path eval.Value) {
 			name, declaration = r.sparkNameOf(ref)
 		}
 	case path == nil:
-		r.problem("the data source %s is not supported", w.format)
+		r.problem(problem.SparkSourceUnsupported.New(w.format))
 	case w.format == "iceberg" && !strings.Contains(r.text(path), "/"):
 		name, _ = r.sparkName(path)
 	case IsNamed(r.location(path), true) || r.checked("path", r.location(path)):

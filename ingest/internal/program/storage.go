@@ -7,6 +7,7 @@ import (
 
 	"headwater/ingest/internal/program/eval"
 	"headwater/ingest/task"
+	"headwater/internal/problem"
 )
 
 // The clients of S3 and of Google Cloud Storage, and Airflow's hooks for them, are known by their methods.
@@ -67,7 +68,7 @@ func init() {
 				a = withBucket(of, a, 0)
 				if key := r.text(a.Get(1, "Key", "key", "object_name")); !dataFile.MatchString(key) {
 					if strings.HasSuffix(key, "}") {
-						r.problem("downloads %s, which is only known at run time", key)
+						r.problem(problem.DynamicDownload.New(key))
 					}
 					return nil
 				}

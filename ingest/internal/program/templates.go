@@ -1,11 +1,11 @@
 package program
 
 import (
-	"errors"
 	"strings"
 
 	"headwater/ingest/internal/jinja"
 	"headwater/ingest/internal/program/eval"
+	"headwater/internal/problem"
 )
 
 func init() {
@@ -62,12 +62,12 @@ func (r *reader) render(text string, filters eval.Value, lookUp func(name string
 	}
 	if err != nil {
 		if isStatement(text) || r.m.Origin(text).IsRead {
-			r.problemInSQL(text, "the template%s could not be rendered: %v", r.inFile(text), err)
+			r.problemInSQL(text, problem.TaskTemplateFailed.New(r.inFile(text), err))
 		}
 		return text
 	}
 	if host.unknownFilter != "" && (isStatement(text) || isStatement(expanded) || r.m.Origin(text).IsRead) {
-		host.Assume(&jinja.Unknown{What: "the result of the filter " + host.unknownFilter})
+		host.Assume(&jinja.Unknown{What: problem.NeedFilter.New(host.unknownFilter)})
 	}
 	return r.m.Rewritten(expanded, host.included...)
 }
@@ -113,7 +113,7 @@ func (h *templateHost) Filter(s *jinja.State, name string, v jinja.Value, a jinj
 // Assume implements jinja.Host.
 func (h *templateHost) Assume(u *jinja.Unknown) {
 	text := h.included[0]
-	h.r.problemInSQL(text, "the template needs %s%s, which is only known at run time", u.What, h.r.inFile(text))
+	h.r.problemInSQL(text, problem.TaskTemplateNeeds.New(u.What, h.r.inFile(text)))
 }
 
 // Spell implements jinja.Host.
@@ -123,7 +123,7 @@ func (h *templateHost) Spell(u *jinja.Unknown) string { return u.Text }
 func (h *templateHost) Load(name string) (*jinja.Template, error) {
 	text, ok := h.r.m.Read(name).(string)
 	if !ok {
-		return nil, errors.New(name + " was not found")
+		return nil, problem.IncludeMissing.New(name)
 	}
 	h.included = append(h.included, text)
 	return jinja.Parse(text)

@@ -2,7 +2,6 @@ package program
 
 import (
 	"cmp"
-	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -11,7 +10,7 @@ import (
 	"headwater/ingest/internal/program/eval"
 	"headwater/ingest/internal/program/frame"
 	"headwater/ingest/task"
-	"headwater/internal/wording"
+	"headwater/internal/problem"
 )
 
 // This file has what becomes of rows and SQL that unknown code gets.
@@ -23,9 +22,9 @@ type Confined struct {
 }
 
 // confine reports a problem that concerns only the readers of some tables and the sources of others.
-func (r *reader) confine(line int, reason string, reads, writes []task.Ref) {
+func (r *reader) confine(line int, reason problem.Value, reads, writes []task.Ref) {
 	r.problemAt(line, reason)
-	c := Confined{ingest.Problem{Where: r.program.Path, Line: line, Reason: eval.Spell(reason)}, reads, writes}
+	c := Confined{ingest.Problem{Where: r.program.Path, Line: line}.Because(reason.Edit(eval.Spell)), reads, writes}
 	if !r.m.Importing() && r.work.isNew(c.Problem, reads, writes) {
 		r.Confined = append(r.Confined, c)
 	}
@@ -41,21 +40,21 @@ type Reach struct {
 }
 
 // problemWithin reports a problem with its reach.
-func (r *reader) problemWithin(line int, reason string, reach Reach) {
+func (r *reader) problemWithin(line int, reason problem.Value, reach Reach) {
 	r.problemAt(line, reason)
-	reach.Problem = ingest.Problem{Where: r.program.Path, Line: line, Reason: eval.Spell(reason)}
+	reach.Problem = ingest.Problem{Where: r.program.Path, Line: line}.Because(reason.Edit(eval.Spell))
 	if !r.m.Importing() && r.work.isNew(reach.Problem, reach.File, reach.Reads, reach.Writes) {
 		r.Reaches = append(r.Reaches, reach)
 	}
 }
 
 // problemInSQL reports a problem with a text. If that was read from a SQL file, it concerns only that file.
-func (r *reader) problemInSQL(text, format string, args ...any) {
+func (r *reader) problemInSQL(text string, why problem.Value) {
 	var reach Reach
 	if origin := r.m.Origin(text); origin.IsRead && isSQLFile(origin.File) {
 		reach.File = origin.File
 	}
-	r.problemWithin(r.m.Line(), fmt.Sprintf(format, args...), reach)
+	r.problemWithin(r.m.Line(), why, reach)
 }
 
 // confineDoubt reports one about the rows that go from some tables to others.
@@ -74,7 +73,7 @@ func (r *reader) confineDoubt(d frame.Doubt, reads, writes []task.Ref) {
 		r.problemAt(d.Line, d.Reason)
 		return
 	}
-	r.confine(d.Line, "for "+writes[0].Name+", "+d.Reason, reads, writes)
+	r.confine(d.Line, problem.ForTable.New(writes[0].Name, d.Reason), reads, writes)
 }
 
 // tablesIn returns the data stores that the rows in some values are from.
@@ -92,9 +91,16 @@ func (r *reader) tablesIn(values ...eval.Value) (tables []task.Ref) {
 	return tables
 }
 
+// panderaCheck matches the name of a check that may drop rows or change columns, but reads no table.
+var panderaCheck = regexp.MustCompile(`\bcheck_(types|input|output|io)$`)
+
 // Altered implements eval.Host. Rows keep their sources, and get a doubt that is reported where they are written.
 func (r *reader) Altered(v eval.Value, by string) eval.Value {
-	doubt := frame.Doubt{Line: r.m.Line(), Reason: by + " " + wording.MayChangeData, IsConfined: true}
+	code := problem.MayChangeData
+	if panderaCheck.MatchString(by) {
+		code = problem.CheckMayChangeData
+	}
+	doubt := frame.Doubt{Line: r.m.Line(), Reason: code.New(by), IsConfined: true}
 	var alter func(v eval.Value) eval.Value
 	alter = func(v eval.Value) eval.Value {
 		switch x := v.(type) {
@@ -112,7 +118,7 @@ func (r *reader) Altered(v eval.Value, by string) eval.Value {
 			}
 		case string:
 			if isStatement(x) {
-				r.problem("%s could not be analyzed and may change the SQL", by)
+				r.problem(problem.MayChangeSQL.New(by))
 			}
 		}
 		return v
@@ -232,7 +238,7 @@ func (r *reader) reportHandoffs() {
 		if tablesNamed(h.values) != nil {
 			r.consume(h.line, by, h.values)
 		} else if r.observeAll(h.values) != nil {
-			r.problemAt(h.line, passesRows(by))
+			r.problemAt(h.line, problem.DataToUnknownCode.New(by))
 		}
 	}
 	r.spark.handoffs = nil
@@ -267,11 +273,9 @@ func (r *reader) Consumed(by string, a eval.Args) { r.consume(r.m.Line(), by, a.
 func (r *reader) consume(line int, by string, values []eval.Value) {
 	reads, writes := r.observeAll(values), tablesNamed(values)
 	if reads != nil || writes != nil && slices.ContainsFunc(values, isFrame) {
-		r.confine(line, passesRows(by), reads, writes)
+		r.confine(line, problem.DataToUnknownCode.New(by), reads, writes)
 	}
 }
-
-func passesRows(to string) string { return "passes data to " + to + ", which is not analyzed" }
 
 // observeAll observes the DataFrames among some values, and returns the tables of all their rows.
 func (r *reader) observeAll(values []eval.Value) []task.Ref {

@@ -1,7 +1,6 @@
 package routines
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -10,7 +9,7 @@ import (
 	"headwater/ingest/sql"
 	"headwater/ingest/sql/syntax"
 	"headwater/internal/mention"
-	"headwater/internal/wording"
+	"headwater/internal/problem"
 )
 
 // A procedure is a routine that stores the values of its parameters, or passes them on.
@@ -227,13 +226,12 @@ func (x *Index) unreadCalls(where string, s Script, lineOf func(offset int) int)
 			continue
 		}
 		fills = slices.Compact(slices.Sorted(slices.Values(fills)))
-		reason := fmt.Sprintf("values of %s may reach %s through %s(), but "+wording.Parameters,
-			strings.Join(c.reads, ", "), strings.Join(fills, ", "), c.name)
-		if reported[reason] {
+		reason := problem.ThroughParameters.New(strings.Join(c.reads, ", "), strings.Join(fills, ", "), c.name)
+		if reported[reason.String()] {
 			continue
 		}
-		reported[reason] = true
-		u := ingest.Unread{Where: where, Line: lineOf(c.offset), Reason: reason, Extent: ingest.UnreadInPart}
+		reported[reason.String()] = true
+		u := ingest.Unread{Where: where, Line: lineOf(c.offset), Extent: ingest.UnreadInPart}.Because(reason)
 		for _, table := range c.reads {
 			u.Mentions.Add(mention.Named(table, mention.Reads))
 		}

@@ -7,7 +7,6 @@
 package routines
 
 import (
-	"fmt"
 	"maps"
 	"regexp"
 	"slices"
@@ -17,7 +16,7 @@ import (
 	"headwater/ingest/sql"
 	"headwater/ingest/sql/syntax"
 	"headwater/internal/mention"
-	"headwater/internal/wording"
+	"headwater/internal/problem"
 )
 
 // A Script has the functions that some SQL defines, and its writes that call functions. Functions are known by the last part of
@@ -283,7 +282,7 @@ func (x *Index) Unread(where string, s Script, lineOf func(offset int) int) (par
 		}
 		u.Mentions.Add(mention.Named(w.table, mention.Writes))
 		u.Line = lineOf(w.offset)
-		u.Reason = fmt.Sprintf("%s depends on data read by %s, but "+wording.FunctionCalls, w.table, strings.Join(slices.Compact(readers), ", "))
+		u = u.Because(problem.ThroughFunction.New(w.table, strings.Join(slices.Compact(readers), ", ")))
 		parts = append(parts, u)
 	}
 	return append(parts, x.unreadCalls(where, s, lineOf)...)
@@ -292,7 +291,7 @@ func (x *Index) Unread(where string, s Script, lineOf func(offset int) int) (par
 // unreadCursors returns the part for a write whose values come from cursors that may read any table.
 func (w *write) unreadCursors(where string, line int) ingest.Unread {
 	u := ingest.Unread{Where: where, Line: line, Extent: ingest.UnreadInPart}
-	u.Reason = fmt.Sprintf("%s depends on the cursor %s, whose query is not known", w.table, strings.Join(w.cursors, ", "))
+	u = u.Because(problem.ThroughCursor.New(w.table, strings.Join(w.cursors, ", ")))
 	u.Mentions.Unnamed, u.Mentions.UnnamedLine = mention.Reads, int32(line)
 	u.Mentions.Add(mention.Named(w.table, mention.Writes))
 	return u

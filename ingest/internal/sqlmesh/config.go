@@ -2,7 +2,6 @@ package sqlmesh
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"path"
 	"regexp"
@@ -13,6 +12,7 @@ import (
 	"headwater/ingest/internal/models"
 	"headwater/ingest/naming"
 	"headwater/internal/budget"
+	"headwater/internal/problem"
 )
 
 // ConfigFiles are the names that the configuration of a project may have. Later ones override earlier ones.
@@ -65,7 +65,7 @@ func environmentVariable(stated map[string]string, name string, fallback jinja.V
 	} else if fallback != nil {
 		return fallback
 	}
-	return &jinja.Unknown{What: name, Text: "${" + name + "}"}
+	return &jinja.Unknown{What: problem.Text(name), Text: "${" + name + "}"}
 }
 
 // A yamlHost is the jinja.Host of the templates in YAML.
@@ -97,7 +97,7 @@ func (r *reader) readPythonConfig(text string) (v jinja.Value, err error) {
 	if config := dict(parseModule(text, r.stated).names["config"]); config != nil {
 		return config, nil
 	}
-	return nil, errors.New("the configuration is computed in Python, which is not run; its dialect, catalog and variables are not known")
+	return nil, problem.PythonConfiguration.New()
 }
 
 // readConfig sets the configuration, and what the project takes from it.
@@ -238,5 +238,5 @@ func (r *reader) ignored(file string) bool {
 }
 
 func (r *reader) fail(file string, err error) {
-	r.project.Problems = append(r.project.Problems, models.Problem{Path: file, Reason: err.Error()})
+	r.project.Problems = append(r.project.Problems, models.Problem{Path: file, Reason: problem.Of(err)})
 }

@@ -10,6 +10,7 @@ import (
 
 	"headwater/ingest/internal/jinja"
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/problem"
 )
 
 // An expander replaces the macros in the statements of one model. Its methods end an evaluation as those of jinja.State do.
@@ -25,12 +26,12 @@ type expander struct {
 	blueprint, locals, parameters map[string][]token
 	functions                     map[string]lambda
 	// problem is the first reason why the result may be wrong. missing are the macros that have become calls of functions.
-	problem string
+	problem problem.Value
 	missing []string
 }
 
-func (e *expander) complain(format string, args ...any) {
-	e.problem = cmp.Or(e.problem, fmt.Sprintf(format, args...))
+func (e *expander) complain(why problem.Value) {
+	e.problem = cmp.Or(e.problem, why)
 }
 
 // tokensPerStep and bytesPerToken say what tokens cost.
@@ -190,7 +191,7 @@ var timeVariable = regexp.MustCompile(`^(start|end|execution|latest)_(dt|dtntz|d
 func (e *expander) predefined(name string) (jinja.Value, bool) {
 	switch {
 	case timeVariable.MatchString(name):
-		return &jinja.Unknown{What: name, Text: "${" + name + "}"}, true
+		return &jinja.Unknown{What: problem.Text(name), Text: "${" + name + "}"}, true
 	case name == "runtime_stage":
 		return e.stage, true
 	case name == "this_env":
@@ -241,7 +242,7 @@ func (e *expander) variable(t token, isName bool) []token {
 	case isName && e.dialect.Stages:
 		return []token{t}
 	}
-	e.complain("${%s} has no value", name)
+	e.complain(problem.VariableUnset.New(name))
 	if isName {
 		return e.sql("${%s}", name)
 	}
@@ -259,7 +260,7 @@ func (e *expander) template(text string) string {
 		if !ok && match[1] != '{' && strings.IndexByte("\"`", text[0]) != strings.Index(text, match)-1 {
 			return match
 		} else if !ok {
-			e.complain("${%s} has no value", name)
+			e.complain(problem.VariableUnset.New(name))
 			return "${" + name + "}"
 		}
 		replacement := textOf(value)

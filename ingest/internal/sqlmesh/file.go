@@ -12,6 +12,7 @@ import (
 	"headwater/ingest/sql"
 	"headwater/ingest/sql/syntax"
 	"headwater/internal/budget"
+	"headwater/internal/problem"
 )
 
 // A statement has tokens, or the text of a block of Jinja that begins in a line.
@@ -74,18 +75,18 @@ func (r *reader) readSQL(file, text string) error {
 		head := body[0].tokens
 		comments, body = slices.Concat(head[0].comments(first.dialect)), body[1:]
 		if end := closing(head, 1) + 1; end < len(head) {
-			return errors.New("a semicolon is missing after the MODEL block")
+			return problem.ModelBlockUnended.New()
 		}
 	} else if !r.infersNames() {
-		return errors.New("the file does not begin with a MODEL block")
+		return problem.ModelBlockMissing.New()
 	}
 	blueprints := [][]token{nil}
 	if value := raw["blueprints"]; len(value) > 0 {
 		if value[0].nesting() == 0 {
 			value = first.expand(value)
 		}
-		if first.problem != "" {
-			return errors.New("the blueprints are not known: " + first.problem)
+		if !first.problem.IsZero() {
+			return problem.BlueprintsUnknown.New(first.problem)
 		}
 		blueprints = items(value)
 	}
@@ -135,10 +136,10 @@ func (e *expander) properties(raw map[string][]token) *jinja.Dict {
 			d.Set(key, setting(e.expand(value), 0))
 		case "kind", "audits":
 			// Most of their arguments do not matter here, so their macros need not be understood.
-			problem, missing := e.problem, e.missing
+			why, missing := e.problem, e.missing
 			v := setting(e.expand(value), 0)
 			if d.Set(key, v); key == "audits" || !strings.HasPrefix(at(value, 0).text, "@") {
-				e.problem, e.missing = problem, missing
+				e.problem, e.missing = why, missing
 			}
 		case "columns", "column_descriptions":
 			columns := new(jinja.Dict)
@@ -228,7 +229,7 @@ func (r *reader) readPython(file, source string) (err error) {
 		}
 		for _, blueprint := range blueprints {
 			e := r.newExpander()
-			e.problem, e.blueprint = "the model is in Python, which is not run", map[string][]token{}
+			e.problem, e.blueprint = problem.PythonModel.New(), map[string][]token{}
 			for key, value := range dict(blueprint).All() {
 				e.blueprint[strings.ToLower(text(key))] = e.sql("%s", e.literal(value))
 			}
@@ -237,7 +238,7 @@ func (r *reader) readPython(file, source string) (err error) {
 			if name := own.At("name"); name != nil {
 				own.Set("name", e.template(text(name)))
 				if known(own.At("name")) == "" {
-					err = errors.New("the model is in Python, which is not run, and its name is computed")
+					err = problem.PythonModelUnnamed.New()
 					return
 				}
 			}
@@ -250,7 +251,7 @@ func (r *reader) readPython(file, source string) (err error) {
 		}
 	})
 	if err == nil && !strings.Contains(source, "@model(") && strings.Contains(source, "sqlmesh") && strings.Contains(source, "model") {
-		return errors.New("the file may define models in Python, which is not run")
+		return problem.PythonModelFile.New()
 	}
 	return err
 }

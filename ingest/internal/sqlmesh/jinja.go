@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"headwater/ingest/internal/jinja"
+	"headwater/internal/problem"
 )
 
 // render returns the tokens that a block of Jinja writes. It begins in the given line.
@@ -85,7 +86,7 @@ func constant(t token) jinja.Value {
 // withUnknowns returns a text, or an unknown value if it has a variable without a value.
 func withUnknowns(text string) jinja.Value {
 	if m := unknownVariable.FindStringSubmatch(text); m != nil {
-		return &jinja.Unknown{What: m[1], Text: text}
+		return &jinja.Unknown{What: problem.Text(m[1]), Text: text}
 	}
 	return text
 }
@@ -98,15 +99,15 @@ func (e *expander) Missing(s *jinja.State, name string, a jinja.Args) jinja.Valu
 	for _, v := range a.List {
 		texts = append(texts, s.Text(v))
 	}
-	return &jinja.Unknown{What: name, Text: textOf(e.unknownMacro(name, strings.Join(texts, ", ")))}
+	return &jinja.Unknown{What: problem.Text(name), Text: textOf(e.unknownMacro(name, strings.Join(texts, ", ")))}
 }
 
 // Assume implements jinja.Host.
 func (e *expander) Assume(u *jinja.Unknown) {
-	if timeVariable.MatchString(u.What) {
-		e.complain("the SQL depends on %s, which differs from run to run", u.What)
+	if timeVariable.MatchString(u.What.String()) {
+		e.complain(problem.DependsOnRunTime.New(u.What))
 	} else {
-		e.complain("${%s} has no value", u.What)
+		e.complain(problem.VariableUnset.New(u.What))
 	}
 }
 
@@ -142,7 +143,7 @@ func (e *expander) evaluate(expression []token) (v jinja.Value) {
 	if err != nil {
 		const longest = 80
 		text := textOf(expression)
-		e.complain("the expression %s can't be evaluated", strings.ToValidUTF8(text[:min(len(text), longest)], ""))
+		e.complain(problem.ExpressionFailed.New(strings.ToValidUTF8(text[:min(len(text), longest)], "")))
 	}
 	return v
 }

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"headwater/internal/wording"
+	"headwater/internal/problem"
 )
 
 // arguments are those of a macro, with their own macros expanded.
@@ -120,9 +120,9 @@ func (e *expander) call(name string, tokens []token) []token {
 // unknownMacro returns a call of a function in place of a macro in Python. Most of those compute a value from their arguments.
 func (e *expander) unknownMacro(name, arguments string) []token {
 	if file, ok := e.reader.pythonMacros[name]; ok {
-		e.complain("the macro %s is in Python (%s), which is not run", name, file)
+		e.complain(problem.PythonMacro.New(name, file))
 	} else {
-		e.complain("the macro %s is not in the project; it may come from a Python package", name)
+		e.complain(problem.MacroMissing.New(name))
 	}
 	if !slices.Contains(e.missing, name) {
 		e.missing = append(e.missing, name)
@@ -168,7 +168,7 @@ func (e *expander) iterate(name string, raw [][]token) []token {
 	list := e.arguments(raw[:len(raw)-1]).list
 	if len(list) == 1 {
 		if text := textOf(list[0]); strings.HasPrefix(text, "'${") {
-			e.complain("%s has no value", strings.Trim(text, "'"))
+			e.complain(problem.PlaceholderUnset.New(strings.Trim(text, "'")))
 		}
 		if list[0][0].is("ARRAY") {
 			list[0] = list[0][1:]
@@ -198,7 +198,7 @@ func (e *expander) star(a arguments) []token {
 	columns, known := e.reader.Columns(strings.Split(nameOf(relation), "."))
 	if !known {
 		if prefix+suffix != "" {
-			e.complain("@STAR needs the columns of %s; "+wording.CreateExternalModels, nameOf(relation))
+			e.complain(problem.StarMacroNeedsColumns.New(nameOf(relation)))
 		}
 		if len(excluded) > 0 {
 			return e.sql("%s.* EXCEPT (%s)", alias, each(excluded, "%s", ", "))
@@ -229,7 +229,7 @@ func (e *expander) union(list [][]token) []token {
 	for i, table := range list {
 		columns, known := e.reader.Columns(strings.Split(nameOf(table), "."))
 		if !known {
-			e.complain("@UNION needs the columns of %s; "+wording.CreateExternalModels, nameOf(table))
+			e.complain(problem.UnionMacroNeedsColumns.New(nameOf(table)))
 			shared = nil
 			break
 		}

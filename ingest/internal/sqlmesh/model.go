@@ -14,6 +14,7 @@ import (
 	"headwater/ingest/internal/jinja"
 	"headwater/ingest/internal/models"
 	"headwater/internal/budget"
+	"headwater/internal/problem"
 )
 
 // A definition is a model while it is read. Its SQL is expanded only when the names of all are known, since macros ask for the
@@ -47,8 +48,8 @@ func (r *reader) define(d *definition, file string, own *jinja.Dict) error {
 	}
 	if get("enabled") == false {
 		r.disabled = append(r.disabled, file)
-		if e.problem != "" && d.body != nil {
-			return errors.New("the model is disabled: " + e.problem)
+		if !e.problem.IsZero() && d.body != nil {
+			return problem.ModelDisabled.New(e.problem)
 		}
 		return nil
 	}
@@ -57,12 +58,12 @@ func (r *reader) define(d *definition, file string, own *jinja.Dict) error {
 	if parts := strings.Split(strings.TrimSuffix(file, path.Ext(file)), "/")[1:]; name == "" && r.infersNames() {
 		name = strings.Join(parts[max(0, len(parts)-3):], ".")
 	} else if name == "" {
-		return errors.New("the model has no name")
+		return problem.ModelWithoutName.New()
 	}
 	gateway := cmp.Or(strings.ToLower(known(get("gateway"))), r.gateway)
 	e.table = r.qualified(name, gateway)
 	if first := r.byTable[strings.ToLower(e.table)]; first != nil {
-		return fmt.Errorf("%s defines %s too", first.model.File, name)
+		return problem.ModelDuplicate.New(first.model.File, name)
 	}
 	d.model = models.Model{ID: e.table, Table: e.table, File: file, Job: file, Description: text(own.At("description")), Tags: map[string]string{}}
 	m := &d.model
@@ -96,7 +97,7 @@ func (r *reader) define(d *definition, file string, own *jinja.Dict) error {
 		m.Schedule = cmp.Or(known(get("cron")), "@daily")
 	}
 	if other := namespaceOf(r.connection(gateway)); m.Kind != models.Source && gateway != r.gateway && other != r.project.Namespace {
-		e.complain("the model runs with the gateway %s, but is shown on the server of %s", gateway, r.gateway)
+		e.complain(problem.OtherGateway.New(gateway, r.gateway))
 	}
 	d.properties = jinja.NewDict("column_descriptions", own.At("column_descriptions"))
 	if d.body != nil {
@@ -137,7 +138,7 @@ func (r *reader) setKind(d *definition, kind *jinja.Dict) {
 	case name == "SEED":
 		m.Kind = models.Seed
 		if err := r.readSeed(m, kind); err != nil && !m.Complete {
-			r.fail(m.File, fmt.Errorf("the columns of the seed are not known: %w", err))
+			r.fail(m.File, problem.SeedColumnsUnknown.New(err))
 		}
 	case strings.HasPrefix(name, "SCD_TYPE_2"):
 		m.Kind = models.Table
@@ -157,7 +158,7 @@ func (r *reader) readSeed(m *models.Model, kind *jinja.Dict) error {
 	// A hidden file may have a secret in its first line.
 	_, isListed := slices.BinarySearch(r.files.Paths, file)
 	if extension := path.Ext(file); extension != ".csv" && extension != ".tsv" && (!isListed || path.Base(file)[0] == '.') {
-		return fmt.Errorf("%s is not a data file in the project", file)
+		return problem.SeedFileMissing.New(file)
 	}
 	content, err := r.files.Read(file)
 	if err != nil {
@@ -178,7 +179,7 @@ func (r *reader) readSeed(m *models.Model, kind *jinja.Dict) error {
 	if m.Complete {
 		for _, c := range m.Columns {
 			if !slices.ContainsFunc(header, func(name string) bool { return strings.EqualFold(strings.TrimSpace(name), c.Name) }) {
-				r.fail(file, fmt.Errorf("the seed has no column %s, which %s states", c.Name, m.File))
+				r.fail(file, problem.SeedLacksColumn.New(c.Name, m.File))
 				break
 			}
 		}
@@ -250,7 +251,7 @@ func (r *reader) build(d *definition) {
 		if failure, ok := errors.AsType[*jinja.Error](err); ok && !slices.ContainsFunc(d.body, func(s statement) bool { return s.jinja != "" }) {
 			err = errors.New(failure.Reason) // it has no line
 		}
-		m.SQL, m.Lines, e.problem = "", nil, "the macros could not be expanded: "+err.Error()
+		m.SQL, m.Lines, e.problem = "", nil, problem.MacrosFailed.New(err)
 	}
 	m.Problem, m.MissingMacros, d.body = e.problem, e.missing, nil
 }
@@ -325,7 +326,7 @@ func (r *reader) expandBody(d *definition) {
 		}
 		m.SQL, m.Lines = format(append(declarations, e.describeColumns(m, tokens, d.properties.At("column_descriptions") == nil)...))
 	} else if m.Kind != models.Seed && m.Kind != models.Source && m.Kind != models.Script {
-		e.complain("the model has no query")
+		e.complain(problem.ModelWithoutQuery.New())
 	}
 	post, _ := e.script(after)
 	r.size += len(m.SQL) + len(pre) + len(post)

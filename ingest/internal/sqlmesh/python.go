@@ -7,6 +7,7 @@ import (
 
 	"headwater/ingest/internal/jinja"
 	"headwater/internal/budget"
+	"headwater/internal/problem"
 )
 
 // A module is a file of Python, of which only literals are evaluated. A call of a class becomes a dictionary of its named
@@ -20,7 +21,7 @@ type module struct {
 }
 
 // computed is a placeholder for a value that only Python can compute.
-var computed = &jinja.Unknown{What: "a value that Python computes"}
+var computed = &jinja.Unknown{What: problem.NeedPythonValue.New()}
 
 func parseModule(text string, environment map[string]string) *module {
 	m := &module{tokens: lex(text, 1, python), names: map[string]jinja.Value{}, environment: environment}

@@ -8,7 +8,6 @@ package sqlmesh
 import (
 	"cmp"
 	"context"
-	"errors"
 	"path"
 	"regexp"
 	"slices"
@@ -19,6 +18,7 @@ import (
 	"headwater/ingest/sql"
 	"headwater/ingest/sql/syntax"
 	"headwater/internal/budget"
+	"headwater/internal/problem"
 )
 
 // Tool is the type of the tasks.
@@ -83,7 +83,7 @@ func Read(ctx context.Context, files models.Files, variables map[string]string) 
 	each("models/", ".py", r.readPython)
 	each("external_models", ".yaml", r.readExternal)
 	each("schema.yaml", "schema.yaml", r.readExternal)
-	each("metrics/", ".sql", func(_, _ string) error { return errors.New("SQLMesh metrics are not supported") })
+	each("metrics/", ".sql", func(_, _ string) error { return problem.SQLMeshMetrics.New() })
 	r.addEnvironmentStatements()
 	for _, d := range r.definitions {
 		if ctx.Err() == nil {
@@ -93,7 +93,7 @@ func Read(ctx context.Context, files models.Files, variables map[string]string) 
 	each("audits/", ".sql", r.readAudits)
 
 	for _, d := range r.definitions {
-		if d.model.Kind != models.Script || d.model.SQL != "" || d.model.Problem != "" {
+		if d.model.Kind != models.Script || d.model.SQL != "" || !d.model.Problem.IsZero() {
 			r.project.Models = append(r.project.Models, d.model)
 		}
 	}
@@ -187,7 +187,7 @@ func (r *reader) Columns(table []string) (columns []string, known bool) {
 		}
 		return columns, true
 	}
-	if !d.analyzed && m.SQL != "" && m.Problem == "" {
+	if !d.analyzed && m.SQL != "" && m.Problem.IsZero() {
 		d.analyzed = true
 		r.building++
 		targets := sql.Analyze(m.SQL, sql.Options{Dialect: d.expander.dialect.Name, Catalog: r}).Targets

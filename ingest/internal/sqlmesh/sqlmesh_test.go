@@ -27,10 +27,10 @@ func TestLimits(t *testing.T) {
 			p, _ := Read(t.Context(), modelstest.Files(files), nil)
 			var reasons string
 			for _, m := range p.Models {
-				reasons += m.Problem
+				reasons += m.Problem.String()
 			}
 			for _, problem := range p.Problems {
-				reasons += problem.Reason
+				reasons += problem.Reason.String()
 			}
 			if !strings.Contains(reasons, "exceeds the limit") {
 				t.Errorf("got %.300q", reasons)

@@ -1,6 +1,10 @@
 package syntax
 
-import "strings"
+import (
+	"strings"
+
+	"headwater/internal/problem"
+)
 
 // alter parses ALTER TABLE and ALTER VIEW, and skips ALTER of other objects.
 func (p *parser) alter(start int32) Body {
@@ -58,7 +62,7 @@ func (p *parser) alter(start int32) Body {
 			i := p.i
 			p.alterAction(a)
 			if p.i == i {
-				p.skipToClass(0, "unknown action of ALTER")
+				p.skipToClass(0, problem.UnknownAlterAction.New())
 				return
 			}
 		}

@@ -1,5 +1,7 @@
 package syntax
 
+import "headwater/internal/problem"
+
 // onConflict parses the rest of ON CONFLICT … DO UPDATE SET …, or DO NOTHING.
 func (p *parser) onConflict(in *Insert) {
 	if p.at('(') {
@@ -87,7 +89,7 @@ func (p *parser) assignments() []Assignment {
 			if p.at(':') && p.atAhead(1, '=') {
 				p.step(2)
 			} else {
-				p.warn(Span{p.pos(), p.tok().end}, "assignment without =")
+				p.warn(Span{p.pos(), p.tok().end}, problem.AssignmentWithoutEquals.New())
 			}
 		}
 		if p.is("DEFAULT") && !p.atAhead(1, '(') {

@@ -1,5 +1,7 @@
 package syntax
 
+import "headwater/internal/problem"
+
 // blockEnd reports whether the statements of the current block end here.
 func (p *parser) blockEnd() bool {
 	switch p.word() {
@@ -107,7 +109,7 @@ func (p *parser) blockBody(b *Block) {
 		return
 	}
 	if !p.take("END") {
-		p.warn(Span{p.toks[max(first-1, 0)].start, p.prevEnd()}, "block without END")
+		p.warn(Span{p.toks[max(first-1, 0)].start, p.prevEnd()}, problem.BlockWithoutEnd.New())
 		return
 	}
 	p.blockLabel()

@@ -1,5 +1,7 @@
 package syntax
 
+import "headwater/internal/problem"
+
 // applyChanges parses Databricks' AUTO CDC INTO t FROM s KEYS (k) SEQUENCE BY e, formerly APPLY CHANGES INTO, which
 // merges the rows of a change feed into a table.
 func (p *parser) applyChanges(start int32) Body {
@@ -9,7 +11,7 @@ func (p *parser) applyChanges(start int32) Body {
 		m.Target = p.tableName()
 	} else {
 		m.Target = &Table{Span: p.spanFrom(p.pos())}
-		p.warn(Span{p.pos(), p.tok().end}, "change feed without INTO")
+		p.warn(Span{p.pos(), p.tok().end}, problem.ChangeFeedWithoutInto.New())
 	}
 	if p.take("FROM") {
 		open := p.i + 1

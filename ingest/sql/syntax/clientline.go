@@ -1,6 +1,10 @@
 package syntax
 
-import "strings"
+import (
+	"strings"
+
+	"headwater/internal/problem"
+)
 
 // clientLine scans a command of the SQL client, if one begins here, and reports
 // whether it did. Such a command ends with its line and needs no delimiter. It
@@ -193,7 +197,7 @@ func (p *parser) clientStatement() *Statement {
 	o := &Other{Span: p.spanFrom(start), Verb: "CLIENT", Known: true}
 	st := &Statement{Span: o.Span, Body: o}
 	if word == ".IMPORT" || word == "LOAD" {
-		st.Warnings = []Warning{{Span: o.Span, Reason: "the client loads a file, which is missing from the lineage"}}
+		st.Warnings = []Warning{Warning{Span: o.Span}.Because(problem.ClientLoadsFile.New())}
 	}
 	return st
 }

@@ -1,5 +1,7 @@
 package syntax
 
+import "headwater/internal/problem"
+
 // columnDef parses the definition of a column: its name, type and options.
 func (p *parser) columnDef() ColumnDef {
 	start := p.pos()
@@ -48,7 +50,7 @@ func (p *parser) columnOptions(c *ColumnDef) {
 			}
 			s := p.pos()
 			p.skipItem()
-			p.warn(p.spanFrom(s), "unknown column option; skipped")
+			p.warn(p.spanFrom(s), problem.UnknownColumnOption.New())
 			return
 		}
 	}

@@ -1,5 +1,7 @@
 package syntax
 
+import "headwater/internal/problem"
+
 // comparison parses a comparison after its left operand. It returns nil if the
 // word here is not an operator after all.
 func (p *parser) comparison(start int32, left Expr, name string, width int) Expr {
@@ -65,7 +67,7 @@ func (p *parser) comparisonWord(start int32, left Expr, name string, not bool) E
 		if p.take("AND") {
 			op.Args = append(op.Args, p.climb(precOther))
 		} else {
-			p.warn(p.spanFrom(start), "BETWEEN without AND")
+			p.warn(p.spanFrom(start), problem.BetweenWithoutAnd.New())
 		}
 	case "LIKE", "ILIKE", "RLIKE", "REGEXP", "GLOB", "MATCH", "SIMILAR", "LIKE_REGEX", "SOUNDS":
 		p.next()

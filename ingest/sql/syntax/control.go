@@ -1,6 +1,10 @@
 package syntax
 
-import "strings"
+import (
+	"strings"
+
+	"headwater/internal/problem"
+)
 
 // control parses the statements IF, WHILE, LOOP, FOR, REPEAT and CASE. It
 // returns nil if the word starts something else.
@@ -47,7 +51,7 @@ func (p *parser) loopBody(b *Block) {
 	if p.take("END") {
 		p.blockLabel()
 	} else if !p.failed {
-		p.warn(Span{p.prevEnd(), p.prevEnd()}, "loop without END")
+		p.warn(Span{p.prevEnd(), p.prevEnd()}, problem.LoopWithoutEnd.New())
 	}
 }
 
@@ -80,7 +84,7 @@ func (p *parser) ifStatement(start int32, b *Block) Body {
 		return b
 	}
 	if !p.take("THEN") {
-		p.warn(Span{p.pos(), p.tok().end}, "IF without THEN")
+		p.warn(Span{p.pos(), p.tok().end}, problem.IfWithoutThen.New())
 	}
 	p.statements(b)
 	for !p.failed {
@@ -101,7 +105,7 @@ func (p *parser) ifStatement(start int32, b *Block) Body {
 	if p.take("END") {
 		p.blockLabel()
 	} else {
-		p.warn(p.spanFrom(start), "IF without END")
+		p.warn(p.spanFrom(start), problem.IfWithoutEnd.New())
 	}
 	b.Span = p.spanFrom(start)
 	return b
@@ -157,7 +161,7 @@ func (p *parser) forLoop(b *Block) {
 	if p.take("END") {
 		p.blockLabel()
 	} else if !p.failed {
-		p.warn(Span{p.prevEnd(), p.prevEnd()}, "loop without END")
+		p.warn(Span{p.prevEnd(), p.prevEnd()}, problem.LoopWithoutEnd.New())
 	}
 }
 

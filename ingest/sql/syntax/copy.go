@@ -1,6 +1,10 @@
 package syntax
 
-import "strings"
+import (
+	"strings"
+
+	"headwater/internal/problem"
+)
 
 // copy parses COPY, LOAD, UNLOAD, EXPORT and IMPORT.
 func (p *parser) copy(start int32) Body {
@@ -77,7 +81,7 @@ func (p *parser) copyTable(start int32, c *Copy) Body {
 		return p.knownStatement(start, "COPY")
 	case p.seq("FROM", "DATABASE"): // DuckDB's
 		p.skipStatement()
-		p.warn(p.spanFrom(start), "the tables of a database are copied, but not listed")
+		p.warn(p.spanFrom(start), problem.DatabaseCopied.New())
 		return &Other{Span: p.spanFrom(start), Verb: "COPY", Known: true}
 	default:
 		c.Table = p.tableName()
@@ -112,7 +116,7 @@ func (p *parser) copyTable(start int32, c *Copy) Body {
 		}
 	default:
 		if c.Query == nil && !into || p.atEnd() {
-			p.warn(p.spanFrom(start), "COPY without FROM or TO")
+			p.warn(p.spanFrom(start), problem.CopyWithoutDirection.New())
 		}
 	}
 	p.copyOptions(c)
@@ -221,7 +225,7 @@ func (p *parser) load(start int32, c *Copy) Body {
 			p.next()
 			p.take("TABLE")
 			p.tableName()
-			p.warn(p.spanFrom(more), "LOAD with more than one table")
+			p.warn(p.spanFrom(more), problem.LoadSeveralTables.New())
 		case p.at('(') && c.Table != nil && c.Columns == nil:
 			p.inParens(func() {
 				p.list(func() {
@@ -237,7 +241,7 @@ func (p *parser) load(start int32, c *Copy) Body {
 		}
 	}
 	if c.Table == nil {
-		p.warn(p.spanFrom(start), "LOAD without a table")
+		p.warn(p.spanFrom(start), problem.LoadWithoutTable.New())
 	}
 	c.Span = p.spanFrom(start)
 	return c
@@ -267,7 +271,7 @@ func (p *parser) loadLabel(start int32) Body {
 				}
 			}
 			if c.Span = p.spanFrom(s); c.Table == nil {
-				p.warn(c.Span, "LOAD without a table")
+				p.warn(c.Span, problem.LoadWithoutTable.New())
 				return
 			}
 			b.Statements = append(b.Statements, &Statement{Span: c.Span, Body: c})

@@ -1,6 +1,10 @@
 package syntax
 
-import "strings"
+import (
+	"strings"
+
+	"headwater/internal/problem"
+)
 
 // create parses CREATE and dispatches on the kind of object.
 func (p *parser) create(start int32) Body {
@@ -348,7 +352,7 @@ func (p *parser) createView(start int32, h createModifiers) Body {
 		v.Query = tableQuery(t.like)
 	}
 	if v.Query == nil && v.Using == "" && v.To == nil && !p.failed && !v.Dynamic && t.like == nil {
-		p.warn(p.spanFrom(start), "view without a query")
+		p.warn(p.spanFrom(start), problem.ViewWithoutQuery.New())
 	}
 	v.Span = p.spanFrom(start)
 	return v

@@ -1,6 +1,10 @@
 package syntax
 
-import "strings"
+import (
+	"strings"
+
+	"headwater/internal/problem"
+)
 
 // createRoutine parses the rest of CREATE for a procedure, function, trigger,
 // package, event or task.
@@ -296,7 +300,7 @@ func (p *parser) routineText(start int32, b *Block, language string) Body {
 	default:
 		f := &CreateFunction{Span: p.spanFrom(start), Name: b.Name, Params: b.Params}
 		if b.Kind == "PROCEDURE" {
-			p.warn(Span{t.start, t.end}, "the procedure is not SQL; what it reads and writes is not known")
+			p.warn(Span{t.start, t.end}, problem.ProcedureNotSQL.New())
 		}
 		return f
 	}

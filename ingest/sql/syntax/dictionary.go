@@ -3,6 +3,8 @@ package syntax
 import (
 	"slices"
 	"strings"
+
+	"headwater/internal/problem"
 )
 
 // createDictionary parses ClickHouse's CREATE DICTIONARY d (…) SOURCE(CLICKHOUSE(TABLE 't')), which is read like a materialized
@@ -92,7 +94,7 @@ func (p *parser) dictionarySource(dictionary Name) (from []TableRef, where Expr)
 		}
 	}
 	if kind != "NULL" {
-		p.warn(at, "the source of the dictionary is in another system, and is not analyzed")
+		p.warn(at, problem.DictionarySource.New())
 	}
 	return nil, nil
 }

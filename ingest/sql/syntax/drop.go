@@ -1,5 +1,7 @@
 package syntax
 
+import "headwater/internal/problem"
+
 // drop parses DROP.
 func (p *parser) drop(start int32) Body {
 	p.next()
@@ -167,7 +169,7 @@ func (p *parser) use(start int32) Body {
 		}
 	}
 	if len(u.Name.Parts) == 0 {
-		p.warn(p.spanFrom(start), "USE without a name")
+		p.warn(p.spanFrom(start), problem.UseWithoutName.New())
 	}
 	u.Span = p.spanFrom(start)
 	return u

@@ -1,6 +1,10 @@
 package syntax
 
-import "strings"
+import (
+	"strings"
+
+	"headwater/internal/problem"
+)
 
 // embeddedStatements parses the content of a string as statements. Their spans
 // refer to the whole text.
@@ -101,6 +105,6 @@ func (p *parser) embeddedQuery() *Query {
 			return q.Query
 		}
 	}
-	p.warn(Span{t.start, t.end}, "string does not contain a query")
+	p.warn(Span{t.start, t.end}, problem.StringWithoutQuery.New())
 	return nil
 }

@@ -1,5 +1,7 @@
 package syntax
 
+import "headwater/internal/problem"
+
 // fromList parses the table references after FROM.
 func (p *parser) fromList() []TableRef {
 	refs := make([]TableRef, 0, 1)
@@ -11,7 +13,7 @@ func (p *parser) fromList() []TableRef {
 			p.hasClass(notExprWord) && !p.atAhead(1, '.') && p.tok().kind == tWord &&
 				!((p.is("ORDER") || p.is("GROUP")) && !p.isAhead(1, "BY") && len(refs) == 0) {
 			if len(refs) == 0 {
-				p.warn(Span{p.pos(), p.tok().end}, "missing table after FROM")
+				p.warn(Span{p.pos(), p.tok().end}, problem.FromWithoutTable.New())
 			}
 			return
 		}
@@ -98,7 +100,7 @@ func (p *parser) tablePrimary() TableRef {
 	case p.identAhead(0), t.kind == tString, t.ch == '{' && p.d.ClickHouseSyntax, p.at('.') && p.atAhead(1, '.'):
 		ref = p.namedRef(start, lateral)
 	default:
-		p.skipToClass(clauseWord, "unexpected text instead of a table")
+		p.skipToClass(clauseWord, problem.TableExpected.New())
 		return &Table{Span: p.spanFrom(start)}
 	}
 	return p.refSuffixes(start, ref)

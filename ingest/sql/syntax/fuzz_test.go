@@ -1,6 +1,10 @@
 package syntax
 
-import "testing"
+import (
+	"testing"
+
+	"headwater/internal/problem"
+)
 
 // FuzzParse parses any text in any dialect. Parse must terminate without a
 // panic, spans must nest, and the size of the tree must be proportional to the
@@ -18,7 +22,7 @@ func FuzzParse(f *testing.F) {
 		s := Parse(text, d)
 		for _, st := range s.Statements {
 			for _, w := range st.Warnings {
-				if w.Reason == internalError {
+				if w.Detail.Code() == problem.ParserFailed {
 					t.Errorf("%s: the parser panicked at %q", d.Name, w.In(text))
 				}
 			}

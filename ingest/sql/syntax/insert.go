@@ -1,6 +1,10 @@
 package syntax
 
-import "strings"
+import (
+	"strings"
+
+	"headwater/internal/problem"
+)
 
 // insert parses INSERT, REPLACE and UPSERT.
 func (p *parser) insert(start int32, with *With) Body {
@@ -83,7 +87,7 @@ func (p *parser) insertTarget(in *Insert) {
 		q := p.parenQuery()
 		in.Target = firstTable(q)
 		if in.Target == nil {
-			p.warn(q.Span, "the subquery to insert into has no table")
+			p.warn(q.Span, problem.InsertSubqueryWithoutTable.New())
 		}
 	} else {
 		in.Target = p.tableName()
@@ -257,7 +261,7 @@ func (p *parser) insertSource(in *Insert) {
 		p.next()
 		in.Query = p.query()
 	default:
-		p.warn(Span{p.pos(), p.tok().end}, "INSERT without a query or values")
+		p.warn(Span{p.pos(), p.tok().end}, problem.InsertWithoutRows.New())
 	}
 }
 

@@ -1,5 +1,7 @@
 package syntax
 
+import "headwater/internal/problem"
+
 // firstTable returns the first table in FROM, or nil if that is not a table.
 func firstTable(q *Query) *Table {
 	for q != nil {
@@ -64,7 +66,7 @@ func (p *parser) insertAll(start int32, with *With) Body {
 		q := p.query()
 		m.From = []TableRef{&Derived{Span: p.spanFrom(s), Query: q}}
 	} else {
-		p.warn(p.spanFrom(start), "INSERT ALL without a query")
+		p.warn(p.spanFrom(start), problem.InsertAllWithoutQuery.New())
 	}
 	m.Span = p.spanFrom(start)
 	return m

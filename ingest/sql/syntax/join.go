@@ -1,5 +1,7 @@
 package syntax
 
+import "headwater/internal/problem"
+
 // joinAhead reports whether a JOIN or APPLY starts here.
 func (p *parser) joinAhead() bool {
 	for n := range 6 {
@@ -33,7 +35,7 @@ func (p *parser) joins(start int32, left TableRef) TableRef {
 		}
 		left = p.join(start, left)
 		if n > maxChain {
-			p.fail(p.spanFrom(start), "more than 5000 joins")
+			p.fail(p.spanFrom(start), problem.TooManyJoins.New())
 		}
 	}
 	return left
@@ -204,7 +206,7 @@ func (p *parser) lateralView(source TableRef) TableRef {
 	v := &LateralView{Source: source, Outer: p.take("OUTER")}
 	n := p.name()
 	if len(n.Parts) == 0 || !p.at('(') {
-		p.warn(Span{p.pos(), p.tok().end}, "LATERAL VIEW without a function")
+		p.warn(Span{p.pos(), p.tok().end}, problem.LateralWithoutFunction.New())
 		v.Call = &Call{Span: n.Span, Name: n, Func: funcName(n)}
 	} else if c, ok := p.call(n).(*Call); ok {
 		v.Call = c

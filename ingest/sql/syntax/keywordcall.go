@@ -1,5 +1,7 @@
 package syntax
 
+import "headwater/internal/problem"
+
 // keywordCall parses a function whose arguments have a syntax of their own. It
 // returns nil for ordinary functions.
 func (p *parser) keywordCall(w string, start int32) Expr {
@@ -67,10 +69,10 @@ func (p *parser) cast(start int32) Expr {
 	if p.take("AS") || p.eat(',') {
 		c.Type = p.dataType()
 		if c.Type == nil {
-			p.warn(p.spanFrom(start), "CAST without a type")
+			p.warn(p.spanFrom(start), problem.CastWithoutType.New())
 		}
 	} else {
-		p.warn(p.spanFrom(start), "CAST without a type")
+		p.warn(p.spanFrom(start), problem.CastWithoutType.New())
 	}
 	for !p.failed && !p.at(')') {
 		switch {

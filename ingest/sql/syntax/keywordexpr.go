@@ -1,5 +1,7 @@
 package syntax
 
+import "headwater/internal/problem"
+
 // keywordExpr parses an expression that starts with a keyword. It returns nil
 // if the word is an ordinary name here.
 func (p *parser) keywordExpr() Expr {
@@ -283,7 +285,7 @@ func (p *parser) caseExpr() Expr {
 		if p.take("THEN") {
 			w.Then = p.expr()
 		} else {
-			p.warn(p.spanFrom(s), "WHEN without THEN")
+			p.warn(p.spanFrom(s), problem.WhenWithoutThen.New())
 			w.Then = &Skipped{Span{p.prevEnd(), p.prevEnd()}}
 		}
 		w.Span = p.spanFrom(s)
@@ -293,7 +295,7 @@ func (p *parser) caseExpr() Expr {
 		c.Else = p.expr()
 	}
 	if !p.take("END") {
-		p.warn(p.spanFrom(start), "CASE without END")
+		p.warn(p.spanFrom(start), problem.CaseWithoutEnd.New())
 	} else if p.is("CASE") {
 		p.next()
 	}

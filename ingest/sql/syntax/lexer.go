@@ -3,6 +3,8 @@ package syntax
 import (
 	"slices"
 	"strings"
+
+	"headwater/internal/problem"
 )
 
 // A lexer splits a text into tokens.
@@ -90,8 +92,8 @@ func (l *lexer) emit(k kind, n int) {
 	l.pos += n
 }
 
-func (l *lexer) addError(start int, reason string) {
-	l.errors = append(l.errors, Warning{Span: Span{int32(start), int32(len(l.text))}, Reason: reason, Error: true})
+func (l *lexer) addError(start int, reason problem.Value) {
+	l.errors = append(l.errors, Warning{Span: Span{int32(start), int32(len(l.text))}, Error: true}.Because(reason))
 }
 
 // peek returns the byte n places after pos, or 0 beyond the end.

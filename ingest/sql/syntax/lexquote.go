@@ -3,6 +3,8 @@ package syntax
 import (
 	"regexp"
 	"strings"
+
+	"headwater/internal/problem"
 )
 
 // prefixed scans a string with a prefix: N'…', E'…', r"…", _utf8'…'. It returns
@@ -151,7 +153,7 @@ func triple(q byte) string {
 }
 
 func (l *lexer) unclosed(k kind) {
-	l.addError(l.pos, "unclosed quote")
+	l.addError(l.pos, problem.UnclosedQuote.New())
 	l.emit(k, len(l.text)-l.pos)
 }
 
@@ -214,7 +216,7 @@ func (l *lexer) template(rest string) {
 			l.symbol(1)
 			return
 		}
-		l.addError(l.pos, "unclosed template expression")
+		l.addError(l.pos, problem.UnclosedTemplate.New())
 		l.pos = len(l.text)
 		return
 	}
@@ -284,6 +286,6 @@ func (l *lexer) blockComment() {
 			l.pos++
 		}
 	}
-	l.addError(start, "unclosed comment")
+	l.addError(start, problem.UnclosedComment.New())
 	l.pos = len(l.text)
 }

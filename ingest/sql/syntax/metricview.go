@@ -6,6 +6,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"headwater/internal/budget"
+	"headwater/internal/problem"
 )
 
 // A metricView is the definition of one of Databricks' metric views, which is
@@ -31,12 +32,12 @@ type metricItem struct{ Name, Expr yaml.Node }
 func (p *parser) metricQuery(t *token) *Query {
 	from, to, _ := p.content(t)
 	if err := budget.YAML(p.text[from:to]); err != nil {
-		p.warn(Span{t.start, t.end}, "the metric view "+err.Error())
+		p.warn(Span{t.start, t.end}, problem.MetricViewOverLimit.New(err))
 		return nil
 	}
 	var v metricView
 	if err := budget.UnmarshalYAML(p.text[from:to], &v); err != nil {
-		p.warn(Span{t.start, t.end}, "the metric view is not valid YAML")
+		p.warn(Span{t.start, t.end}, problem.MetricViewInvalid.New())
 		return nil
 	}
 	m := metricParser{p: p, lines: []int{from}, end: to, joined: len(v.Joins) > 0, items: make(map[string]bool)}
@@ -49,7 +50,7 @@ func (p *parser) metricQuery(t *token) *Query {
 	s := &Select{Span: at}
 	source := m.table(&v.Source, Ident{Text: "source"})
 	if source == nil {
-		p.warn(at, "metric view without a source")
+		p.warn(at, problem.MetricViewWithoutSource.New())
 		return nil
 	}
 	s.From = []TableRef{m.joins(source, v.Joins)}
@@ -106,7 +107,7 @@ func (m *metricParser) parser(n *yaml.Node) *parser {
 	s := m.span(n)
 	inner := m.p.rangeParser(int(s.Start), int(s.End), 0)
 	if inner == nil {
-		m.p.warn(Span{int32(m.lines[0]), int32(m.end)}, "a part of the metric view was not understood")
+		m.p.warn(Span{int32(m.lines[0]), int32(m.end)}, problem.MetricViewPartial.New())
 	}
 	return inner
 }

@@ -1,5 +1,7 @@
 package syntax
 
+import "headwater/internal/problem"
+
 // A Model is Oracle's MODEL clause, which computes cells of a multidimensional
 // array by rules.
 type Model struct {
@@ -116,7 +118,7 @@ func (p *parser) rules(m *Model) {
 			}
 			if !p.eat('=') {
 				p.skipItem()
-				p.warn(p.spanFrom(start), "cannot parse a rule of MODEL; skipped")
+				p.warn(p.spanFrom(start), problem.ModelRuleInvalid.New())
 				return
 			}
 			r.Value = p.expr()

@@ -1,5 +1,7 @@
 package syntax
 
+import "headwater/internal/problem"
+
 // Precedences of operators, from the loosest to the tightest.
 const (
 	precAssign = iota + 1
@@ -69,7 +71,7 @@ func (p *parser) climb(least int) Expr {
 			left = chain
 		}
 		if n > maxChain {
-			p.fail(p.spanFrom(start), "expression with more than 5000 operators")
+			p.fail(p.spanFrom(start), problem.TooManyOperators.New())
 		}
 	}
 	p.leave()

@@ -5,6 +5,7 @@ import (
 	"sync"
 
 	"headwater/internal/budget"
+	"headwater/internal/problem"
 )
 
 // pool reuses lexers, because their token lists are large.
@@ -19,7 +20,7 @@ func Parse(text string, d *Dialect) *Script {
 	}
 	s := &Script{Text: text, Dialect: d}
 	if len(text) > MaxText {
-		return s.refused("the text is longer than 16 MiB")
+		return s.refused(problem.TextTooLong.New())
 	}
 	l := pool.Get().(*lexer)
 	defer l.release()
@@ -31,7 +32,7 @@ func Parse(text string, d *Dialect) *Script {
 	p := parser{text: text, d: d, toks: l.toks, tokens: l.tally.total}
 	for {
 		if err := cmp.Or(budget.SQLTokens.Check(*p.tokens), budget.SQLStatements.Check(len(s.Statements))); err != nil {
-			return s.refused("the text " + err.Error())
+			return s.refused(problem.TextOverLimit.New(err))
 		}
 		if p.tok().kind == tEnd {
 			break
@@ -52,8 +53,8 @@ func Parse(text string, d *Dialect) *Script {
 }
 
 // refused makes a script one of which nothing is parsed, and returns it.
-func (s *Script) refused(reason string) *Script {
-	s.Statements = []*Statement{{Body: &Other{}, Warnings: []Warning{{Reason: reason, Error: true}}}}
+func (s *Script) refused(reason problem.Value) *Script {
+	s.Statements = []*Statement{{Body: &Other{}, Warnings: []Warning{Warning{Error: true}.Because(reason)}}}
 	return s
 }
 
@@ -65,10 +66,6 @@ func (l *lexer) release() {
 	l.text = ""
 	pool.Put(l)
 }
-
-// internalError is the reason of the warning if the parser itself panicked or
-// got stuck.
-const internalError = "internal error of the parser"
 
 // recoverStatement parses one statement. If the parser panics, only that
 // statement is lost.
@@ -85,7 +82,7 @@ func (p *parser) recoverStatement() (st *Statement) {
 		}
 		at := p.spanFrom(start)
 		st = &Statement{Span: at, Body: &Other{Span: at},
-			Warnings: []Warning{{Span: at, Reason: internalError, Error: true}}}
+			Warnings: []Warning{Warning{Span: at, Error: true}.Because(problem.ParserFailed.New())}}
 	}()
 	return p.statement()
 }
@@ -163,7 +160,7 @@ func (p *parser) statementFollows() bool {
 	if p.statementOnNewLine() && !p.failed {
 		// These can't be a part of the statement before. Exports put its semicolon into a comment if it ends with one.
 		if !p.is("GRANT") && !p.is("COMMENT") {
-			p.warn(Span{p.pos(), p.tok().end}, "missing delimiter before this statement")
+			p.warn(Span{p.pos(), p.tok().end}, problem.DelimiterExpected.New())
 		}
 		return true
 	}
@@ -176,5 +173,5 @@ func (p *parser) skipRest() {
 	for !p.atEnd() && !(p.blocks > 0 && p.blockEnd()) {
 		p.skip()
 	}
-	p.warn(p.spanFrom(start), "unexpected text at the end of the statement; skipped")
+	p.warn(p.spanFrom(start), problem.TextAfterStatement.New())
 }

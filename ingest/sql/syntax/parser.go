@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"headwater/internal/budget"
+	"headwater/internal/problem"
 )
 
 // A parser parses tokens into a tree. Its methods consume tokens from toks[i]
@@ -66,7 +67,7 @@ func (p *parser) ahead(n int) *token {
 	if p.idleLooks++; p.idleSince != p.i {
 		p.idleSince, p.idleLooks = p.i, 0
 	} else if p.idleLooks > maxIdleLooks {
-		p.fail(Span{p.pos(), p.tok().end}, internalError)
+		p.fail(Span{p.pos(), p.tok().end}, problem.ParserFailed.New())
 	}
 	if p.i+n < len(p.toks) {
 		return &p.toks[p.i+n]
@@ -220,12 +221,12 @@ func (p *parser) textFrom(start int32) string {
 }
 
 // warn adds a warning for a part that is skipped.
-func (p *parser) warn(s Span, reason string) {
+func (p *parser) warn(s Span, reason problem.Value) {
 	if n := len(p.warnings); n == maxWarnings {
-		p.warnings = append(p.warnings, Warning{Span: s, Reason: "too many warnings; the others are omitted"})
+		p.warnings = append(p.warnings, Warning{Span: s}.Because(problem.TooManyWarnings.New()))
 	}
 	if !p.failed && len(p.warnings) < maxWarnings {
-		p.warnings = append(p.warnings, Warning{Span: s, Reason: reason})
+		p.warnings = append(p.warnings, Warning{Span: s}.Because(reason))
 	}
 }
 
@@ -240,21 +241,21 @@ func (p *parser) expectCloser(open int, c byte) {
 	}
 	closer := int(p.toks[open].closer)
 	if closer > p.i {
-		p.warn(Span{p.pos(), p.toks[closer-1].end}, "unexpected text before the closing bracket; skipped")
+		p.warn(Span{p.pos(), p.toks[closer-1].end}, problem.TextBeforeBracket.New())
 		p.moveTo(closer + 1)
 		return
 	}
 	if closer == 0 {
-		p.fail(Span{p.toks[open].start, p.toks[open].end}, "unclosed bracket")
+		p.fail(Span{p.toks[open].start, p.toks[open].end}, problem.UnclosedBracket.New())
 	}
 }
 
 // fail adds an error and skips the rest of the statement.
-func (p *parser) fail(s Span, reason string) {
+func (p *parser) fail(s Span, reason problem.Value) {
 	if p.failed {
 		return
 	}
-	p.warnings = append(p.warnings, Warning{Span: s, Reason: reason, Error: true})
+	p.warnings = append(p.warnings, Warning{Span: s, Error: true}.Because(reason))
 	p.failed = true
 	p.skipToEnd()
 }
@@ -272,7 +273,7 @@ func (p *parser) strayCommas() {
 	for p.at(',') {
 		p.next()
 	}
-	p.warn(p.spanFrom(start), "unexpected comma; skipped")
+	p.warn(p.spanFrom(start), problem.UnexpectedComma.New())
 }
 
 // skip consumes one token, or a whole bracket.
@@ -285,7 +286,7 @@ func (p *parser) skip() {
 
 // skipToClass skips to the next word of class c, closing bracket or end of the
 // statement, and warns with the reason. It skips at least one token.
-func (p *parser) skipToClass(c class, reason string) {
+func (p *parser) skipToClass(c class, reason problem.Value) {
 	start := p.pos()
 	if p.atEnd() || p.atCloser() {
 		return
@@ -294,7 +295,7 @@ func (p *parser) skipToClass(c class, reason string) {
 	for !p.atEnd() && !p.atCloser() && p.class()&c == 0 {
 		p.skip()
 	}
-	p.warn(p.spanFrom(start), reason+"; skipped")
+	p.warn(p.spanFrom(start), problem.Skipped.New(reason))
 }
 
 // atCloser reports whether the current token is a closing bracket.
@@ -311,7 +312,7 @@ func (p *parser) atCloser() bool {
 func (p *parser) enter() bool {
 	p.depth++
 	if p.depth > maxDepth {
-		p.fail(Span{p.pos(), p.tok().end}, "nested deeper than 1000 levels")
+		p.fail(Span{p.pos(), p.tok().end}, problem.SyntaxTooDeep.New())
 		return false
 	}
 	return !p.failed

@@ -1,6 +1,10 @@
 package syntax
 
-import "testing"
+import (
+	"testing"
+
+	"headwater/internal/problem"
+)
 
 // A parser that looks at tokens in an endless loop fails with an internal
 // error.
@@ -11,7 +15,7 @@ func TestParserStopsWhenStuck(t *testing.T) {
 	for p.isAhead(2, "FROM") {
 		p.take("INTO")
 	}
-	if len(p.warnings) != 1 || p.warnings[0].Reason != internalError || !p.warnings[0].Error {
+	if len(p.warnings) != 1 || p.warnings[0].Detail.Code() != problem.ParserFailed || !p.warnings[0].Error {
 		t.Errorf("warnings: %+v", p.warnings)
 	}
 	if p.tok().kind != tSemi {

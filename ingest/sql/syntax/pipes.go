@@ -1,5 +1,7 @@
 package syntax
 
+import "headwater/internal/problem"
+
 // pipes parses the |> steps of BigQuery's pipe syntax.
 func (p *parser) pipes(q *Query) {
 	for p.op("|>") && !p.failed {
@@ -121,6 +123,6 @@ func (p *parser) pipeOther(step *Pipe) {
 	case "DISTINCT":
 		p.next()
 	default:
-		p.skipToClass(0, "unknown pipe step")
+		p.skipToClass(0, problem.UnknownPipeStep.New())
 	}
 }

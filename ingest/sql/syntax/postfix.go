@@ -3,6 +3,8 @@ package syntax
 import (
 	"regexp"
 	"strings"
+
+	"headwater/internal/problem"
 )
 
 // postfix parses what binds tightest to the expression x: fields, elements,
@@ -89,7 +91,7 @@ func (p *parser) postfix(start int32, x Expr) Expr {
 			return x
 		}
 		if n > maxChain {
-			p.fail(p.spanFrom(start), "expression with more than 5000 field accesses")
+			p.fail(p.spanFrom(start), problem.TooManyAccesses.New())
 		}
 	}
 	return x
@@ -338,5 +340,5 @@ func (p *parser) skipApply() {
 	if p.at('(') {
 		p.skip()
 	}
-	p.warn(p.spanFrom(start), "the function of APPLY is not analyzed")
+	p.warn(p.spanFrom(start), problem.ApplySkipped.New())
 }

@@ -1,6 +1,10 @@
 package syntax
 
-import "strings"
+import (
+	"strings"
+
+	"headwater/internal/problem"
+)
 
 // primary parses an operand without unary operators and postfixes.
 func (p *parser) primary() Expr {
@@ -68,12 +72,12 @@ func (p *parser) missingExpr() Expr {
 	t := p.tok()
 	s := p.spanFrom(t.start)
 	if p.atEnd() || p.atCloser() || p.at(',') || p.class()&(notExprWord|clauseWord) != 0 {
-		p.warn(Span{t.start, t.end}, "missing expression")
+		p.warn(Span{t.start, t.end}, problem.ExpressionExpected.New())
 		return &Skipped{s}
 	}
 	p.skip()
 	s = p.spanFrom(t.start)
-	p.warn(s, "unexpected text in an expression; skipped")
+	p.warn(s, problem.TextInExpression.New())
 	return &Skipped{s}
 }
 

@@ -1,5 +1,7 @@
 package syntax
 
+import "headwater/internal/problem"
+
 // startsQuery reports whether a query starts at the token with index i.
 func (p *parser) startsQuery(i int) bool {
 	t := &p.toks[i]
@@ -138,7 +140,7 @@ func (p *parser) setOps(start int32, left SetExpr) SetExpr {
 		op.Span = p.spanFrom(start)
 		left = op
 		if n > 4*maxChain {
-			p.fail(op.Span, "more than 20000 set operators")
+			p.fail(op.Span, problem.TooManySetOperators.New())
 		}
 	}
 	return left
@@ -203,7 +205,7 @@ func (p *parser) setPrimary() SetExpr {
 		return &TableQuery{Span: p.spanFrom(start), Table: &Table{Span: n.Span, Name: n}}
 	}
 	s := Span{start, p.tok().end}
-	p.warn(s, "missing query")
+	p.warn(s, problem.QueryExpected.New())
 	return &Values{Span: p.spanFrom(start)}
 }
 

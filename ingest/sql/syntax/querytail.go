@@ -1,11 +1,13 @@
 package syntax
 
+import "headwater/internal/problem"
+
 // tail parses ORDER BY, LIMIT and the other clauses at the end of a query.
 func (p *parser) tail(q *Query) {
 	for !p.failed {
 		switch {
 		case p.is("ORDER") && q.Order != nil, p.is("LIMIT") && q.Limit != nil:
-			p.skipToClass(clauseWord, "duplicate "+p.word())
+			p.skipToClass(clauseWord, problem.DuplicateClause.New(p.word()))
 		case p.seq("ORDER", "BY"), p.seq("ORDER", "SIBLINGS"):
 			p.next()
 			p.take("SIBLINGS")

@@ -1,5 +1,7 @@
 package syntax
 
+import "headwater/internal/problem"
+
 // selectQuery parses SELECT … or FROM … [SELECT …].
 func (p *parser) selectQuery() SetExpr {
 	start := p.pos()
@@ -30,7 +32,7 @@ func (p *parser) selectQuery() SetExpr {
 func (p *parser) clauses(s *Select) {
 	for !p.failed {
 		if what := p.repeatedClause(s); what != "" {
-			p.skipToClass(clauseWord, "duplicate "+what)
+			p.skipToClass(clauseWord, problem.DuplicateClause.New(what))
 			continue
 		}
 		switch p.word() {
@@ -62,7 +64,7 @@ func (p *parser) clauses(s *Select) {
 			s.PreWhere = p.expr()
 		case "GROUP":
 			if !p.take("GROUP", "BY") {
-				p.skipToClass(clauseWord, "GROUP without BY")
+				p.skipToClass(clauseWord, problem.GroupWithoutBy.New())
 				continue
 			}
 			s.GroupBy = p.groupBy()
@@ -110,7 +112,7 @@ func (p *parser) clauses(s *Select) {
 				n = 2
 			}
 			if p.d.classes[p.ahead(n).word]&setOpWord == 0 {
-				p.skipToClass(clauseWord, "unexpected text")
+				p.skipToClass(clauseWord, problem.UnexpectedText.New())
 				continue
 			}
 			p.step(n)
@@ -120,7 +122,7 @@ func (p *parser) clauses(s *Select) {
 			if p.clausesEnd() {
 				return
 			}
-			p.skipToClass(clauseWord, "unexpected text")
+			p.skipToClass(clauseWord, problem.UnexpectedText.New())
 		}
 	}
 }

@@ -1,5 +1,7 @@
 package syntax
 
+import "headwater/internal/problem"
+
 // selectList parses the items between SELECT and FROM.
 func (p *parser) selectList(s *Select) {
 	if p.is("INTO") && p.blocks > 0 && p.d.PostgresSyntax { // PL/pgSQL allows the variables before the items
@@ -15,7 +17,7 @@ func (p *parser) selectList(s *Select) {
 		return
 	}
 	if p.tok().kind == tEnd && !p.d.PostgresSyntax { // PostgreSQL allows an empty list
-		p.warn(Span{p.prevEnd(), p.prevEnd()}, "missing expression")
+		p.warn(Span{p.prevEnd(), p.prevEnd()}, problem.ExpressionExpected.New())
 	}
 	if p.is("FROM") && !p.atAhead(1, ',') || p.is("INTO") || p.atEnd() || p.atCloser() {
 		return
@@ -114,7 +116,7 @@ func (p *parser) itemAlias(x *SelectItem) {
 			p.next()
 			x.Alias = p.ident()
 		default:
-			p.warn(Span{p.pos(), p.tok().end}, "AS without a name")
+			p.warn(Span{p.pos(), p.tok().end}, problem.AsWithoutName.New())
 		}
 		return
 	}

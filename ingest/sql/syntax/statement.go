@@ -1,5 +1,7 @@
 package syntax
 
+import "headwater/internal/problem"
+
 // body parses a statement, dispatching on its first word.
 func (p *parser) body() Body {
 	if !p.enter() {
@@ -288,7 +290,7 @@ func (p *parser) unknownStatement(start int32) Body {
 	o := &Other{Verb: p.word()}
 	p.skipToEnd()
 	o.Span = p.spanFrom(start)
-	p.fail(o.Span, "unknown statement")
+	p.fail(o.Span, problem.UnknownStatement.New())
 	return o
 }
 
@@ -343,7 +345,7 @@ func (p *parser) withStatement(start int32) Body {
 			c.With, c.Start = with, start
 			return c
 		}
-		p.warn(with.Span, "WITH is ignored before this kind of CREATE")
+		p.warn(with.Span, problem.WithIgnored.New())
 		return b
 	}
 	return p.queryStatement(start, with)

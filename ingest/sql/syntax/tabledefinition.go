@@ -1,5 +1,7 @@
 package syntax
 
+import "headwater/internal/problem"
+
 // A definition collects what follows the name in CREATE TABLE and CREATE VIEW.
 type definition struct {
 	table       *CreateTable // set in CREATE TABLE
@@ -90,13 +92,13 @@ func (p *parser) skipOption() {
 		}
 		p.skip()
 	}
-	p.warn(p.spanFrom(start), "unknown option of a table or view; skipped")
+	p.warn(p.spanFrom(start), problem.UnknownTableOption.New())
 }
 
 // definitionQuery parses the query of CREATE … AS.
 func (p *parser) definitionQuery(t *definition) {
 	if t.query != nil {
-		p.skipToClass(0, "duplicate query")
+		p.skipToClass(0, problem.DuplicateQuery.New())
 		return
 	}
 	t.query = p.query()
@@ -137,7 +139,7 @@ func (p *parser) definitionItem(t *definition) {
 		}
 		s := p.pos()
 		p.skipItem()
-		p.warn(p.spanFrom(s), "cannot parse a column definition; skipped")
+		p.warn(p.spanFrom(s), problem.ColumnDefinitionInvalid.New())
 		return
 	}
 	c := p.columnDef()

@@ -1,6 +1,10 @@
 package syntax
 
-import "strings"
+import (
+	"strings"
+
+	"headwater/internal/problem"
+)
 
 // tableName parses the name of a table.
 func (p *parser) tableName() *Table {
@@ -25,7 +29,7 @@ func (p *parser) tableName() *Table {
 		t.Span = p.spanFrom(start)
 		return t
 	case !p.identAhead(0) && k.kind != tString:
-		p.warn(Span{start, p.tok().end}, "missing table name")
+		p.warn(Span{start, p.tok().end}, problem.TableNameExpected.New())
 		t.Span = p.spanFrom(start)
 		return t
 	}
@@ -84,7 +88,7 @@ func (p *parser) computedName(isIdentifier bool) Name {
 	if ref, ok := x.(*Ref); ok && len(ref.Parts) > 0 && ref.Parts[0].Text[0] != '$' && !(p.d.Name == "spark" && isIdentifier) {
 		return ref.Name
 	}
-	p.warn(at, "the name of the table is only known when the statement runs")
+	p.warn(at, problem.DynamicIdentifier.New())
 	return Name{Span: at, Parts: []Ident{{Span: at, Text: at.In(p.text)}}}
 }
 

@@ -17,6 +17,8 @@
 // the star of "FROM t", have an empty span.
 package syntax
 
+import "headwater/internal/problem"
+
 // A Span is a range of bytes in the text, [Start, End).
 type Span struct{ Start, End int32 }
 
@@ -59,7 +61,18 @@ type Warning struct {
 	Span
 	Reason string
 	Error  bool
+	// Detail has the code and the arguments of Reason, if they are known.
+	Detail problem.Value `json:"-"`
 }
+
+// Because returns a copy with the Reason and the Detail of a problem.
+func (w Warning) Because(why problem.Value) Warning {
+	w.Reason, w.Detail = why.Split()
+	return w
+}
+
+// Why returns the problem that Reason and Detail describe.
+func (w Warning) Why() problem.Value { return w.Detail.Worded(w.Reason) }
 
 // An Ident is an identifier without its quotes, in its original case.
 type Ident struct {

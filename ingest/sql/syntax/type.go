@@ -1,6 +1,10 @@
 package syntax
 
-import "strings"
+import (
+	"strings"
+
+	"headwater/internal/problem"
+)
 
 // dataType parses a type. If there is none, it returns nil without a warning.
 func (p *parser) dataType() *Type {
@@ -116,7 +120,7 @@ func (p *parser) typeArgs(t *Type) {
 		p.next()
 		p.elements(t, '>')
 		if !p.eat('>') {
-			p.warn(Span{p.toks[open].start, p.prevEnd()}, "unclosed < of a type")
+			p.warn(Span{p.toks[open].start, p.prevEnd()}, problem.UnclosedType.New())
 		}
 	case p.at('(') && p.tok().closer != 0:
 		switch t.Name {

@@ -1,5 +1,7 @@
 package syntax
 
+import "headwater/internal/problem"
+
 // update parses UPDATE.
 func (p *parser) update(start int32, with *With) Body {
 	u := &Update{With: with}
@@ -37,7 +39,7 @@ func (p *parser) update(start int32, with *With) Body {
 	if p.take("SET") {
 		u.Set = p.assignments()
 	} else {
-		p.warn(Span{p.pos(), p.tok().end}, "UPDATE without SET")
+		p.warn(Span{p.pos(), p.tok().end}, problem.UpdateWithoutSet.New())
 	}
 	p.changeTail(&u.From, &u.Where, &u.Returning, &u.OutputInto)
 	u.Span = p.spanFrom(start)
@@ -180,7 +182,7 @@ func (p *parser) deleteFrom(d *Delete) {
 	at := p.i
 	t := p.deleteTarget()
 	if t == nil {
-		p.warn(Span{p.pos(), p.tok().end}, "missing table after DELETE FROM")
+		p.warn(Span{p.pos(), p.tok().end}, problem.DeleteWithoutTable.New())
 		return
 	}
 	d.Targets = []*Table{t}
@@ -218,7 +220,7 @@ func (p *parser) merge(start int32, with *With) Body {
 	if p.take("USING") {
 		m.Source = p.tableRef()
 	} else {
-		p.warn(Span{p.pos(), p.tok().end}, "MERGE without USING")
+		p.warn(Span{p.pos(), p.tok().end}, problem.MergeWithoutUsing.New())
 	}
 	if p.take("ON") {
 		m.On = p.expr()
@@ -303,7 +305,7 @@ func (p *parser) mergeAction() MergeAction {
 			p.skip()
 		}
 	default:
-		p.skipToClass(clauseWord, "unknown action of MERGE")
+		p.skipToClass(clauseWord, problem.UnknownMergeAction.New())
 	}
 	a.Span = p.spanFrom(start)
 	return a

@@ -1,5 +1,7 @@
 package syntax
 
+import "headwater/internal/problem"
+
 // startsWith reports whether the WITH at index i starts a WITH clause. In
 // definitions and after queries, WITH starts options too.
 func (p *parser) startsWith(i int) bool {
@@ -160,7 +162,7 @@ func (p *parser) cteBody(c *CTE) {
 	} else {
 		c.Query = &Query{Span: p.spanFrom(start), Body: &Values{Span: p.spanFrom(start)}}
 		if p.at(')') {
-			p.warn(p.spanFrom(p.toks[open].start), "missing query")
+			p.warn(p.spanFrom(p.toks[open].start), problem.QueryExpected.New())
 		}
 	}
 	p.expectCloser(open, ')')

@@ -11,6 +11,7 @@ import (
 
 	"headwater/ingest/task"
 	"headwater/ingest/task/parser/config"
+	"headwater/internal/problem"
 )
 
 func init() { register(taskType{name: "azkaban", recognize: isAzkaban, parse: parseAzkaban}) }
@@ -44,7 +45,7 @@ func parseAzkaban(r *reader, text string) {
 // timeZone returns the name of a time zone, unless it is not valid.
 func (r *reader) timeZone(v *config.Value) string {
 	if _, err := time.LoadLocation(v.String()); err != nil {
-		r.problem(v.Line, "the time zone %s is not known", v.String())
+		r.problem(v.Line, problem.TimeZoneUnknown.New(v.String()))
 		return ""
 	}
 	return v.String()
@@ -70,7 +71,7 @@ func (r *reader) azkabanFlow(flow task.Task, v *config.Value, variables map[stri
 	}
 	for _, node := range nodes {
 		if node.Text("name") == "" {
-			r.unread(node.Line, "a node has no name")
+			r.unread(node.Line, problem.FlowNodeUnnamed.New())
 			continue
 		}
 		t := task.Task{ID: flow.ID + "/" + node.Text("name"), Type: node.Text("type"), Parent: task.Name{ID: flow.ID}}
@@ -79,7 +80,7 @@ func (r *reader) azkabanFlow(flow task.Task, v *config.Value, variables map[stri
 			if names[before.String()] {
 				t.Upstream = append(t.Upstream, task.Name{ID: flow.ID + "/" + before.String()})
 			} else {
-				r.problem(before.Line, "the flow has no node %s", before.String())
+				r.problem(before.Line, problem.FlowNodeMissing.New(before.String()))
 			}
 		}
 		if t.Type == "flow" {
@@ -103,7 +104,7 @@ func (r *reader) azkabanJobFile(id string, job *config.Value) {
 		if file, _, ok := r.Open(r.file, name+".job"); ok {
 			t.Upstream = append(t.Upstream, task.Name{ID: withoutExtension(file)})
 		} else {
-			r.problem(job.LineOf("dependencies", "flow.name"), "the job %s was not found", name)
+			r.problem(job.LineOf("dependencies", "flow.name"), problem.FlowJobMissing.New(name))
 		}
 	}
 	r.azkabanJob(t, job.LineOf("type"), job, variables)
@@ -136,7 +137,7 @@ func (r *reader) azkabanJob(t task.Task, line int, job *config.Value, variables 
 	case "noop", "flow":
 	default:
 		r.defining = &t
-		r.problem(line, "the job %s is of type %q, so its lineage cannot be derived from the flow file", path.Base(t.ID), t.Type)
+		r.problem(line, problem.FlowJobUnsupported.New(path.Base(t.ID), t.Type))
 		r.defining = nil
 	}
 	if script.Len() > 0 {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"headwater/ingest/task"
+	"headwater/internal/problem"
 )
 
 // A demand is an Env that knows what other tasks read. That tells what a task carries if it names neither tables nor columns.
@@ -74,12 +75,12 @@ func (r *reader) readBinlog(b binlog) {
 		}
 	}
 	if len(ids) == 0 {
-		r.problem(b.line, "it captures changes from %s, but the tables there are unknown", b.mysql.Namespace)
+		r.problem(b.line, problem.CapturedTablesUnknown.New(b.mysql.Namespace))
 		if topic := b.topicOf("\x00", "\x00"); topic != "" && !strings.Contains(topic, "\x00") {
 			r.add(task.Step{Outputs: []task.Dataset{{Ref: tableIn(b.broker, topic)}}})
 		}
 	} else if !isKnown {
-		r.problem(b.line, "the tables of %s are unknown, so they were inferred from the tasks that consume its changes", b.mysql.Namespace)
+		r.problem(b.line, problem.CapturedTablesInferred.New(b.mysql.Namespace))
 	}
 }
 

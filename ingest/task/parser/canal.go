@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"headwater/ingest/task/parser/config"
+	"headwater/internal/problem"
 )
 
 func init() { register(taskType{name: "canal", recognize: isCanal, parse: parseCanal}) }
@@ -27,7 +28,7 @@ func parseCanal(r *reader, text string) {
 	setting := func(keys ...string) string { return r.expand(cmp.Or(instance.Text(keys...), server.Text(keys...))) }
 	b := binlog{line: instance.LineOf("canal.instance.filter.regex", "canal.instance.master.address")}
 	if mode := strings.ToLower(cmp.Or(setting("canal.serverMode"), "kafka")); mode != "kafka" {
-		r.problem(b.line, "the Canal mode %s is not analyzed", mode)
+		r.problem(b.line, problem.CanalMode.New(mode))
 		return
 	}
 	b.mysql = r.databaseAt("mysql", setting("canal.instance.master.address"), "")
@@ -40,7 +41,7 @@ func parseCanal(r *reader, text string) {
 		b.isClosed = b.isClosed && literalPattern.MatchString(pattern)
 	}
 	if setting("canal.instance.filter.field", "canal.instance.filter.black.field") != "" {
-		r.problem(b.line, "the filter of fields is not read, so the topics may lack some columns")
+		r.problem(b.line, problem.CanalFieldFilter.New())
 	}
 	included, excluded := r.anyOf(b.line, patterns), r.anyOf(b.line, commaList(setting("canal.instance.filter.black.regex")))
 	routes := r.canalRoutes(instance.LineOf("canal.mq.dynamicTopic"), setting("canal.mq.dynamicTopic"))

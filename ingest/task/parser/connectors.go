@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"headwater/ingest/task"
+	"headwater/internal/problem"
 )
 
 var debeziumClass = regexp.MustCompile(`^io\.debezium\.connector\.(\w+)\.`)
@@ -54,7 +55,7 @@ func (r *reader) connectSource(c connector) (streams []stream) {
 			return []stream{{r.readAll(from).opaque(), c.Text("topic")}}
 		}
 	default:
-		r.problem(c.LineOf("connector.class"), "the connector %s is not supported", c.class)
+		r.problem(c.LineOf("connector.class"), problem.ConnectorUnsupported.New(c.class))
 		if topic := c.Text("kafka.topic", "topic"); topic != "" {
 			return []stream{{id: topic}}
 		}
@@ -178,7 +179,7 @@ func (r *reader) connectSink(c connector, s stream) bool {
 		account := strings.TrimSuffix(c.Text("snowflake.url.name"), ":443")
 		db = r.databaseAt("snowflake", account, c.Text("snowflake.database.name")+"."+c.Text("snowflake.schema.name"))
 		if name = cmp.Or(pairs(c.Text("snowflake.topic2table.map"), ":")[name], name); notInIdentifier.MatchString(name) {
-			r.problem(line, "Snowflake adds a hash to the name of the table for the topic %s: name it in snowflake.topic2table.map", name)
+			r.problem(line, problem.HashedTableName.New(name))
 			return false
 		}
 		s.rows = r.snowflakeRecord(c, s.rows, tableIn(db, name))
@@ -192,7 +193,7 @@ func (r *reader) connectSink(c connector, s stream) bool {
 		db = r.frontend(c.Text("starrocks.http.url"), "", c.Text("starrocks.database.name"))
 		name = cmp.Or(pairs(c.Text("starrocks.topic2table.map"), ":")[name], name)
 	default:
-		r.problem(line, "the connector %s is not supported", c.class)
+		r.problem(line, problem.ConnectorUnsupported.New(c.class))
 		return false
 	}
 	to, ok := r.table(line, db, name)

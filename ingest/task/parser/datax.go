@@ -13,6 +13,7 @@ import (
 	"headwater/ingest/task"
 	"headwater/ingest/task/parser/config"
 	"headwater/internal/budget"
+	"headwater/internal/problem"
 )
 
 const dataxType = "datax"
@@ -42,7 +43,7 @@ func isDataX(_, text string) bool {
 // valid reports whether a configuration could be read, and else reports why not.
 func (r *reader) valid(format string, err error) bool {
 	if e, ok := errors.AsType[*config.Error](err); ok {
-		r.unread(e.Line, "not valid %s: %s", format, e.Reason)
+		r.unread(e.Line, problem.InvalidConfiguration.New(format, e.Reason))
 	}
 	return err == nil
 }
@@ -83,7 +84,7 @@ func parseDataX(r *reader, text string) {
 	}
 	contents := root.Get("job.content").Items()
 	if len(contents) == 0 {
-		r.unread(root.Line, "the job has no content")
+		r.unread(root.Line, problem.JobWithoutContent.New())
 	}
 	for _, content := range contents {
 		sources := r.dataxRead(newDataXPlugin(content.Get("reader")))
@@ -160,7 +161,7 @@ func (r *reader) dataxStores(p dataxPlugin) (stores []dataxStore) {
 	}
 	addPaths := func(fileSystem string, paths *config.Value) {
 		if len(paths.Items()) == 0 {
-			r.problem(p.line, "%s has no path", p.name)
+			r.problem(p.line, problem.PluginWithoutPath.New(p.name))
 		}
 		for _, path := range paths.Items() {
 			if ref, ok := r.location(path.Line, fileSystem, path.String()); ok {
@@ -201,14 +202,14 @@ func (r *reader) dataxStores(p dataxPlugin) (stores []dataxStore) {
 			}
 			tables := cmp.Or(c.Get("table"), p.Get("table"))
 			if len(tables.Items()) == 0 {
-				r.problem(c.Line, "%s has no table", p.name)
+				r.problem(c.Line, problem.PluginWithoutTable.New(p.name))
 			}
 			for _, t := range tables.Items() {
 				addTables(r.dataxDatabase(p, c), t.Line, r.dataxTables(t.String())...)
 			}
 		}
 	default:
-		r.problem(p.line, "the plugin %q is not supported", p.name)
+		r.problem(p.line, problem.PluginUnsupported.New(p.name))
 	}
 	return stores
 }

@@ -10,6 +10,7 @@ import (
 	"headwater/ingest/sql"
 	"headwater/ingest/task"
 	"headwater/ingest/task/parser/config"
+	"headwater/internal/problem"
 )
 
 func init() {
@@ -178,7 +179,7 @@ func (e *export) fill(t *task.Task, v, params *config.Value, variables map[strin
 			id = e.find(code)
 		}
 		if id == "" {
-			e.problem(line, "%s waits for the workflow or task with the code %s, which was not found", t.ID, code)
+			e.problem(line, problem.AwaitedTaskMissing.New(t.ID, code))
 		} else {
 			t.Upstream = append(t.Upstream, task.Name{ID: id})
 		}
@@ -226,7 +227,7 @@ func (e *export) fill(t *task.Task, v, params *config.Value, variables map[strin
 		waitFor(v.Text("subProcess.processDefinitionName"), code)
 	case t.Type == "conditions" || t.Type == "switch":
 	default:
-		e.problem(line, "%s is of type %s, so its lineage cannot be derived from the export", t.ID, strings.ToUpper(t.Type))
+		e.problem(line, problem.ExportedTaskUnsupported.New(t.ID, strings.ToUpper(t.Type)))
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"headwater/ingest/task"
 	"headwater/ingest/task/parser/config"
+	"headwater/internal/problem"
 )
 
 const flinkCDCType = "flink-cdc"
@@ -59,7 +60,7 @@ func parseFlinkCDC(r *reader, text string) {
 		}
 	}
 	if !found {
-		r.unread(0, "the pipeline has no source")
+		r.unread(0, problem.PipelineWithoutSource.New())
 	}
 }
 
@@ -88,7 +89,7 @@ func (r *reader) readPipeline(root *config.Value) {
 	}
 	patterns := flinkPatterns(source.Text("tables"))
 	if kind == "" || patterns == nil {
-		r.problem(line, "the source needs a type and tables")
+		r.problem(line, problem.PipelineSourceIncomplete.New())
 		return
 	}
 
@@ -225,7 +226,7 @@ func (r *reader) flinkSink(sink *config.Value, id string) (task.Ref, bool) {
 	case slices.Contains([]string{"paimon", "iceberg", "hudi", "fluss", "maxcompute"}, kind):
 		db = r.databaseAt(kind, sink.Text("bootstrap.servers"), "")
 	default:
-		r.problem(sink.LineOf("type"), "the sink %q is not known", kind)
+		r.problem(sink.LineOf("type"), problem.SinkUnknown.New(kind))
 		return task.Ref{}, false
 	}
 	return r.table(sink.LineOf("type"), db, id)

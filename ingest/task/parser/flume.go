@@ -12,6 +12,7 @@ import (
 	"headwater/ingest/naming"
 	"headwater/ingest/task"
 	"headwater/ingest/task/parser/config"
+	"headwater/internal/problem"
 )
 
 const flumeType = "flume"
@@ -114,7 +115,7 @@ func (r *reader) flumeKafka(p flumePart) task.Database {
 func (r *reader) flumeTopic(p flumePart, usual string) (task.Ref, bool) {
 	topic := cmp.Or(p.text("kafka.topic", "topic"), usual)
 	if strings.Contains(topic, "%") {
-		r.unknown(p.line(), "the topic", topic)
+		r.unknown(p.line(), "topic", topic)
 		return task.Ref{}, false
 	}
 	return r.table(p.line(), r.flumeKafka(p), topic)
@@ -148,7 +149,7 @@ func (r *reader) flumeSource(p flumePart) (events []rows) {
 		if m := tailedFile.FindStringSubmatch(p.text("command")); m != nil && kind == "exec" {
 			paths = m[1:]
 		} else {
-			r.problem(p.line(), "cannot tell where the Flume source %s gets its events", p.text("type"))
+			r.problem(p.line(), problem.FlumeSourceUnknown.New(p.text("type")))
 		}
 	}
 	for _, file := range paths {
@@ -181,7 +182,7 @@ func (r *reader) flumeSink(p flumePart, rs rows) {
 		to, ok = r.table(p.line(), r.databaseAt("hbase", "", ""), p.text("table"))
 	case "logger", "null":
 	default:
-		r.problem(p.line(), "cannot tell where the Flume sink %s sends its events", p.text("type"))
+		r.problem(p.line(), problem.FlumeSinkUnknown.New(p.text("type")))
 	}
 	if ok {
 		r.writeByName(p.line(), rs, to)
@@ -210,7 +211,7 @@ func (r *reader) flumeFolder(line int, rs rows, at string) {
 		at = strings.Replace(at, header[0], table, 1)
 	}
 	if strings.Contains(at, "%") {
-		r.unknown(line, "the path", strings.Replace(at, table, "%{table}", 1))
+		r.unknown(line, "path", strings.Replace(at, table, "%{table}", 1))
 		r.discard(rs)
 		return
 	}
@@ -237,9 +238,9 @@ func (r *reader) flumeFolder(line int, rs rows, at string) {
 		}
 	}
 	if found {
-		r.problem(line, "the header %s is assumed to hold the table name, and the directories were inferred from the jobs that load them", header[1])
+		r.problem(line, problem.FlumeHeaderAssumed.New(header[1]))
 	} else {
-		r.unknown(line, "the path", before+header[0]+after)
+		r.unknown(line, "path", before+header[0]+after)
 		r.discard(rs)
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"headwater/ingest/redact"
 	"headwater/ingest/task"
 	"headwater/ingest/task/parser/config"
+	"headwater/internal/problem"
 )
 
 // A text of the type kafka-connect defines tasks of the type kafka-connector.
@@ -101,7 +102,7 @@ func (r *reader) connectors(text string) (list []connector) {
 		}
 	}
 	if list == nil {
-		r.unread(0, "there is no connector.class")
+		r.unread(0, problem.ConnectorClassMissing.New())
 	}
 	return list
 }
@@ -196,7 +197,7 @@ func (r *reader) transformed(c connector, s stream) (_ stream, ok bool) {
 		case kind == "RegexRouter" || kind == "ByLogicalTableRouter":
 			s.id = replaceJava(r.wholeMatch(line, option("regex", "topic.regex")), s.id, option("replacement", "topic.replacement"))
 		case strings.HasSuffix(kind, "Router") || strings.HasPrefix(kind, "ExtractTopic"):
-			r.problem(line, "the transform %s chooses the topic at run time", kind)
+			r.problem(line, problem.DynamicTopic.New(kind))
 			return s, false
 		case part == "Key" || strings.Contains(kind, "Header") || slices.Contains(harmlessTransforms, kind):
 		case kind == "ExtractNewRecordState" || kind == "ExtractNewDocumentState":
@@ -227,7 +228,7 @@ func (r *reader) transformed(c connector, s stream) (_ stream, ok bool) {
 		case kind == "ExtractField" || kind == "HoistField":
 			s.rows = s.opaque()
 		default:
-			r.problem(line, "the transform %s is not supported, so its output columns are unknown", cmp.Or(kind, alias))
+			r.problem(line, problem.ConnectTransformUnsupported.New(cmp.Or(kind, alias)))
 			s.rows = s.opaque()
 		}
 	}

@@ -9,6 +9,7 @@ import (
 
 	"headwater/ingest/task"
 	"headwater/ingest/task/parser/config"
+	"headwater/internal/problem"
 )
 
 const maxwellType = "maxwell"
@@ -73,11 +74,11 @@ func (r *reader) readMaxwell(file *config.Value, o options) {
 		b.line = file.LineOf("filter", "kafka_topic", "producer")
 	}
 	if producer := cmp.Or(setting("producer"), "stdout"); producer != "kafka" {
-		r.problem(b.line, "the Maxwell producer %s is not analyzed", producer)
+		r.problem(b.line, problem.MaxwellProducer.New(producer))
 		return
 	}
 	if setting("javascript") != "" {
-		r.problem(b.line, "the JavaScript filter is not analyzed, but it may change rows and topics")
+		r.problem(b.line, problem.MaxwellScript.New())
 	}
 	rules := r.maxwellFilter(&b, setting("filter"))
 	b.topicOf = func(database, table string) string {
@@ -93,7 +94,7 @@ func (r *reader) readMaxwell(file *config.Value, o options) {
 		return strings.NewReplacer("%{database}", database, "%{table}", table).Replace(cmp.Or(setting("kafka_topic"), "maxwell"))
 	}
 	if strings.Contains(setting("kafka_topic"), "%{type}") {
-		r.problem(b.line, "the topic %s depends on the type of each change", setting("kafka_topic"))
+		r.problem(b.line, problem.TopicByChangeType.New(setting("kafka_topic")))
 		return
 	}
 	var dropped []string
@@ -122,7 +123,7 @@ func (r *reader) maxwellFilter(b *binlog, filter string) (rules []maxwellRule) {
 	for filter = strings.Trim(filter, `'" `); strings.Trim(filter, ", ") != ""; {
 		m := maxwellRuleText.FindStringSubmatch(filter)
 		if m == nil {
-			r.problem(b.line, "the filter is not understood from %q on", filter)
+			r.problem(b.line, problem.MaxwellFilterInvalid.New(filter))
 			break
 		}
 		filter = filter[len(m[0]):]

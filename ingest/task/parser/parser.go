@@ -15,6 +15,7 @@ import (
 	"headwater/ingest/task"
 	"headwater/ingest/task/shell"
 	"headwater/internal/budget"
+	"headwater/internal/problem"
 )
 
 // A taskType is an entry in the table of parsers.
@@ -110,7 +111,7 @@ func ParseIn(env Env, t *task.Task) task.Parsed {
 		r.variables[name] = string(value)
 	}
 	if err := r.parseTask(); err != nil {
-		r.unread(0, "the task was only partly read because it %v", err)
+		r.unread(0, problem.TaskCutAtLimit.New(err))
 	}
 	return r.result.Parsed
 }
@@ -173,7 +174,7 @@ func (r *result) isNew(key any) bool {
 func (r *reader) parse(kind, text string) {
 	t := lookUp(kind)
 	if t == nil || t.parse == nil {
-		r.unread(0, "there is no parser for the type %q", kind)
+		r.unread(0, problem.TaskTypeUnknown.New(kind))
 		return
 	}
 	defer func() {
@@ -182,7 +183,7 @@ func (r *reader) parse(kind, text string) {
 		case *budget.Error: // the budget is that of the whole task
 			panic(fault)
 		default: // one odd file must not end a scan, or a server that pulls it
-			r.unread(0, "the parser for %s failed: %v", t.name, fault)
+			r.unread(0, problem.TaskParserFailed.New(t.name, fault))
 		}
 	}()
 	t.parse(r, text)
@@ -192,7 +193,7 @@ func (r *reader) parse(kind, text string) {
 func (r *reader) open(kind, name string, variables map[string]string) (inner *reader, text string) {
 	r.result.opened++
 	if err := budget.TaskFiles.Check(r.result.opened); err != nil { // a few scripts that call each other twice would take forever
-		r.unread(0, "%v", err)
+		r.unread(0, problem.Of(err))
 		return nil, ""
 	}
 	if r.shell != nil {
@@ -205,11 +206,11 @@ func (r *reader) open(kind, name string, variables map[string]string) (inner *re
 	if inner == nil {
 		path, content, ok := r.Open(r.file, name)
 		if base := name[strings.LastIndexByte(name, '/')+1:]; !ok && isUnknown(base) {
-			r.problem(0, "runs %s, whose name is only known at run time", address.WithoutCredentials(name))
+			r.problem(0, problem.DynamicScriptName.New(address.WithoutCredentials(name)))
 			r.blameMissing(base)
 			return nil, ""
 		} else if !ok {
-			r.problem(0, "runs %s, which was not found", address.WithoutCredentials(name))
+			r.problem(0, problem.ScriptMissing.New(address.WithoutCredentials(name)))
 			return nil, ""
 		}
 		if inner, text = r.enter(kind, path), content; inner == nil {
@@ -280,22 +281,23 @@ func (r *reader) define(t task.Task) {
 }
 
 // problem reports a part of r's text that was not understood. A line of 0 is that of the current command, if any.
-func (r *reader) problem(line int, format string, args ...any) {
-	r.report(ingest.Problem{Line: line, Reason: fmt.Sprintf(format, args...)})
+func (r *reader) problem(line int, why problem.Value) {
+	r.report(ingest.Problem{Line: line}.Because(why))
 }
 
 // unread reports that r's text is broken, so that what it had before has not vanished.
-func (r *reader) unread(line int, format string, args ...any) {
-	r.report(ingest.Problem{Line: line, Reason: fmt.Sprintf(format, args...), Unread: true})
+func (r *reader) unread(line int, why problem.Value) {
+	r.report(ingest.Problem{Line: line, Unread: true}.Because(why))
 }
 
+// maxReason limits the length of a problem, which may quote a name or a value.
+const maxReason = 1000
+
 func (r *reader) report(p ingest.Problem) {
-	p.Where, p.Line, p.Reason = r.file, cmp.Or(r.fileLine(p.Line), r.line), redact.Text(p.Reason)
-	if longest := 1000; len(p.Reason) > longest { // it quotes a name or a value
-		p.Reason = strings.ToValidUTF8(p.Reason[:longest], "") + "…"
-	}
+	p.Where, p.Line = r.file, cmp.Or(r.fileLine(p.Line), r.line)
+	p = p.Because(p.Why().Edit(redact.Text).Shortened(maxReason))
 	if t := r.defining; t != nil && !slices.Contains(t.Problems, p.Reason) {
-		t.Problems = append(t.Problems, p.Reason)
+		t.Report(p.Why())
 	}
 	if r.result.isNew(p) {
 		r.result.Problems = append(r.result.Problems, p)

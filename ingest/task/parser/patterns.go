@@ -8,6 +8,7 @@ import (
 
 	"headwater/ingest/naming"
 	"headwater/ingest/task"
+	"headwater/internal/problem"
 )
 
 // A stream is the rows of one table or topic, in a job that carries several.
@@ -28,7 +29,7 @@ func (r *reader) allTables(line int, db task.Database) (names []string) {
 		}
 	}
 	if names == nil {
-		r.problem(line, "reads all tables of %s, which are not known", cmp.Or(db.Schema, "a database"))
+		r.problem(line, problem.AllTablesUnknown.New(cmp.Or(db.Schema, "a database")))
 	}
 	return names
 }
@@ -38,7 +39,7 @@ func (r *reader) allTables(line int, db task.Database) (names []string) {
 func (r *reader) wholeMatch(line int, expression string) *regexp.Regexp {
 	re, err := regexp.Compile("^(?:" + strings.ReplaceAll(expression, "(?<", "(?P<") + ")$")
 	if err != nil {
-		r.problem(line, "the pattern %s is not understood", expression)
+		r.problem(line, problem.PatternInvalid.New(expression))
 		return regexp.MustCompile(`[^\s\S]`)
 	}
 	return re
@@ -73,7 +74,7 @@ func (r *reader) capture(line int, db task.Database, patterns, hints []string) (
 			re := r.anyOf(line, []string{pattern})
 			differs := func(id string) bool { return !re.MatchString(id) }
 			if ids = slices.DeleteFunc(slices.Clone(known), differs); len(ids) == 0 {
-				r.problem(line, "no known name in %s matches the pattern %s", db.Namespace, pattern)
+				r.problem(line, problem.PatternUnmatched.New(db.Namespace, pattern))
 			}
 			ids = append(ids, slices.DeleteFunc(slices.Clone(hints), differs)...)
 		}

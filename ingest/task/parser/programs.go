@@ -10,6 +10,7 @@ import (
 	"headwater/ingest/internal/program"
 	"headwater/ingest/sql"
 	"headwater/ingest/task"
+	"headwater/internal/problem"
 )
 
 func init() {
@@ -112,7 +113,7 @@ func (r *reader) reportLostRows(transfers []program.Transfer) {
 	}
 	for _, t := range transfers {
 		if lost != nil && t.To.Name != "" && !isFilled[t.To] {
-			r.problem(t.Line, "cannot tell whether the data in %s comes from %s, which the program reads", t.To.Name, slices.Min(lost))
+			r.problem(t.Line, problem.DataOriginUncertain.New(t.To.Name, slices.Min(lost)))
 		}
 	}
 }
@@ -264,7 +265,7 @@ func readSparkSubmit(r *reader, c command) {
 		break
 	}
 	if !r.runClass(parseOptions(c.args, "--class").get("--class")) {
-		r.problem(0, "%s runs a program whose lineage cannot be derived from this script", c.Program)
+		r.problem(0, problem.ProgramSkipped.New(c.Program))
 	}
 }
 

@@ -8,19 +8,20 @@ import (
 	"headwater/ingest/sql"
 	"headwater/ingest/task"
 	"headwater/internal/budget"
+	"headwater/internal/problem"
 )
 
 // query returns the rows of a query in a database.
 func (r *reader) query(line int, db task.Database, text string) rows {
 	if db.Namespace == "" {
-		r.problem(line, "the server of the query is not known")
+		r.problem(line, problem.QueryServerUnknown.New())
 		return rows{}
 	}
 	analysis, names := r.analyze(&task.Step{SQL: text, Dialect: dialectOf(db), Database: db}, true)
 	tables := map[*sql.Table]rows{}
 	for _, t := range analysis.Inputs {
 		if name, ok := names.Table(t); isUnknown(t.String()) {
-			r.unknown(line, "the table", t.String())
+			r.unknown(line, "table", t.String())
 		} else if ok && !strings.EqualFold(t.Name, "dual") {
 			name = naming.Canonical(name)
 			tables[t] = rows{inputs: []task.Ref{{Namespace: name.Namespace, Name: name.Name}}}
@@ -65,16 +66,16 @@ func (r *reader) resultOf(line int, a *sql.Analysis, table func(*sql.Table) rows
 	query := lastQuery(a)
 	for _, statement := range a.Statements {
 		if len(statement.Warnings) > 0 {
-			r.problem(line, "the query was not understood: %s", statement.Warnings[0].Reason)
+			r.problem(line, problem.QuerySyntax.New(statement.Warnings[0].Why()))
 		}
 	}
 	for _, u := range a.Unresolved {
 		if u.IsMissing() && !strings.HasPrefix(u.Name, "$") {
-			r.problem(line, "no table of the query has the column %s", u.Name)
+			r.problem(line, problem.QueryColumnUnknown.New(u.Name))
 		}
 	}
 	if query == nil {
-		r.problem(line, "the query was not understood")
+		r.problem(line, problem.QueryInvalid.New())
 		return rows{}
 	}
 	return rowsOf(a, query, table)

@@ -9,6 +9,7 @@ import (
 
 	"headwater/ingest/naming"
 	"headwater/ingest/task"
+	"headwater/internal/problem"
 )
 
 // rows are the records on their way from the source of a transfer to its sink.
@@ -26,9 +27,9 @@ type rows struct {
 func (r *reader) location(line int, fileSystem, path string) (task.Ref, bool) {
 	ref, ok := r.folder(fileSystem, path)
 	if path == "" {
-		r.problem(line, "no path is given")
+		r.problem(line, problem.PathUnset.New())
 	} else if !ok {
-		r.unknown(line, "the path", path)
+		r.unknown(line, "path", path)
 	}
 	return ref, ok
 }
@@ -40,11 +41,11 @@ func (r *reader) table(line int, db task.Database, name string) (task.Ref, bool)
 	ref := tableIn(db, name)
 	switch {
 	case name == "":
-		r.problem(line, "no table is given")
+		r.problem(line, problem.TableUnset.New())
 	case db.Namespace == "":
-		r.problem(line, "the server of the table %s is not known", name)
+		r.problem(line, problem.TableServerUnknown.New(name))
 	case bareVariable.MatchString(ref.Name):
-		r.unknown(line, "the table", ref.Name)
+		r.unknown(line, "table", ref.Name)
 	default:
 		return ref, true
 	}
@@ -70,7 +71,7 @@ func unquoted(name string) string { return strings.Trim(name, "`\"[] \t\r\n") }
 // column returns the name that a data store has for a column. If its columns are known and it lacks this one, that is reported.
 func (r *reader) column(line int, of task.Ref, name string) (string, bool) {
 	if name = unquoted(name); isUnknown(name) {
-		r.unknown(line, "the column", name)
+		r.unknown(line, "column", name)
 		return "", false
 	}
 	known := r.Columns(of)
@@ -80,7 +81,7 @@ func (r *reader) column(line int, of task.Ref, name string) (string, bool) {
 	if i := slices.IndexFunc(known, func(k string) bool { return strings.EqualFold(k, name) }); i >= 0 {
 		return known[i], true
 	}
-	r.problem(line, "%s has no column %s", of.Name, name)
+	r.problem(line, problem.TableLacksColumn.New(of.Name, name))
 	return "", false
 }
 
@@ -108,7 +109,7 @@ func (r *reader) fileColumn(line int, file task.Ref, position int) task.Column {
 	if known == nil {
 		return copied(file, strconv.Itoa(position))
 	} else if position < 0 || position >= len(known) {
-		r.problem(line, "%s has %d columns, and none with the index %d", file.Name, len(known), position)
+		r.problem(line, problem.ColumnIndexTooHigh.New(file.Name, len(known), position))
 		return task.Column{}
 	}
 	return copied(file, known[position])
@@ -185,7 +186,7 @@ func (r *reader) selected(line int, rs rows, names []string) rows {
 		} else if rs.columns == nil {
 			result.columns = append(result.columns, task.Column{Name: name, From: rs.sourcesOf(name)})
 		} else {
-			r.problem(line, "the rows have no column %s", name)
+			r.problem(line, problem.RowsLackColumn.New(name))
 			result.columns = append(result.columns, task.Column{Name: name})
 		}
 	}
@@ -245,7 +246,7 @@ func (r *reader) write(line int, rs rows, to task.Ref, names []string) {
 		names = rs.names()
 	}
 	if rs.columns != nil && names != nil && len(names) != len(rs.columns) {
-		r.problem(line, "%d columns are read, but %s gets %d", len(rs.columns), to.Name, len(names))
+		r.problem(line, problem.ColumnCountsDiffer.New(len(rs.columns), to.Name, len(names)))
 		if !isFile && !slices.ContainsFunc(rs.inputs, func(in task.Ref) bool { return naming.IsStorage(in.Namespace) }) {
 			rs.columns = nil // the transfer fails, and nothing says which column is missing
 		}

@@ -9,6 +9,7 @@ import (
 	"headwater/ingest/task"
 	"headwater/ingest/task/parser/config"
 	"headwater/ingest/task/shell"
+	"headwater/internal/problem"
 )
 
 const seatunnelType = "seatunnel"
@@ -97,7 +98,7 @@ func parseSeaTunnel(r *reader, text string) {
 		})
 	})
 	if root.Get("source") == nil || root.Get("sink") == nil {
-		r.unread(0, "the job needs a source and a sink")
+		r.unread(0, problem.SourceOrSinkMissing.New())
 		return
 	}
 
@@ -116,7 +117,7 @@ func parseSeaTunnel(r *reader, text string) {
 			streams = append(streams, found...)
 		}
 		if len(streams) > maxStreams {
-			r.unread(p.Line, "more than %d tables pass one plugin", maxStreams)
+			r.unread(p.Line, problem.TooManyStreams.New(maxStreams))
 		}
 		return streams[:min(len(streams), maxStreams)], ""
 	}
@@ -130,7 +131,7 @@ func parseSeaTunnel(r *reader, text string) {
 		p := pending[i]
 		streams, missing := input(p)
 		if pending, last = slices.Delete(pending, i, i+1), nil; missing != "" {
-			r.problem(p.Line, "no plugin has the output %s", missing)
+			r.problem(p.Line, problem.PluginOutputMissing.New(missing))
 		}
 		for _, s := range streams {
 			last = append(last, r.seatunnelTransform(p, s))
@@ -140,7 +141,7 @@ func parseSeaTunnel(r *reader, text string) {
 	for _, p := range plugins(root.Get("sink")) {
 		streams, missing := input(p)
 		if missing != "" {
-			r.problem(p.Line, "no plugin has the output %s", missing)
+			r.problem(p.Line, problem.PluginOutputMissing.New(missing))
 		}
 		for _, s := range streams {
 			if !r.seatunnelWrite(p, s) {
@@ -201,7 +202,7 @@ func (r *reader) seatunnelDatabase(p plugin) (db task.Database, keys []string) {
 	case kind == "hbase" || kind == "iceberg" || kind == "paimon" || kind == "kudu":
 		return r.database(kind, "", "", database), []string{"table", "table_name"}
 	}
-	r.problem(p.Line, "the plugin %q is not supported", p.kind)
+	r.problem(p.Line, problem.PluginUnsupported.New(p.kind))
 	return db, nil
 }
 
@@ -255,7 +256,7 @@ func (r *reader) seatunnelRead(p plugin) (streams []stream) {
 			streams = append(streams, r.capture(line, task.Database{Namespace: db.Namespace}, []string{name}, nil)...)
 		default:
 			if len(names) == 0 {
-				r.problem(line, "no table is given")
+				r.problem(line, problem.TableUnset.New())
 			}
 			for _, name := range names {
 				from, ok := r.table(line, db, name)
@@ -326,13 +327,13 @@ func (r *reader) seatunnelWrite(p plugin, s stream) bool {
 	case p.kind == "console" || p.kind == "assert":
 		return false
 	case p.kind == "redis" && (s.index(p.Text("key")) >= 0 || strings.Contains(filled(p.Text("key")), "{")):
-		r.unknown(p.LineOf("key"), "the key", p.Text("key"))
+		r.unknown(p.LineOf("key"), "key", p.Text("key"))
 		return false
 	case p.kind == "hudi" && p.Get("table_list") != nil:
 		tables := p.Get("table_list").Items()
 		i := slices.IndexFunc(tables, func(t *config.Value) bool { return len(tables) == 1 || t.Text("table_name") == lastPart(s.id) })
 		if i < 0 {
-			r.problem(p.LineOf("table_list"), "the sink has no table for %s", s.id)
+			r.problem(p.LineOf("table_list"), problem.SinkLacksTable.New(s.id))
 			return false
 		}
 		p.Value = tables[i]
@@ -356,7 +357,7 @@ func (r *reader) seatunnelWrite(p plugin, s stream) bool {
 	if query := p.Text("query"); query != "" && p.Text("generate_sink_sql") != "true" {
 		match, line := preparedInsert.FindStringSubmatch(query), p.LineOf("query")
 		if match == nil {
-			r.problem(line, "the statement of the sink is not understood")
+			r.problem(line, problem.SinkStatementInvalid.New())
 			return false
 		}
 		to, ok := r.table(line, db, filled(match[1]))

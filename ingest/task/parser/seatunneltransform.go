@@ -8,6 +8,7 @@ import (
 
 	"headwater/ingest/task"
 	"headwater/ingest/task/parser/config"
+	"headwater/internal/problem"
 )
 
 // anyTable matches the name that a query may give to its input, which elsewhere means no table.
@@ -76,7 +77,7 @@ func (r *reader) seatunnelTransform(p plugin, s stream) stream {
 		s.rows = s.with(cmp.Or(o.Text("custom_field_name"), "row_kind"), nil)
 	case "filterrowkind":
 	default:
-		r.problem(p.Line, "the transform %q is not supported, so its output columns are unknown", p.kind)
+		r.problem(p.Line, problem.TransformUnsupported.New(p.kind))
 		s.rows = s.opaque()
 	}
 	return s
@@ -99,7 +100,7 @@ func (r *reader) seatunnelRenamer(o *config.Value) func(string) string {
 		}
 		for _, rule := range o.Get("replacements_with_regex").Items() {
 			if re, err := regexp.Compile(rule.Text("replace_from")); err != nil {
-				r.problem(rule.Line, "the pattern %s is not understood", rule.Text("replace_from"))
+				r.problem(rule.Line, problem.PatternInvalid.New(rule.Text("replace_from")))
 			} else if len(name) < maxValue {
 				name = replaceJava(re, name, rule.Text("replace_to"))
 			}

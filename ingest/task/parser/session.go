@@ -9,6 +9,7 @@ import (
 	"headwater/ingest/internal/namescope"
 	"headwater/ingest/task"
 	"headwater/ingest/task/shell"
+	"headwater/internal/problem"
 )
 
 // A session is a connection of a client. It turns the texts that the client gets into steps: it carries out the client's own
@@ -109,7 +110,7 @@ func (s *session) run(r *reader, text string) {
 			skip(original)
 		} else if command := unknownCommand.FindString(text); command != "" && values.expand(command) == command {
 			original = command
-			r.problem(line, "the SQL comes from %s, which is only known at run time", command)
+			r.problem(line, problem.DynamicSQL.New(command))
 			r.blameMissing(command)
 			skip(original)
 		} else if psql && strings.HasPrefix(text, `\`) && !strings.HasPrefix(strings.ToLower(original), `\copy`) {
@@ -138,7 +139,7 @@ func (s *session) run(r *reader, text string) {
 				b.line = cmp.Or(b.line, at.line)
 			}
 			if s.branches > 0 && !namescope.EffectOf("postgres", statement).IsHarmless() {
-				r.problem(line, `a setting depends on \if, so the tables after it may be in another schema`)
+				r.problem(line, problem.ConditionalSetting.New())
 			}
 			keep(statement, original)
 			if s.note(statement); s.once {
@@ -202,7 +203,7 @@ func (s *session) psqlCommand(r *reader, command string, flush func()) bool {
 			s.db.Schema = strings.Trim(argument, `"`) + ".public"
 		}
 		if host := element(words, 3); strings.ContainsAny(argument, "$=:") || host != "" && host != "-" {
-			r.problem(0, `the target of \connect is not known, so the tables after it may be in another database`)
+			r.problem(0, problem.ConnectTargetUnknown.New())
 		}
 	case `\if`:
 		s.branches++
@@ -218,7 +219,7 @@ func (s *session) psqlCommand(r *reader, command string, flush func()) bool {
 		flush()
 		s.redirect(argument)
 	case `\gexec`:
-		r.problem(0, `\gexec runs SQL that is only known at run time`)
+		r.problem(0, problem.Gexec.New())
 		return false
 	case `\g`, `\gx`, `\gset`:
 		return false

@@ -7,6 +7,7 @@ import (
 
 	"headwater/ingest/internal/address"
 	"headwater/ingest/task/shell"
+	"headwater/internal/problem"
 )
 
 const shellType = "shell"
@@ -35,10 +36,14 @@ func (h shellHost) at(file string, line int) *reader {
 func (h shellHost) Called(caller, file string) { h.called(caller, file) }
 
 func (h shellHost) Problem(file string, line int, reason string, unread bool) {
+	h.Report(file, line, problem.Text(reason), unread)
+}
+
+func (h shellHost) Report(file string, line int, reason problem.Value, unread bool) {
 	if unread {
-		h.at(file, line).unread(0, "%s", reason)
+		h.at(file, line).unread(0, reason)
 	} else {
-		h.at(file, line).problem(0, "%s", reason)
+		h.at(file, line).problem(0, reason)
 	}
 }
 
@@ -84,9 +89,9 @@ func (h shellHost) Run(call *shell.Command) bool {
 	}
 	hasSQL := slices.ContainsFunc(c.args, writingSQL.MatchString) || call.Stdin != nil && writingSQL.MatchString(call.Stdin.Text.String())
 	if hasSQL && !shell.IsScript(program, "") && !slices.Contains(textPrograms, program) {
-		r.problem(0, "passes SQL to %s, which is not a recognized database client", call.Program)
+		r.problem(0, problem.SQLToUnknownClient.New(call.Program))
 	} else if file := c.sqlFile(); file != "" && !r.isScript(program) && !fileProgram.MatchString(program) {
-		r.problem(0, "passes %s to %s, which is not a recognized database client", address.WithoutCredentials(file), call.Program)
+		r.problem(0, problem.FileToUnknownClient.New(address.WithoutCredentials(file), call.Program))
 	} else {
 		return false
 	}

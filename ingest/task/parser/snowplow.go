@@ -7,6 +7,7 @@ import (
 
 	"headwater/ingest/metadata"
 	"headwater/ingest/task"
+	"headwater/internal/problem"
 )
 
 func init() {
@@ -45,7 +46,7 @@ func parseSnowplow(r *reader, text string) {
 		var item snowplowItem
 		switch err := json.Unmarshal(raw, &item); {
 		case err != nil:
-			r.unread(0, "the definitions of Snowplow are not valid: %v", err)
+			r.unread(0, problem.SnowplowInvalid.New(err))
 		case item.Self.Name != "":
 			r.addIgluSchema(&item, string(raw), entity, events)
 		case item.Event.Source != "":
@@ -64,7 +65,7 @@ func igluSchema(vendor, name string) task.Dataset {
 func (r *reader) addIgluSchema(item *snowplowItem, schema string, entity bool, events task.Ref) {
 	properties, err := metadata.SchemaColumns(schema)
 	if err != nil {
-		r.unread(0, "%s: %v", item.Self.Name, err)
+		r.unread(0, problem.About.New(item.Self.Name, err))
 		return
 	}
 	event := igluSchema(item.Self.Vendor, item.Self.Name)

@@ -13,6 +13,7 @@ import (
 	"headwater/ingest/sql"
 	"headwater/ingest/sql/syntax"
 	"headwater/ingest/task"
+	"headwater/internal/problem"
 )
 
 const sqlType = "sql"
@@ -172,24 +173,24 @@ func (r *reader) unknownIn(a *sql.Analysis, s *sql.Statement) (what, name string
 			if t.Temporary || !r.lacksName(t) {
 				continue
 			} else if t.Kind != sql.PathTable {
-				return "the table", t.String()
+				return "table", t.String()
 			} else if _, ok := r.folder("", t.Name); !ok || r.keepsNames {
-				return "the path", t.Name
+				return "path", t.Name
 			}
 		}
 	}
 	for _, change := range a.Changes {
 		if change.Statement == s && change.Table != nil && !change.Table.Temporary && r.lacksName(change.Table) {
-			return "the table", change.Table.String()
+			return "table", change.Table.String()
 		}
 	}
 	for _, target := range s.Targets {
 		for _, out := range target.Outputs {
 			if isUnknown(out.Name) && !strings.HasPrefix(out.Name, "'") { // MySQL names a column after its string
-				return "the column", out.Name
+				return "column", out.Name
 			}
 			if list := unknownList(a, out); list != "" && len(target.Inputs) > 0 {
-				return "the list of columns", list
+				return "list of columns", list
 			}
 		}
 	}
@@ -210,7 +211,7 @@ func unknownList(a *sql.Analysis, out sql.Output) string {
 
 // unknown reports a name that has a variable without a value.
 func (r *reader) unknown(line int, what, name string) {
-	r.problem(line, "%s %s depends on a value that is only known at run time", what, address.WithoutCredentials(name))
+	r.problem(line, problem.DynamicName.New(what, address.WithoutCredentials(name)))
 	r.blameMissing(name)
 }
 
@@ -231,9 +232,9 @@ func (r *reader) reportMissing() {
 	}
 	at := *r
 	at.file, at.line = r.missing.File, r.missing.Line
-	at.unread(0, "sources %s, which was not found, so statements are left out", r.missing.Name)
+	at.unread(0, problem.SourcedFileMissing.New(r.missing.Name))
 	if r.file != at.file {
 		at.file, at.line = r.file, 0
-		at.unread(0, "needs %s, which %s sources, and which was not found", r.missing.Name, r.missing.File)
+		at.unread(0, problem.SourcedFileNeeded.New(r.missing.Name, r.missing.File))
 	}
 }

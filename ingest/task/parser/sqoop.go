@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"headwater/ingest/task"
+	"headwater/internal/problem"
 )
 
 func init() {
@@ -66,7 +67,7 @@ func (r *reader) sqoop(args []string) {
 		if i := slices.Index(args, "--"); i >= 0 && o.has("--create") {
 			r.sqoop(args[i+1:])
 		} else if o.has("--exec") {
-			r.problem(0, "runs the saved job %s, which is defined in Sqoop's metastore", o.get("--exec"))
+			r.problem(0, problem.SavedJob.New(o.get("--exec")))
 		}
 		return
 	}

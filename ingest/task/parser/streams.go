@@ -8,7 +8,7 @@ import (
 	"headwater/ingest/sql"
 	"headwater/ingest/task"
 	"headwater/ingest/task/shell"
-	"headwater/internal/wording"
+	"headwater/internal/problem"
 )
 
 // streams are the rows that enter and leave a session other than by SQL: through its standard input and output.
@@ -61,7 +61,7 @@ func (s *session) print(r *reader, b *stepBuilder) {
 	case s.output == "":
 		s.printed = append(s.printed, p)
 	case strings.HasPrefix(s.output, "|"):
-		r.problem(0, "passes data to another program, which is not analyzed")
+		r.problem(0, problem.DataToUnknownProgram.New())
 	default:
 		at := *r
 		at.line = b.line
@@ -138,7 +138,7 @@ func (r *reader) load(input []shell.Origin, to task.Ref, columns []string) {
 		r.write(0, rs, to, columns)
 	}
 	if len(list) == 0 {
-		r.problem(0, "%s is loaded from the standard input, whose source is not known", to.Name)
+		r.problem(0, problem.StandardInputUnknown.New(to.Name))
 		r.add(task.Step{Outputs: []task.Dataset{{Ref: to}}})
 	}
 }
@@ -202,12 +202,12 @@ func (s *session) loadInput(r *reader, statement, rest string) (data string, ok 
 // loadTable adds the flows into a table of the session.
 func (s *session) loadTable(r *reader, input []shell.Origin, table string, columns []string) {
 	if slices.Contains(s.temporary, strings.ToLower(table)) {
-		r.problem(0, "the data loaded into the temporary table %s is not analyzed", table)
+		r.problem(0, problem.TemporaryLoadSkipped.New(table))
 		return
 	}
 	for i, name := range columns {
 		if strings.HasPrefix(name, "@") { // a variable of MySQL, from which a column may be computed
-			r.problem(0, wording.Undetermined+" where field %s of the data for %s comes from", name, table)
+			r.problem(0, problem.FieldOriginUnknown.New(name, table))
 			columns = nil
 			input = slices.Clone(input)
 			for j := range input {
@@ -219,12 +219,12 @@ func (s *session) loadTable(r *reader, input []shell.Origin, table string, colum
 	}
 	analysis, names := r.analyze(&task.Step{SQL: s.searchPath + "SELECT 1 FROM " + table, Dialect: s.dialect, Database: s.db}, false)
 	if len(analysis.Inputs) != 1 {
-		r.problem(0, "the table %s is not understood", table)
+		r.problem(0, problem.LoadTableInvalid.New(table))
 	} else if t := analysis.Inputs[0]; isUnknown(t.String()) {
-		r.unknown(0, "the table", t.String())
+		r.unknown(0, "table", t.String())
 	} else if to, ok := storedTable(names, t); ok {
 		r.load(input, to, columns)
 	} else {
-		r.problem(0, "the server of the table %s is not known", table)
+		r.problem(0, problem.TableServerUnknown.New(table))
 	}
 }

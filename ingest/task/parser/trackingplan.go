@@ -12,6 +12,7 @@ import (
 	"headwater/ingest/metadata"
 	"headwater/ingest/task"
 	"headwater/internal/budget"
+	"headwater/internal/problem"
 	"headwater/internal/usertext"
 )
 
@@ -77,7 +78,7 @@ func parseTrackingPlan(r *reader, text string) {
 		}
 		topic := cmp.Or(e.Topic, plan.Topic)
 		if e.Name == "" || topic.Name == "" && tables == nil {
-			r.problem(0, "the event %q needs a name, and a topic or tables", e.Name)
+			r.problem(0, problem.EventIncomplete.New(e.Name))
 			continue
 		}
 		step.Inputs = append(step.Inputs, event)
@@ -184,7 +185,7 @@ var yamlFault = regexp.MustCompile(`(?s)^yaml: (?:unmarshal errors:\s*)?(?:line 
 // strictYAML decodes a text in YAML or JSON that has no unknown members. It reports what is wrong, and then returns false.
 func (r *reader) strictYAML(text string, into any) bool {
 	if err := budget.YAML(text); err != nil {
-		r.unread(0, "the tracking plan %v", err)
+		r.unread(0, problem.TrackingPlanOverLimit.New(err))
 		return false
 	}
 	in := yaml.NewDecoder(strings.NewReader(budget.QuoteYAML(text)))
@@ -198,6 +199,6 @@ func (r *reader) strictYAML(text string, into any) bool {
 		line, _ = strconv.Atoi(m[1])
 		reason = m[2]
 	}
-	r.unread(line, "the tracking plan is not valid: %s", reason)
+	r.unread(line, problem.TrackingPlanInvalid.New(reason))
 	return false
 }

@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"mvdan.cc/sh/v3/syntax"
+
+	"headwater/internal/problem"
 )
 
 // simple evaluates assignments and a command.
@@ -114,9 +116,9 @@ func (sh *shell) runScript(name string, args []Text, certain bool) bool {
 	switch base := path.Base(name); {
 	case ok || !certain || serviceScript.MatchString(base):
 	case strings.Contains(base, "${"):
-		sh.problem("runs %s, whose name is only known at run time", name)
+		sh.problem(problem.DynamicScriptName.New(name))
 	default:
-		sh.problem("runs %s, which was not found", name)
+		sh.problem(problem.ScriptMissing.New(name))
 	}
 	if !ok || !certain && !IsScript(file, text) {
 		return false

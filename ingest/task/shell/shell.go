@@ -6,7 +6,6 @@ package shell
 
 import (
 	"errors"
-	"fmt"
 	"io"
 	"path"
 	"regexp"
@@ -17,6 +16,7 @@ import (
 	"mvdan.cc/sh/v3/syntax"
 
 	"headwater/internal/budget"
+	"headwater/internal/problem"
 )
 
 // A Host has the files around a script, and receives what the script does.
@@ -35,6 +35,22 @@ type Host interface {
 	// Problem reports what was not understood. unread is set if the rest of the file was not evaluated.
 	Problem(file string, line int, reason string, unread bool)
 }
+
+// A reporter is a Host that takes problems with their codes.
+type reporter interface {
+	Report(file string, line int, why problem.Value, unread bool)
+}
+
+func report(host Host, file string, line int, why problem.Value, unread bool) {
+	if r, ok := host.(reporter); ok {
+		r.Report(file, line, why, unread)
+	} else {
+		host.Problem(file, line, why.String(), unread)
+	}
+}
+
+// neverClosed matches the errors of the shell parser library for a quote, bracket or here-document without an end.
+var neverClosed = regexp.MustCompile(`reached EOF|unclosed here-document`)
 
 // A Command is a call of a program.
 type Command struct {
@@ -138,7 +154,7 @@ func Run(host Host, file, text string, variables map[string]string) {
 	var exceeded error
 	defer func() {
 		if exceeded != nil {
-			host.Problem(e.file, e.line, "the script was only partly read because it "+exceeded.Error(), true)
+			report(host, e.file, e.line, problem.ShellOverLimit.New(exceeded), true)
 		}
 	}()
 	defer budget.Catch(&exceeded)
@@ -186,7 +202,11 @@ func (sh *shell) evaluate(s source, text string) truth {
 			} else if e, ok := errors.AsType[syntax.LangError](err); ok {
 				line = s.line(e.Pos)
 			}
-			sh.host.Problem(s.file, line, "syntax error: "+reason, true)
+			code := problem.ShellSyntax
+			if neverClosed.MatchString(reason) {
+				code = problem.ShellUnclosed
+			}
+			report(sh.host, s.file, line, code.New(reason), true)
 			break
 		}
 		status = sh.statement(statement)
@@ -224,6 +244,6 @@ func (e *evaluation) descend() {
 
 func (e *evaluation) ascend() { e.budget.Leave(1) }
 
-func (e *evaluation) problem(format string, args ...any) {
-	e.host.Problem(e.file, e.line, fmt.Sprintf(format, args...), false)
+func (e *evaluation) problem(why problem.Value) {
+	report(e.host, e.file, e.line, why, false)
 }

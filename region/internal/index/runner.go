@@ -2,7 +2,7 @@
 //
 // A [Runner] passes each applied batch to its indexes, saves them when the region stops, and loads them when it starts.
 // Those that it cannot load are rebuilt by one scan, which also serves all other work that needs every record.
-// Retractions and expiry arrive as ordinary batches. Removing secrets rewrites the store, so it discards what was saved.
+// Retractions and expiry arrive as ordinary batches. Removing secrets rewrites the store, which discards the indexes.
 //
 // Most indexes are a [Table], which needs only a name and a function.
 package index

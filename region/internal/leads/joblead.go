@@ -16,6 +16,7 @@ import (
 	"headwater/internal/accept"
 	"headwater/internal/doubt"
 	"headwater/internal/mention"
+	"headwater/internal/problem"
 	"headwater/region/internal/derivation"
 	"headwater/region/internal/fault"
 )
@@ -35,12 +36,12 @@ func (l *Finder) leadOf(
 		}
 		c := cmp.Or(current.Content, &graph.Content{})
 		lead.Namespace = stored.Record.Subject.Namespace
-		lead.Reason = cmp.Or(lead.Reason, reasonToDoubt(&c.Facts))
+		lead = lead.Because(cmp.Or(lead.Why(), reasonToDoubt(&c.Facts)))
 		if c.SQL != "" {
 			scripts = append(scripts, c)
 		}
 		for _, t := range c.Facts.Tags {
-			if _, isReason := doubtReasons[t.Name]; isReason {
+			if !problemOfTag(t).IsZero() {
 				onlyDefinition = onlyDefinition && t.Name == mention.IncompleteTag &&
 					current.Authority() == graph.ByDefinition
 			}
@@ -48,10 +49,20 @@ func (l *Finder) leadOf(
 		addUses(&lead, c)
 	}
 
+	// The tag has only the sentence of a problem, and a facet has its code.
+	if lead.Reason != "" && lead.Detail.IsZero() {
+		facet, err := view.StoredFacet(ctx, v, id, problem.Facet)
+		if err != nil {
+			return lead, err
+		}
+		lead = lead.Because(problem.OfTag(lead.Reason, facet))
+	}
+
 	lead.OfDefinition = lead.Reason != "" && onlyDefinition
 	if unknown := l.UnknownTables(id); lead.Reason == "" && unknown != nil &&
 		slices.ContainsFunc(scripts, reliesOnSQL) {
-		lead.Reason = "no data store is known for " + strings.Join(unknown[:min(len(unknown), doubt.MaxNodes)], ", ")
+		names := strings.Join(unknown[:min(len(unknown), doubt.MaxNodes)], ", ")
+		lead = lead.Because(problem.DataStoresUnknown.New(names))
 	}
 	if lead.Reason != "" {
 		lead.Checksum = checksumOfJob(&lead, scripts)
@@ -93,7 +104,8 @@ func addUses(lead *doubt.Lead, c *graph.Content) {
 func finishLead(ctx context.Context, v view.View, lead *doubt.Lead) error {
 	task, err := view.StoredFacet(ctx, v, lead.Job, "task")
 	job := view.Node{Observed: map[string][]byte{"task": task}}
-	lead.Reason, lead.File.Path = redact.Text(lead.Reason), redact.Text(doubt.FileOf(&job))
+	lead.File.Path = redact.Text(doubt.FileOf(&job))
+	*lead = lead.Because(lead.Why().Edit(redact.Text))
 	lead.Reads, lead.Writes = graph.SortedSet(lead.Reads), graph.SortedSet(lead.Writes)
 	return err
 }
@@ -119,7 +131,7 @@ func (l *Finder) leadOfFailures(ctx context.Context, v view.View, id graph.ID,
 			lead.TriedReads = append(lead.TriedReads, d.Name.ID())
 		}
 		for _, d := range attempt.Writes {
-			lead.Reason = "all of its runs have failed, so it has no lineage"
+			lead = lead.Because(problem.OnlyFailed.New())
 			lead.Writes = append(lead.Writes, d.Name.ID())
 		}
 	}
@@ -143,7 +155,7 @@ func checksumOfJob(lead *doubt.Lead, scripts []*graph.Content) string {
 		parts = append(parts, runValues.ReplaceAllString(c.SQL, " "))
 	}
 	if parts == nil {
-		return accept.Hash(lead.Reason, fmt.Sprint(len(lead.Reads), len(lead.Writes)))
+		return accept.Hash(lead.Why().Key(), fmt.Sprint(len(lead.Reads), len(lead.Writes)))
 	}
 	slices.Sort(parts)
 	return accept.Hash(slices.Compact(parts)...)

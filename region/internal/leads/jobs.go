@@ -12,15 +12,22 @@ import (
 	"headwater/graph/view"
 	"headwater/internal/doubt"
 	"headwater/internal/mention"
+	"headwater/internal/problem"
 	"headwater/region/internal/derivation"
 	"headwater/region/internal/reconcile"
 )
 
-// doubtReasons has the tags with which a process shows that it was not fully understood, each with what precedes its value in a doubt.
-var doubtReasons = map[string]string{
-	mention.IncompleteTag: "",
-	"sql-timed-out":       "its SQL is too large to be analyzed",
-	derivation.RefusedTag: "its producer may not report that it changes ",
+// problemOfTag returns the problem for a tag with which a process shows that it was not fully understood, or else zero.
+func problemOfTag(t graph.Tag) problem.Value {
+	switch t.Name {
+	case mention.IncompleteTag:
+		return cmp.Or(problem.Text(t.Value), problem.ProducerIncomplete.New())
+	case "sql-timed-out":
+		return problem.SQLTooLarge.New()
+	case derivation.RefusedTag:
+		return problem.WriteRefused.New(t.Value)
+	}
+	return problem.Value{}
 }
 
 // isDoubtful reports whether the facts of a process show that some of it was not understood.
@@ -29,7 +36,7 @@ func isDoubtful(f *graph.Facts) bool {
 		return doubt.IsFieldTag(t) || t.Name == mention.UnclearTag || t.Name == mention.UnknownTablesTag ||
 			t.Name == mention.StarTag
 	}
-	return reasonToDoubt(f) != "" || unresolvedColumnsOf(f) != "" || slices.ContainsFunc(f.Tags, isNarrow)
+	return !reasonToDoubt(f).IsZero() || unresolvedColumnsOf(f) != "" || slices.ContainsFunc(f.Tags, isNarrow)
 }
 
 // unresolvedColumnsOf returns the value of a process's [mention.UnresolvedTag], or an empty string.
@@ -42,14 +49,14 @@ func unresolvedColumnsOf(f *graph.Facts) string {
 
 func isDataStore(n graph.Name) bool { return n.Kind == graph.DataStoreKind && n.Column == "" }
 
-// reasonToDoubt returns why a process was not fully understood, or an empty string.
-func reasonToDoubt(f *graph.Facts) string {
+// reasonToDoubt returns why a process was not fully understood, or zero.
+func reasonToDoubt(f *graph.Facts) problem.Value {
 	for _, t := range f.Tags {
-		if reason, ok := doubtReasons[t.Name]; ok && t.Column == "" {
-			return cmp.Or(reason+t.Value, "its producer says so")
+		if why := problemOfTag(t); !why.IsZero() && t.Column == "" {
+			return why
 		}
 	}
-	return ""
+	return problem.Value{}
 }
 
 // findDoubtfulJobs returns the leads of all jobs, and how many processes it has looked at.

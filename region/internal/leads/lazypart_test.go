@@ -33,7 +33,8 @@ func TestLargePartSaysWhatItDoesNotCover(t *testing.T) {
 		before := known().Stamp()
 		p.invalidate(nil, []graph.Name{table("shop.orders")})
 		k := known()
-		if len(k.Always) > 0 || len(k.Stale) != 1 || len(k.Stale[0].Nodes) != 1 || len(k.Stale[0].Tables) != 1 {
+		listsOneTable := len(k.Stale) == 1 && len(k.Stale[0].Nodes) == 1 && len(k.Stale[0].Tables) == 1
+		if len(k.Always) > 0 || !listsOneTable {
 			t.Errorf("after a new table: %+v", k)
 		}
 		if k.Stamp() == before {

@@ -6,17 +6,15 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/internal/doubt"
+	"headwater/internal/problem"
 	"headwater/region/internal/reconcile"
 )
 
-// unstableReason is the reason to doubt a job about which conclusions keep undoing each other.
-const unstableReason = "the symlinks, renames or copies of its tables form a cycle, so its lineage is one of several " +
-	"possible ones"
-
-// leadsOfUnstable returns a lead for each such job, with the data stores of all its runs.
+// leadsOfUnstable returns a lead for each job about which conclusions keep undoing each other, with the data stores of
+// all its runs.
 func (l *Finder) leadsOfUnstable(ctx context.Context, v view.View) (leads []doubt.Lead, _ error) {
 	for _, job := range l.Unstable() {
-		lead := doubt.Lead{Kind: doubt.PartlyUnderstood, Job: job, Reason: unstableReason}
+		lead := doubt.Lead{Kind: doubt.PartlyUnderstood, Job: job}.Because(problem.NamesInCycle.New())
 		if err := addAllStores(ctx, v, &lead); err != nil && !reconcile.IsDamaged(err) {
 			return nil, err
 		}

@@ -1,17 +1,12 @@
 package leads
 
 import (
-	"fmt"
-
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/internal/doubt"
+	"headwater/internal/problem"
 	"headwater/region/internal/variants"
 )
-
-// tooManyVariants is the reason to doubt a job whose variation is cut.
-var tooManyVariants = fmt.Sprintf("its runs differ in too many ways, so older ones are left out (at most %d variants, "+
-	"and %d that have run once)", variants.MaxVariants, variants.MaxSeenOnce)
 
 // hasDoubtfulVariants reports whether a record has flows that the graph may lack.
 func hasDoubtfulVariants(r *plan.Record) bool {
@@ -53,7 +48,8 @@ func leadOfCut(id graph.ID, cut *plan.Contribution, all []*plan.Contribution, om
 			shown[store] = true
 		}
 	}
-	lead := doubt.Lead{Kind: doubt.PartlyUnderstood, Job: id, Reason: tooManyVariants}
+	lead := doubt.Lead{Kind: doubt.PartlyUnderstood, Job: id}.
+		Because(problem.TooManyVariants.New(variants.MaxVariants, variants.MaxSeenOnce))
 	for _, c := range all {
 		if c != cut && c.Record.Origin != graph.DerivedOrigin(cut.Record.Origin) {
 			continue

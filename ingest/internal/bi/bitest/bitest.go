@@ -12,11 +12,12 @@ import (
 
 	"headwater/ingest/dashboard"
 	"headwater/ingest/internal/bi"
+	"headwater/internal/problem"
 )
 
 // Databases takes a server that is not named for PostgreSQL at db.
-var Databases = bi.Databases{Connect: func(_, platform, host, database string) (dashboard.Connection, string) {
-	return dashboard.ParseConnection(cmp.Or(platform, "postgres") + "://" + cmp.Or(host, "db") + "/" + cmp.Or(database, "shop")), ""
+var Databases = bi.Databases{Connect: func(_, platform, host, database string) (dashboard.Connection, problem.Value) {
+	return dashboard.ParseConnection(cmp.Or(platform, "postgres") + "://" + cmp.Or(host, "db") + "/" + cmp.Or(database, "shop")), problem.Value{}
 }}
 
 // Run compares what a reader makes of the cases in the folder testdata. A case has files, each after == and its path. The reader must
@@ -54,7 +55,10 @@ func format(p *bi.Project) string {
 		}
 	}
 	for _, d := range p.Dashboards {
-		titles := slices.Clone(d.Problems)
+		var titles []string
+		for _, why := range d.Problems {
+			titles = append(titles, why.String())
+		}
 		for _, c := range d.Charts {
 			titles = append(titles, c.Title)
 		}
@@ -82,7 +86,7 @@ func Format(v bi.Value) string {
 	}
 	slices.Sort(parts)
 	for _, problem := range v.Problems {
-		parts = append(parts, "! "+problem)
+		parts = append(parts, "! "+problem.String())
 	}
 	return cmp.Or(strings.Join(parts, ", "), "-")
 }

@@ -10,26 +10,27 @@ import (
 	"headwater/graph"
 	"headwater/ingest/internal/bi"
 	"headwater/ingest/task/parser/config"
+	"headwater/internal/problem"
 )
 
 // readDashboards adds the dashboards in a file of YAML, and a chart for each of their tiles and filters.
 func (p *project) readDashboards(f bi.File) {
 	all, err := config.YAML(f.Text)
 	if e, ok := errors.AsType[*config.Error](err); ok {
-		p.result.Unread(f.Path, e.Line, "the file is broken: %s", e.Reason)
+		p.result.Unread(f.Path, e.Line, problem.FileBroken.New(e.Reason))
 		return
 	}
 	for _, v := range all.Items() {
 		name := v.Text("dashboard")
 		if v.Text("view", "explore", "connection") != "" && name == "" {
-			p.result.Unread(f.Path, 0, "it has the LookML of before 2017, which is YAML and is not read")
+			p.result.Unread(f.Path, 0, problem.LookMLOld.New())
 			return
 		} else if name == "" {
 			continue
 		}
 		d := &bi.Dashboard{About: bi.About{ID: p.id(cmp.Or(v.Text("title"), name)), File: f.Path, Description: v.Text("description")}}
 		if base := v.Get("extends"); base != nil {
-			d.Problems = append(d.Problems, "the tiles of the dashboard that it extends are not read")
+			d.Problems = append(d.Problems, problem.ExtendedTilesSkipped.New())
 		}
 		for i, element := range slices.Concat(v.Get("elements").Items(), v.Get("filters").Items()) {
 			c := &bi.Chart{Title: cmp.Or(element.Text("title", "name"), fmt.Sprint("Tile ", i+1)), Type: "tile"}
@@ -71,7 +72,7 @@ func (p *project) addQuery(c *bi.Chart, query *config.Value, model string) {
 		case isKnown:
 			return known[field]
 		case d == nil && e == nil:
-			return bi.Unknown("the explore %s is missing", name)
+			return bi.Unknown(problem.ExploreMissing.New(name))
 		case d == nil:
 			used = append(used, field)
 			return e.field(field)

@@ -9,6 +9,7 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest/internal/bi"
+	"headwater/internal/problem"
 )
 
 // An explore is a view with those that may be joined to it.
@@ -120,7 +121,7 @@ func (e *explore) field(name string) bi.Value {
 		of, field = e.base, name
 	}
 	if e.views[of] == nil {
-		return bi.Unknown("the explore %s has no view %s", e.block.text, of)
+		return bi.Unknown(problem.ExploreLacksView.New(e.block.text, of))
 	}
 	return e.views[of].field(field)
 }
@@ -153,10 +154,10 @@ func (e *explore) rows(fields []string) (rows bi.Value) {
 	need(slices.Concat([]string{e.base}, fields, e.block.list("always_join"))...)
 	rows = doubtsOf(e.block, e.views[e.base])
 	if e.block.missingBase != "" {
-		rows.Doubt("the explore %s, which %s extends, is missing", e.block.missingBase, e.block.text)
+		rows.Doubt(problem.BaseExploreMissing.New(e.block.missingBase, e.block.text))
 	}
 	if namesTable(e.block.value("sql_preamble")) {
-		rows.Doubt("the tables in the sql_preamble of %s are not analyzed", e.block.text)
+		rows.Doubt(problem.PreambleSkipped.New(e.block.text))
 	}
 	for _, field := range fields {
 		for _, name := range e.companions(field) {
@@ -188,7 +189,7 @@ func (e *explore) rows(fields []string) (rows bi.Value) {
 	for i := 0; i < len(needed); i++ {
 		v, join := e.views[needed[i]], e.joins[needed[i]]
 		if v == nil {
-			rows.Doubt("the view for %s is missing", needed[i])
+			rows.Doubt(problem.JoinViewMissing.New(needed[i]))
 			continue
 		}
 		rows.Add(v.table().Rows(), graph.Identity)
@@ -207,7 +208,7 @@ func (e *explore) rows(fields []string) (rows bi.Value) {
 				add(reference, graph.Join)
 			}
 			if namesTable(join.value("sql")) {
-				rows.Doubt("the tables in the SQL of the join %s are not analyzed", join.text)
+				rows.Doubt(problem.JoinSQLSkipped.New(join.text))
 			}
 		}
 		if key := join.value("sql_foreign_key"); key != "" {
@@ -253,7 +254,7 @@ func (p *project) chartOf(block *node) *bi.Chart {
 func (v *view) fromExplore(source *node) bi.Relation {
 	block := v.blockNamed("explore", source.text, v.block.file)
 	if block == nil {
-		return bi.Missing("the explore " + source.text + " is missing")
+		return bi.Missing(problem.ExploreMissing.New(source.text))
 	}
 	e, r := v.exploreOf(block), &explored{rows: doubtsOf(source, v)}
 	var fields []string

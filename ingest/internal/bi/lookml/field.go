@@ -8,6 +8,7 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest/internal/bi"
+	"headwater/internal/problem"
 )
 
 // definitionOf returns that of a field or of the group that makes it, or nil.
@@ -43,10 +44,10 @@ func (v *view) field(name string) bi.Value {
 				return v.field(d.text)
 			}
 		}
-		return bi.Unknown("the view %s has no field %s", v.name, name)
+		return bi.Unknown(problem.ViewLacksField.New(v.name, name))
 	}
 	if v.values[name] == nil {
-		v.values[name] = new(bi.Unknown("the field %s.%s is computed from itself", v.name, name))
+		v.values[name] = new(bi.Unknown(problem.ViewFieldCycle.New(v.name, name)))
 		if v.nesting++; v.nesting < maxNesting {
 			v.values[name] = new(v.resolve(v.definitions[name]))
 		}
@@ -91,10 +92,10 @@ func (v *view) resolve(d *node) bi.Value {
 		value.Add(evaluate(reference), graph.Transformation)
 	}
 	if d.get("sql") == nil && !isKnownType(kind) {
-		value.Doubt("the type %s of the field %s.%s is not understood", kind, v.name, d.text)
+		value.Doubt(problem.FieldTypeUnknown.New(kind, v.name, d.text))
 	}
 	if v.isComputedName(formula) {
-		value.Doubt("Liquid decides which column %s.%s reads", v.name, d.text)
+		value.Doubt(problem.LiquidFieldColumn.New(v.name, d.text))
 	}
 
 	// Without SQL or anything in its place, a field has the name of its column.
@@ -105,7 +106,7 @@ func (v *view) resolve(d *node) bi.Value {
 		value.Add(v.counted().Counted(), graph.Aggregation)
 		formula = "count(*)"
 	case isImplicit && v.block.missingBase != "":
-		return bi.Unknown("the view %s, which %s extends, is missing", v.block.missingBase, v.name)
+		return bi.Unknown(problem.BaseViewMissing.New(v.block.missingBase, v.name))
 	case isImplicit && d.key == "measure" && aggregating.MatchString(kind):
 		value.Add(v.table().Column(d.text), graph.Aggregation)
 		formula = kind + "(" + d.text + ")"

@@ -8,6 +8,7 @@ import (
 
 	"headwater/ingest/internal/bi"
 	"headwater/ingest/task/parser/config"
+	"headwater/internal/problem"
 )
 
 // followed has the parameters of LookML's reference that are followed, by the key of their block. That of a file is
@@ -89,8 +90,7 @@ func doubtsOf(block *node, v *view) (value bi.Value) {
 		return value
 	}
 	for _, key := range unknownIn(block, v) {
-		value.Doubt("the parameter %s of %s is not understood, and may use other data",
-			key, cmp.Or(block.text, block.key))
+		value.Doubt(problem.BlockParameterUnknown.New(key, cmp.Or(block.text, block.key)))
 	}
 	value.Add(bi.Value{Problems: block.problems}, 0)
 	return value
@@ -114,7 +114,7 @@ func (e *explore) doubtsOfTile(query *config.Value, used []string) (value bi.Val
 			continue
 		}
 		if e.namesOtherField(m, used) {
-			value.Doubt("the parameter %s of the tile is not understood, and names a further field", m.Key)
+			value.Doubt(problem.TileParameterUnknown.New(m.Key))
 		}
 	}
 	return value

@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"headwater/ingest/internal/bi"
+	"headwater/internal/problem"
 )
 
 // A project has the files in the folder of a manifest, or all that are in no such folder.
@@ -81,12 +82,12 @@ func (p *project) read(files []bi.File) {
 		}
 		root, err := parse(f.Path, f.Text)
 		if err != nil {
-			p.result.Unread(f.Path, err.line, "the file is broken: %v", err)
+			p.result.Unread(f.Path, err.line, problem.FileBroken.New(err))
 			continue
 		}
 		p.files[f.Path] = root
 		for _, key := range unknownIn(root, nil) {
-			p.result.Unread(f.Path, 0, "the parameter %s is not understood, and may use data", key)
+			p.result.Unread(f.Path, 0, problem.FileParameterUnknown.New(key))
 		}
 		for _, group := range root.all("datagroup") {
 			key := [2]string{group.key, group.text}
@@ -122,7 +123,7 @@ func (p *project) read(files []bi.File) {
 	for _, key := range slices.SortedFunc(maps.Keys(p.whole.refinements), func(a, b [2]string) int { return slices.Compare(a[:], b[:]) }) {
 		if p.blocks[key] == nil {
 			first := slices.MinFunc(p.whole.refinements[key], func(a, b refinement) int { return cmp.Compare(a.file, b.file) })
-			p.result.Unread(first.file, 0, "it refines the %s %s, which is not among the files", key[0], key[1])
+			p.result.Unread(first.file, 0, problem.RefinedBlockMissing.New(key[0], key[1]))
 		}
 	}
 	for _, block := range views {

@@ -7,6 +7,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"headwater/internal/problem"
 )
 
 // A model has the views and explores of a project as some refinements make them. Files of models that include the same
@@ -175,9 +177,8 @@ func conflicts(a, b *node) *node {
 			switch {
 			case strings.HasPrefix(p.key, "sql") && p.text != other.text,
 				p.key == "derived_table" && conflicts(other, p).problems != nil:
-				found.problems = []string{fmt.Sprintf(
-					"%s and %s both refine %s, and a wildcard includes them in no defined order",
-					a.file, b.file, strings.TrimPrefix(b.text, "+"))}
+				why := problem.RefinementOrder.New(a.file, b.file, strings.TrimPrefix(b.text, "+"))
+				found.problems = []problem.Value{why}
 			case p.text != "" && p.text == other.text && p.children != nil:
 				found.children = append(found.children, conflicts(other, p))
 			}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"headwater/internal/budget"
+	"headwater/internal/problem"
 )
 
 // A node is a parameter with its value: a text, a list or a block, which may have a name. Its methods accept nil.
@@ -17,7 +18,7 @@ type node struct {
 	file     string
 	line     int
 	// problems say why a merged block may be another. missingBase is one that it extends and that is not among the files.
-	problems    []string
+	problems    []problem.Value
 	missingBase string
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest/internal/bi"
+	"headwater/internal/problem"
 )
 
 // addPublished adds a chart for a view that Looker creates in the database. It can't be a data store, since its name
@@ -13,7 +14,7 @@ import (
 func (m *model) addPublished(name, file string) *bi.Chart {
 	c := &bi.Chart{Title: name, Type: "database view"}
 	c.About = bi.About{ID: m.id(path.Join(m.title, "published", name)), File: file}
-	c.Rows.Doubt("Looker publishes %s under a name that no file has, so its readers are not known", name)
+	c.Rows.Doubt(problem.PublishedNameUnknown.New(name))
 	m.result.Charts = append(m.result.Charts, c)
 	return c
 }

@@ -9,6 +9,7 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest/internal/bi"
+	"headwater/internal/problem"
 )
 
 // A view is a table or a query with its fields.
@@ -42,15 +43,15 @@ func (v *view) table() bi.Relation {
 	if v.relation != nil {
 		return v.relation
 	}
-	v.relation = bi.Missing("the view " + v.name + " is derived from itself")
+	v.relation = bi.Missing(problem.ViewCycle.New(v.name))
 	if v.nesting++; v.nesting < maxNesting {
 		v.relation = v.newRelation()
 		v.relation = v.withTriggers(v.relation)
-		for _, problem := range v.block.problems {
-			v.relation = alternatives{[]bi.Relation{v.relation}, problem}
+		for _, why := range v.block.problems {
+			v.relation = alternatives{[]bi.Relation{v.relation}, why}
 		}
-		for _, problem := range doubtsOf(v.block.get("derived_table"), v).Problems {
-			v.relation = alternatives{[]bi.Relation{v.relation}, problem}
+		for _, why := range doubtsOf(v.block.get("derived_table"), v).Problems {
+			v.relation = alternatives{[]bi.Relation{v.relation}, why}
 		}
 	}
 	v.nesting--
@@ -66,7 +67,7 @@ func (v *view) newRelation() bi.Relation {
 	case derived == nil && isUnnested:
 		return elements{v.exploreOf(array.explore).evaluate(array.sql), v.name}
 	case derived == nil && v.block.get("sql_table_name") == nil && v.block.missingBase != "":
-		return bi.Missing("the view " + v.block.missingBase + ", which " + v.name + " extends, is missing")
+		return bi.Missing(problem.BaseViewMissing.New(v.block.missingBase, v.name))
 	case derived == nil && v.block.get("sql_table_name") == nil && unknownIn(v.block, v) != nil:
 		return bi.Missing(doubtsOf(v.block, v).Problems[0])
 	case derived == nil:
@@ -76,7 +77,7 @@ func (v *view) newRelation() bi.Relation {
 	case derived.get("sql") != nil:
 		return v.query(derived.value("sql"), derived.get("sql"))
 	}
-	return bi.Missing("the view " + v.name + " is built by custom SQL statements, which are not analyzed")
+	return bi.Missing(problem.ViewCustomSQL.New(v.name))
 }
 
 var (
@@ -118,11 +119,11 @@ func (v *view) query(text string, at *node) bi.Relation {
 		all.relations = append(all.relations, v.database.At(at.place()).Query(variant, inner))
 	}
 	if !whole {
-		all.problem = "its Liquid has too many branches"
+		all.problem = problem.LiquidBranches.New()
 	}
 	for _, s := range all.Tables().Sources {
 		if strings.Contains(s.Name, unknownValue) {
-			all.problem = "Liquid or a constant of another project decides which table " + v.name + " reads"
+			all.problem = problem.LiquidTable.New(v.name)
 		}
 	}
 	return &memoized{of: all, rows: all.Rows(), tables: all.Tables(), columns: map[string]bi.Value{}}
@@ -148,7 +149,7 @@ func (m *memoized) Tables() bi.Value { return m.tables }
 // viewAsTable returns the name of a table that stands for the relation of another view.
 func (v *view) viewAsTable(name string, inner map[string]bi.Relation) string {
 	table := viewTable + strings.ToLower(name)
-	if inner[table] = bi.Missing("the view " + name + " is missing"); v.viewNamed(name, v.block.file) != nil {
+	if inner[table] = bi.Missing(problem.ViewMissing.New(name)); v.viewNamed(name, v.block.file) != nil {
 		inner[table] = v.viewNamed(name, v.block.file).table()
 	}
 	return table
@@ -157,15 +158,15 @@ func (v *view) viewAsTable(name string, inner map[string]bi.Relation) string {
 // alternatives is a relation that may be any of some.
 type alternatives struct {
 	relations []bi.Relation
-	problem   string
+	problem   problem.Value
 }
 
 func (a alternatives) each(of func(bi.Relation) bi.Value) (v bi.Value) {
 	for _, r := range a.relations {
 		v.Add(of(r), graph.Identity)
 	}
-	if a.problem != "" {
-		v.Doubt("%s", a.problem)
+	if !a.problem.IsZero() {
+		v.Doubt(a.problem)
 	}
 	return withoutComputedColumns(v)
 }
@@ -175,7 +176,7 @@ func withoutComputedColumns(v bi.Value) bi.Value {
 	for i, s := range v.Sources {
 		if strings.Contains(s.Column, unknownValue) {
 			v.Sources[i].Column = ""
-			v.Doubt("Liquid decides which column of %s is read", s.Name)
+			v.Doubt(problem.LiquidColumn.New(s.Name))
 		}
 	}
 	return v
@@ -194,7 +195,7 @@ type scope func(name string) *view
 func evaluate(text string, v *view, database bi.Database, find scope, p *project) (value bi.Value) {
 	texts, whole := variants(p.withConstants(text))
 	if !whole {
-		value.Doubt("its Liquid has too many branches")
+		value.Doubt(problem.LiquidBranches.New())
 	}
 	for _, variant := range texts {
 		var fields bi.Fields
@@ -246,13 +247,13 @@ var qualifier = regexp.MustCompile(`(?:^|[^\w."'` + "`" + `])(\w+)\.`)
 func fieldIn(name string, v *view, find scope) bi.Value {
 	if of, field, qualified := strings.Cut(name, "."); qualified && (v == nil || of != v.name) {
 		if v, name = find(of), field; v == nil {
-			return bi.Unknown("the view %s is missing", of)
+			return bi.Unknown(problem.ViewMissing.New(of))
 		}
 	} else if qualified {
 		name = field
 	}
 	if v == nil {
-		return bi.Unknown("the field %s has no view", name)
+		return bi.Unknown(problem.FieldWithoutView.New(name))
 	}
 	return v.field(name)
 }

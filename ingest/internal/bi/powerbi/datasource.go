@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"headwater/ingest/internal/bi"
+	"headwater/internal/problem"
 )
 
 // connectors has the functions of M for the protocols of data sources.
@@ -47,7 +48,7 @@ func (m *model) queryOf(name, sql string) bi.Relation {
 	server, database := serverSetting.FindStringSubmatch(settings), databaseSetting.FindStringSubmatch(settings)
 	switch {
 	case strings.Contains(strings.ToLower(settings), "mashup="):
-		return bi.Missing("the model has its queries in the format of before 2020; save it again with Power BI Desktop")
+		return bi.Missing(problem.PowerBIOld.New())
 	case server != nil && strings.Contains(strings.ToLower(server[1]), ".xls") && wholeSheet.MatchString(sql):
 		return bi.FileAt(server[1], wholeSheet.FindStringSubmatch(sql)[1])
 	case server != nil && database != nil: // other providers name no database

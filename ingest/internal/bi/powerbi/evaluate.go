@@ -7,6 +7,7 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest/internal/bi"
+	"headwater/internal/problem"
 )
 
 // describesModel matches DAX whose rows are the objects of the model.
@@ -27,12 +28,10 @@ func (m *model) calculatedColumn(t *table, source string) bi.Value {
 	}
 	v := m.evaluate(t.formula, nil, name).Value
 	if name != "" && !isAligned(t.formula, name) {
-		v.Doubt(unionByPosition, t.name)
+		v.Doubt(problem.UnionByPosition.New(t.name))
 	}
 	return v
 }
-
-const unionByPosition = "UNION matches the columns of %s by position, which is not analyzed"
 
 // isAligned reports whether all branches of each UNION that read the model give a name to the same column, or none
 // does.
@@ -79,7 +78,7 @@ func (m *model) inherited(t, from *table, column string) bi.Value {
 			if other != nil && other.definitions[strings.ToLower(column)] != nil {
 				v.Add(m.field(other, column).Value, graph.Identity)
 			}
-			v.Doubt(unionByPosition, t.name)
+			v.Doubt(problem.UnionByPosition.New(t.name))
 		}
 	}
 	return v
@@ -111,7 +110,7 @@ func (m *model) evaluate(formula string, in *table, only string) *field {
 		case u.name == "" && t == nil && !u.isVariable && m.calendars[strings.ToLower(u.table)] != nil:
 			used = m.calendar(u.table)
 		case u.needsTable() && t == nil && m.measures[key] == nil:
-			used = unknown("the semantic model has no table %s", u.table)
+			used = unknown(problem.SemanticModelLacksTable.New(u.table))
 		case u.name == "" && t == nil: // a variable or a keyword
 		case u.name == "":
 			used = m.whole(t, u.function == "COUNTROWS" || u.isCounted && slices.Contains(takingRows, u.function))
@@ -134,7 +133,7 @@ func (m *model) evaluate(formula string, in *table, only string) *field {
 			}
 		case slices.Contains(own, key) && i < 0, slices.Contains(u.projected, key):
 			if only == "" && takesWholeTable(formula) {
-				f.Doubt(unionByPosition, "a table in the formula")
+				f.Doubt(problem.UnionByPosition.New("a table in the formula"))
 			}
 			if only != "" && key != only && m.nesting < maxNesting { // it builds on another column of the same formula
 				m.nesting += maxNesting / 10
@@ -150,7 +149,7 @@ func (m *model) evaluate(formula string, in *table, only string) *field {
 				}
 			}
 		default:
-			used = unknown("there is no column or measure %s", strings.TrimPrefix(u.table+" "+u.name, " "))
+			used = unknown(problem.ColumnOrMeasureMissing.New(strings.TrimPrefix(u.table+" "+u.name, " ")))
 		}
 		if u.isCounted {
 			used = &field{used.Counted(), used.tables}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"headwater/ingest/internal/bi"
+	"headwater/internal/problem"
 )
 
 // A function is one that a model defines. DAX expands it like a macro.
@@ -110,7 +111,7 @@ func (m *model) expand(formula string) (expanded string, problems bi.Value) {
 		switch f := m.functions[strings.ToLower(name)]; {
 		case name == "":
 		case f != nil && size > maxExpansion:
-			problems.Doubt("its functions call each other too often to be followed")
+			problems.Doubt(problem.DAXCallsOverLimit.New())
 		case f != nil:
 			const perCall = 100 // each copies the rest of the formula
 			arguments, after := splitArguments(rest[at[1]:])
@@ -118,15 +119,15 @@ func (m *model) expand(formula string) (expanded string, problems bi.Value) {
 			done.WriteString(rest[:at[0]])
 			rest, size = body+after, size+len(body)+perCall
 			if len(body) > maxExpansion {
-				problems.Doubt("its functions call each other too often to be followed")
+				problems.Doubt(problem.DAXCallsOverLimit.New())
 			}
 			continue
 		case strings.EqualFold(name, "EXTERNALMEASURE"):
-			problems.Doubt("it is a measure of another semantic model, which is not analyzed")
+			problems.Doubt(problem.ExternalMeasure.New())
 		case implicitUses[strings.ToUpper(name)] != "":
-			problems.Doubt("%s %s", strings.ToUpper(name), implicitUses[strings.ToUpper(name)])
+			problems.Doubt(implicitUses[strings.ToUpper(name)].New(strings.ToUpper(name)))
 		case !isBuiltIn(name):
-			problems.Doubt("the definition of the function %s is missing or not understood", name)
+			problems.Doubt(problem.DAXFunctionUnknown.New(name))
 		}
 		done.WriteString(rest[:at[1]])
 		rest = rest[at[1]:]

@@ -9,17 +9,18 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest/internal/bi"
+	"headwater/internal/problem"
 )
 
 // This file has the data that a model uses although no formula of a field names it.
 
 // implicitUses says what is not followed of some functions.
-var implicitUses = map[string]string{
-	"CALENDARAUTO":         "takes its range from all dates in the model, which are not listed as its sources",
-	"COLUMNSTATISTICS":     "reads all columns in the model, which are not listed as its sources",
-	"TABLEOF":              "uses the table of its argument, which is not analyzed",
-	"NATURALINNERJOIN":     "joins by the common columns, which are not listed as its sources",
-	"NATURALLEFTOUTERJOIN": "joins by the common columns, which are not listed as its sources",
+var implicitUses = map[string]problem.Code{
+	"CALENDARAUTO":         problem.DAXAllDates,
+	"COLUMNSTATISTICS":     problem.DAXAllColumns,
+	"TABLEOF":              problem.DAXArgumentTable,
+	"NATURALINNERJOIN":     problem.DAXNaturalJoin,
+	"NATURALLEFTOUTERJOIN": problem.DAXNaturalJoin,
 }
 
 var (
@@ -40,7 +41,7 @@ func (m *model) implicitColumns(t *table, u use, formula string) (v bi.Value) {
 		return m.storedColumns(t).Value
 	}
 	if printsRows.MatchString(formula) && u.function != "SELECTCOLUMNS" && u.function != "SUMMARIZE" {
-		v.Doubt("TOCSV or TOJSON may print any column of %s", t.name)
+		v.Doubt(problem.DAXPrintsTable.New(t.name))
 	}
 	return v
 }
@@ -51,7 +52,7 @@ func (t *table) variationDoubts(column string) (v bi.Value) {
 	for _, variation := range t.definitions[strings.ToLower(column)].all("variation") {
 		target := variation.get("defaultHierarchy") + variation.first("defaultHierarchy").get("table")
 		if !strings.Contains(target, "LocalDateTable_") {
-			v.Doubt("the variation of %s leads to another table, which is not analyzed", column)
+			v.Doubt(problem.VariationSkipped.New(column))
 		}
 	}
 	return v
@@ -79,7 +80,7 @@ func (m *model) detailRows(t *table, measure string) *field {
 		}
 	}
 	if t.definitions[measure].get("detailRowsDefinition")+t.get("defaultDetailRowsDefinition") != "" {
-		return unknown("the detail rows of %s name no column, and are not analyzed", measure)
+		return unknown(problem.DetailRowsSkipped.New(measure))
 	}
 	return m.storedColumns(t)
 }
@@ -134,7 +135,7 @@ func (m *model) loadConditions(t *table) (v bi.Value) {
 			if ref := m.refTo(bound.get("table"), cmp.Or(bound.name, bound.value)); ref.table != nil {
 				v.Add(m.field(ref.table, ref.name).Value, graph.Filter)
 			} else {
-				v.Doubt("the column that sets the parameter %s is not analyzed", e.name)
+				v.Doubt(problem.ParameterColumnSkipped.New(e.name))
 			}
 		}
 	}
@@ -147,7 +148,7 @@ func (m *model) loadConditions(t *table) (v bi.Value) {
 			v.Add(r.Column(strings.Trim(daxName.FindString(polling), `[]#"`)), graph.Conditional)
 		}
 	} else if polling != "" {
-		v.Doubt("the query that detects changes of %s is not analyzed", t.name)
+		v.Doubt(problem.ChangeQuerySkipped.New(t.name))
 	}
 	return v
 }

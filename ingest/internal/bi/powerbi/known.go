@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"headwater/ingest/internal/bi"
+	"headwater/internal/problem"
 )
 
 // builtIn has the functions in the reference of DAX, and the keywords that a parenthesis may follow. Those that use
@@ -105,7 +106,7 @@ func (o *object) unknownParts() (found []*object) {
 // doubts returns a value with a problem for each of the unknownParts.
 func (o *object) doubts() (v bi.Value) {
 	for _, part := range o.unknownParts() {
-		v.Doubt("the %s of %s is not understood, and may use other data", part.kind, o.name)
+		v.Doubt(problem.ObjectPartUnknown.New(part.kind, o.name))
 	}
 	return v
 }

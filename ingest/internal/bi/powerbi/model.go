@@ -11,6 +11,7 @@ import (
 	"headwater/graph"
 	"headwater/ingest/internal/bi"
 	"headwater/ingest/internal/bi/powerquery"
+	"headwater/internal/problem"
 )
 
 // A model is a semantic model. DAX ignores case, so its maps have names in lower case.
@@ -61,7 +62,7 @@ func (f *field) add(other *field, how graph.Kinds) {
 	maps.Copy(f.tables, other.tables)
 }
 
-func unknown(format string, args ...any) *field { return &field{Value: bi.Unknown(format, args...)} }
+func unknown(why problem.Value) *field { return &field{Value: bi.Unknown(why)} }
 
 var qualifiedColumn = regexp.MustCompile(`^(` + quotedName + `|[^.]*)\.(.*)$`)
 
@@ -139,7 +140,7 @@ func (m *model) define(t *table, d *object) {
 // list adds the metrics of the model, and a chart for each table with its columns. Power BI's own tables of dates are left out.
 func (m *model) list() {
 	for _, o := range m.root.unknownParts() {
-		m.project.Unread(o.file, 0, "the %s is not understood, and may use data", strings.TrimSpace(o.kind+" "+o.name))
+		m.project.Unread(o.file, 0, problem.ModelPartUnknown.New(strings.TrimSpace(o.kind+" "+o.name)))
 	}
 	for _, key := range slices.Sorted(maps.Keys(m.tables)) {
 		t := m.tables[key]
@@ -167,8 +168,8 @@ func (m *model) partitionsOf(t *table) []bi.Relation {
 	t.partitions = []bi.Relation{}
 	sources := t.all("partition")
 	if len(sources) == 0 && t.first("refreshPolicy") == nil && t.first("calculationGroup") == nil && t.first("column") != nil {
-		m.project.Unread(t.file, 1, "the table %s has no partition; the file may be cut off", t.name)
-		t.partitions = append(t.partitions, bi.Missing("the partition of "+t.name+" is missing"))
+		m.project.Unread(t.file, 1, problem.TableWithoutPartition.New(t.name))
+		t.partitions = append(t.partitions, bi.Missing(problem.PartitionMissing.New(t.name)))
 	}
 	if policy := t.first("refreshPolicy"); policy != nil && policy.get("sourceExpression") != "" {
 		sources, t.partitions = nil, append(t.partitions, m.queries.Table(t.name, policy.get("sourceExpression")))
@@ -177,8 +178,8 @@ func (m *model) partitionsOf(t *table) []bi.Relation {
 		switch source := p.first("source"); p.value {
 		case "m":
 			if strings.HasSuffix(t.file, ".tmdl") && powerquery.EndsEarly(p.get("source")) {
-				m.project.Unread(t.file, 1, "the query of the table %s ends early; the file may be cut off", t.name)
-				t.partitions = append(t.partitions, bi.Missing("the end of the query "+t.name+" is missing"))
+				m.project.Unread(t.file, 1, problem.TableQueryCut.New(t.name))
+				t.partitions = append(t.partitions, bi.Missing(problem.QueryEndMissing.New(t.name)))
 				continue
 			}
 			t.partitions = append(t.partitions, m.queries.Table(t.name, p.get("source")))
@@ -189,7 +190,7 @@ func (m *model) partitionsOf(t *table) []bi.Relation {
 			t.partitions = append(t.partitions, m.queryOf(unquote(source.get("dataSource"), "'"), source.get("query")))
 		case "calculated", "calculationgroup", "none":
 		default:
-			t.partitions = append(t.partitions, bi.Missing("a partition of "+t.name+" has the type "+strconv.Quote(p.value)+", which is not analyzed"))
+			t.partitions = append(t.partitions, bi.Missing(problem.PartitionTypeUnknown.New(t.name, strconv.Quote(p.value))))
 		}
 	}
 	return t.partitions
@@ -213,11 +214,11 @@ func (m *model) field(t *table, name string) *field {
 	case d == nil && partOfKPI.MatchString(key) && m.measures[partOfKPI.ReplaceAllString(key, "$1")] != nil:
 		return m.field(t, partOfKPI.ReplaceAllString(key, "$1"))
 	case d == nil:
-		return unknown("the table %s has no column %s", t.name, name)
+		return unknown(problem.ModelTableLacksColumn.New(t.name, name))
 	case m.nesting > maxNesting:
-		return unknown("its fields are nested too deeply")
+		return unknown(problem.FieldsTooDeep.New())
 	default:
-		t.fields[key] = unknown("%s is computed from itself", name)
+		t.fields[key] = unknown(problem.FormulaCycle.New(name))
 		m.nesting++
 		t.fields[key] = m.compute(t, d)
 		m.nesting--

@@ -16,6 +16,7 @@ import (
 
 	"headwater/ingest/internal/bi"
 	"headwater/ingest/task/parser/config"
+	"headwater/internal/problem"
 )
 
 // A reader has the models and the reports by their folders or archives.
@@ -79,7 +80,7 @@ func (r *reader) add(f bi.File) {
 		var err error
 		parsed, err = config.JSON(f.Text)
 		if e, ok := errors.AsType[*config.Error](err); ok {
-			r.project.Unread(f.Path, e.Line, "the file is broken: %s", e.Reason)
+			r.project.Unread(f.Path, e.Line, problem.FileBroken.New(e.Reason))
 			return
 		}
 	}
@@ -98,7 +99,7 @@ func (r *reader) add(f bi.File) {
 	if parsed != nil {
 		defined := parsed.Get("model", "createOrReplace.database.model", "create.database.model")
 		if defined == nil {
-			r.project.Unread(f.Path, 0, "the file has no semantic model")
+			r.project.Unread(f.Path, 0, problem.NoSemanticModel.New())
 		}
 		root.children = append(root.children, fromJSON(f.Path, "model", defined).children...)
 		return
@@ -106,9 +107,9 @@ func (r *reader) add(f bi.File) {
 	objects, fault := parseTMDL(f.Path, f.Text)
 	isOfOtherKind := func(o *object) bool { return !o.isRef && !slices.Contains(topKinds, strings.ToLower(o.kind)) }
 	if fault == 0 && (len(objects) == 0 || slices.ContainsFunc(objects, isOfOtherKind)) && strings.Contains("/"+f.Path, "/tables/") {
-		r.project.Unread(f.Path, 1, "the file is empty, or has something else than a table")
+		r.project.Unread(f.Path, 1, problem.NoTableInFile.New())
 	} else if fault > 0 {
-		r.project.Unread(f.Path, fault, "the line is no TMDL")
+		r.project.Unread(f.Path, fault, problem.InvalidTMDL.New())
 	}
 	root.children = append(root.children, ofModel(objects)...)
 }

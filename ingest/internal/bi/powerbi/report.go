@@ -11,6 +11,7 @@ import (
 	"headwater/ingest/internal/bi"
 	"headwater/ingest/metadata"
 	"headwater/ingest/task/parser/config"
+	"headwater/internal/problem"
 )
 
 // A report has pages with visuals. The format PBIR has a file for each, and the older one has all in one, as JSON within strings.
@@ -206,12 +207,12 @@ func (c *chartReader) fieldOf(v *config.Value, aliases map[string]string) (*fiel
 	}
 	if c.model == nil {
 		store := bi.Store{Ref: metadata.Ref{Namespace: "powerbi://service", Name: c.modelName + "/" + entity}}
-		store.Problem = "the semantic model " + c.modelName + " is not among the files"
+		store.Problem = problem.SemanticModelMissing.New(c.modelName)
 		return &field{Value: store.Column(name)}, name
 	}
 	t := cmp.Or(c.model.tables[strings.ToLower(entity)], c.model.measures[strings.ToLower(name)])
 	if t == nil {
-		return unknown("the semantic model has no table %s", entity), name
+		return unknown(problem.SemanticModelLacksTable.New(entity)), name
 	}
 	if v.Key == "PropertyVariationSource" {
 		c.Rows.Add(t.variationDoubts(name), graph.Identity)
@@ -252,7 +253,7 @@ func (c *chartReader) addCalculations() {
 		if c.shown[key] != nil {
 			return c.shown[key].Value
 		} else if formulas[key] == "" {
-			return bi.Unknown("a calculation uses %s, which the visual does not show", name)
+			return bi.Unknown(problem.VisualLacksField.New(name))
 		}
 		formula, doubts := cmp.Or(c.model, &model{}).expand(formulas[key])
 		c.shown[key] = &field{Value: doubts}

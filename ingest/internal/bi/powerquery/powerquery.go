@@ -12,6 +12,7 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest/internal/bi"
+	"headwater/internal/problem"
 )
 
 // A value is one of text, unknown, list, record, function, builtin, row, place and *table.
@@ -81,7 +82,7 @@ var withoutValue, openParameter = regexp.MustCompile(`^\s*null\s+meta\b`), regex
 func (d *Document) compile(name, query string) *lazy {
 	e, err := parse(query)
 	if err != nil {
-		return &lazy{value: unknown{bi.Unknown("the query %s is not understood: %v", name, err)}}
+		return &lazy{value: unknown{bi.Unknown(problem.PowerQueryInvalid.New(name, err))}}
 	}
 	return &lazy{expr: e, scope: d.shared}
 }
@@ -99,7 +100,7 @@ func (d *Document) Entity(query string, name ...string) bi.Relation {
 		p.path = slices.Concat(p.path, name)
 		return d.tableOf(p)
 	}
-	return bi.Missing("the query " + query + " connects to no known source")
+	return bi.Missing(problem.PowerQueryWithoutSource.New(query))
 }
 
 func (d *Document) force(l *lazy) value {
@@ -107,7 +108,7 @@ func (d *Document) force(l *lazy) value {
 		return unknown{}
 	}
 	if l.value == nil {
-		l.value = unknown{bi.Unknown("a query depends on itself")}
+		l.value = unknown{bi.Unknown(problem.PowerQueryCycle.New())}
 		l.value = d.evaluate(l.expr, l.scope)
 	}
 	return l.value
@@ -120,7 +121,7 @@ func (d *Document) lookUp(name string, s *scope) value {
 		}
 	}
 	if !strings.ContainsAny(name, ".#") || strings.Contains(name, " ") {
-		return unknown{bi.Unknown("the query %s is missing", name)}
+		return unknown{bi.Unknown(problem.PowerQueryMissing.New(name))}
 	}
 	return builtin(name)
 }
@@ -129,7 +130,7 @@ func (d *Document) evaluate(e *expr, s *scope) value {
 	d.depth, d.steps = d.depth+1, d.steps+1
 	defer func() { d.depth-- }()
 	if d.depth > maxDepth || d.steps > maxSteps {
-		return unknown{bi.Unknown("its query is too long or calls itself")}
+		return unknown{bi.Unknown(problem.PowerQueryOverLimit.New())}
 	}
 	switch e.kind {
 	case textKind:
@@ -276,7 +277,7 @@ func (d *Document) sourcesOf(v value) (sources bi.Value) {
 	d.depth, d.steps = d.depth+1, d.steps+1
 	defer func() { d.depth-- }()
 	if d.depth > maxDepth || d.steps > maxSteps {
-		return bi.Unknown("its query is too long or calls itself")
+		return bi.Unknown(problem.PowerQueryOverLimit.New())
 	}
 	switch v := v.(type) {
 	case unknown:

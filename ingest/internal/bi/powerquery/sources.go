@@ -9,6 +9,7 @@ import (
 
 	"headwater/ingest/internal/bi"
 	"headwater/ingest/metadata"
+	"headwater/internal/problem"
 )
 
 // A place is a server, a file or a service, with the names that navigation has added. It becomes a table when it is used as one.
@@ -19,7 +20,7 @@ type place struct {
 	path              []string
 	// isFolder is set if its rows are files.
 	isFolder bool
-	problem  string
+	problem  problem.Value
 }
 
 // arguments are those of a call. One that is missing is an unknown constant.
@@ -111,15 +112,15 @@ func (d *Document) callBuiltin(name string, a arguments) value {
 		p := d.connect("", "", inConnection.FindStringSubmatch(a.text(0) + ";dsn=ODBC")[1])
 		return p.query(cmp.Or(a.text(1), a.option("Query")))
 	case name == "Python.Execute" || name == "R.Execute":
-		return opaque(d.tableOf(d.computedFrom(a.list)), "a script in "+module+" is not analyzed at the column level")
+		return opaque(d.tableOf(d.computedFrom(a.list)), problem.PowerQueryScript.New(module))
 	case name == "Value.NativeQuery":
 		if p, ok := a.at(0).(place); ok && p.database != nil {
 			return p.query(cmp.Or(a.text(1), unknownPart))
 		}
-		return opaque(d.tableOf(a.at(0)), "a native query of a source that is no known database is not read")
+		return opaque(d.tableOf(a.at(0)), problem.NativeQuerySkipped.New())
 	case slices.Contains(fileFunctions, name), slices.Contains(folderFunctions, name):
 		if a.text(0) == "" && len(d.sourcesOf(a.at(0)).Sources) > 0 {
-			return opaque(d.tableOf(a.at(0)), "the address of a source is computed from data")
+			return opaque(d.tableOf(a.at(0)), problem.AddressFromData.New())
 		}
 		location := cmp.Or(strings.TrimSpace(a.text(0)), unknownPart)
 		if relative := a.option("RelativePath"); relative != "" {
@@ -144,7 +145,7 @@ func (d *Document) callBuiltin(name string, a arguments) value {
 		return d.field(a.at(0), a.text(1))
 	case !slices.Contains(libraries, module) && name[0] != '#':
 		if from := d.sourcesOf(a.at(0)); len(from.Sources)+len(from.Problems) > 0 { // it is no connector, but works on one's data
-			return opaque(&table{tables: from}, name+" is not analyzed at the column level")
+			return opaque(&table{tables: from}, problem.PowerQueryFunction.New(name))
 		}
 		return service(module, a)
 	}
@@ -200,7 +201,7 @@ func service(module string, a arguments) place {
 		}
 	}
 	if hasQuery {
-		p.problem = "the query for the connector " + module + " is not read"
+		p.problem = problem.ConnectorQuerySkipped.New(module)
 	}
 	return p
 }
@@ -216,7 +217,7 @@ func (d *Document) contentOf(v value) value {
 	sources := d.sourcesOf(v)
 	if len(sources.Sources) == 1 && sources.Sources[0].Column == "Content" {
 		s := sources.Sources[0]
-		return place{service: s.Namespace, path: []string{s.Name}, problem: strings.Join(sources.Problems, "; ")}
+		return place{service: s.Namespace, path: []string{s.Name}, problem: problem.Both.Join(sources.Problems)}
 	}
 	return unknown{sources}
 }
@@ -264,7 +265,7 @@ func (p place) table() *table {
 	var store bi.Store
 	switch {
 	case p.database != nil && len(p.path) == 0:
-		return ofRelation(bi.Missing("it is not known which table of the database the query takes"))
+		return ofRelation(bi.Missing(problem.PowerQueryTableUnknown.New()))
 	case p.database != nil:
 		t := ofRelation(p.database.Table(p.path...))
 		t.isOfDatabase = true

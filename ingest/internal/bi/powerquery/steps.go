@@ -7,6 +7,7 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest/internal/bi"
+	"headwater/internal/problem"
 )
 
 // keepingColumns are the functions that change at most which rows a table has, and not by their values.
@@ -60,12 +61,12 @@ func (d *Document) callOnTable(name string, a arguments) value {
 	case name == "SelectColumns" && !ok, name == "TransformColumnNames" && (a.at(1) == builtin("Text.Trim") || a.at(1) == builtin("Text.Clean")):
 		return t
 	case !ok:
-		return opaque(t, "Table."+name+" is not analyzed at the column level")
+		return opaque(t, problem.PowerQueryStep.New(name))
 	}
 	if next := d.callWithNames(name, t, first, a); next != nil {
 		return next
 	}
-	return opaque(t, "Table."+name+" is not analyzed at the column level")
+	return opaque(t, problem.PowerQueryStep.New(name))
 }
 
 // selectedFile returns the name in a condition like each [Name] = "a.csv", or an empty string.
@@ -178,7 +179,7 @@ func (d *Document) pairs(v value) map[string]value {
 func (d *Document) renamed(t *table, renames value) *table {
 	pairs, columns := d.pairs(renames), map[string]bi.Value{}
 	if _, isList := renames.(list); !isList {
-		return opaque(t, "the new names of columns are computed when the query runs")
+		return opaque(t, problem.DynamicRename.New())
 	}
 	for old, v := range pairs {
 		name, _ := v.(text)
@@ -227,7 +228,7 @@ func (d *Document) expanded(t *table, a arguments) *table {
 	if nested == nil {
 		whole := sum(graph.Transformation, t.Column(name))
 		if t.isOfDatabase {
-			whole.Doubt("%s may be a related table, whose columns are not analyzed", name)
+			whole.Doubt(problem.RelatedTable.New(name))
 		}
 		nested = &table{column: func(field string) bi.Value {
 			if t.isOfDatabase || len(whole.Sources) != 1 {

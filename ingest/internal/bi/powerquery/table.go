@@ -8,6 +8,7 @@ import (
 	"headwater/graph"
 	"headwater/ingest/internal/bi"
 	"headwater/ingest/metadata"
+	"headwater/internal/problem"
 )
 
 // A table is the result of a step. It implements bi.Relation.
@@ -49,11 +50,11 @@ func (t *table) mayHave(name string) bool {
 func ofRelation(r bi.Relation) *table {
 	t := &table{column: r.Column, rows: r.Rows(), tables: r.Tables()}
 	if slices.ContainsFunc(t.tables.Sources, func(s bi.Source) bool { return strings.Contains(s.Namespace+s.Name, unknownPart) }) {
-		return opaque(&table{}, "the name of a source is computed when the query runs")
+		return opaque(&table{}, problem.DynamicSourceName.New())
 	}
 	for _, s := range t.tables.Sources {
 		if m := openParameter.FindStringSubmatch(s.Namespace + s.Name); m != nil {
-			open := bi.Unknown("the parameter %s has no value, and stays in the name of a source", m[1])
+			open := bi.Unknown(problem.ParameterUnset.New(m[1]))
 			t.rows, t.tables = sum(graph.Identity, t.rows, open), sum(graph.Identity, t.tables, open)
 			t.column = func(name string) bi.Value { return sum(graph.Identity, r.Column(name), open) }
 		}
@@ -62,10 +63,10 @@ func ofRelation(r bi.Relation) *table {
 }
 
 // opaque returns a table of which each column may come from all of another.
-func opaque(from *table, problem string) *table {
+func opaque(from *table, why problem.Value) *table {
 	t := &table{rows: from.rows}
 	t.tables.Add(from.tables, graph.Transformation)
-	t.tables.Doubt("%s", problem)
+	t.tables.Doubt(why)
 	t.column = func(string) bi.Value { return t.tables }
 	return t
 }
@@ -172,7 +173,7 @@ func beside(left, right *table) *table {
 		}
 		v := either(name)
 		if left.mayHave(name) && right.mayHave(name) {
-			v.Doubt("it is not known which of two joined tables has the column %s", name)
+			v.Doubt(problem.JoinedColumnAmbiguous.New(name))
 		}
 		return v
 	}

@@ -9,6 +9,7 @@ import (
 	"headwater/graph"
 	"headwater/ingest/internal/bi"
 	"headwater/ingest/metadata"
+	"headwater/internal/problem"
 )
 
 // A dataSource has fields, and the tables that they come from.
@@ -123,17 +124,17 @@ func (s *dataSource) resolve(parts []string) *field {
 	case len(parts) > 1 && parts[0] == parameters, slices.Contains(generated, name):
 		return &field{}
 	case slices.Contains(cubes, s.connection.get("class")):
-		return &field{Value: bi.Unknown("the data source %s is a cube, which is not read", s.title)}
+		return &field{Value: bi.Unknown(problem.CubeSkipped.New(s.title))}
 	case len(parts) > 1 && parts[0] != objectPrefix && s.relations[parts[0]] == nil:
-		return &field{Value: bi.Unknown("the data source %s is missing", parts[0])}
+		return &field{Value: bi.Unknown(problem.DataSourceMissing.New(parts[0]))}
 	case len(parts) > 1 && parts[0] != objectPrefix:
 		return s.stored(parts, nil)
 	case s.fields[name] != nil:
 		return s.fields[name]
 	case s.nesting > maxNesting:
-		return &field{Value: bi.Unknown("its fields are nested too deeply")}
+		return &field{Value: bi.Unknown(problem.FieldsTooDeep.New())}
 	}
-	s.fields[name] = &field{Value: bi.Unknown("the field %s is computed from itself", s.caption(parts))}
+	s.fields[name] = &field{Value: bi.Unknown(problem.FieldCycle.New(s.caption(parts)))}
 	s.nesting++
 	s.fields[name] = s.withUnknownAttributes(name, s.compute(name))
 	s.nesting--
@@ -168,7 +169,7 @@ func (s *dataSource) compute(name string) *field {
 			return s.stored([]string{relation, column}, nil)
 		}
 	}
-	return &field{Value: bi.Unknown("the data source %s has no field %s", s.title, name)}
+	return &field{Value: bi.Unknown(problem.DataSourceLacksField.New(s.title, name))}
 }
 
 // countOf returns the number of rows of some objects.
@@ -212,11 +213,11 @@ func (s *dataSource) stored(parts []string, within bi.Relation) *field {
 	r := s.relations[name]
 	if s.connection.get("class") == "sqlproxy" {
 		store := bi.Store{Ref: metadata.Ref{Namespace: "tableau://" + cmp.Or(s.connection.get("server"), "server"), Name: s.connection.get("dbname")}}
-		store.Problem = "the published data source " + s.title + " is not among the files"
+		store.Problem = problem.PublishedSourceMissing.New(s.title)
 		r = store
 	}
 	if r == nil || r == within {
-		return &field{Value: bi.Unknown("the data source %s has no table %s", s.title, name)}
+		return &field{Value: bi.Unknown(problem.DataSourceLacksTable.New(s.title, name))}
 	}
 	f := &field{Value: r.Column(column), objects: map[*object]bool{}}
 	if o := s.objectOf[name]; o != nil {
@@ -260,7 +261,7 @@ func (s *dataSource) calculated(d *element, formula string) *field {
 	}
 	f := s.evaluate(formula)
 	if class := d.first("calculation").get("class"); class != "" && !calculationClasses[class] {
-		f.Doubt("a calculation of the class %s is not understood", class)
+		f.Doubt(problem.CalculationClassUnknown.New(class))
 	}
 	if d.get("auto-column") == "numrec" || nameOf(d.get("name")) == "Number of Records" {
 		f.add(s.count(), graph.Identity)

@@ -8,6 +8,7 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest/internal/bi"
+	"headwater/internal/problem"
 )
 
 // takingText has the functions of Tableau's reference for which a string is only a value, and the keywords that a
@@ -49,7 +50,7 @@ func (s *dataSource) unknownElements() (v bi.Value) {
 				canName = canName || reference.MatchString(value) || readsData.MatchString(value)
 			}
 			if canName {
-				v.Doubt("the element %s of %s is not understood, and may use other data", child.name, s.title)
+				v.Doubt(problem.SourceElementUnknown.New(child.name, s.title))
 			}
 		}
 	}
@@ -82,7 +83,7 @@ func (s *dataSource) withUnknownAttributes(name string, f *field) *field {
 			}
 			doubted := &field{}
 			doubted.add(f, graph.Identity)
-			doubted.Doubt("the attribute %s of %s names another field, and is not analyzed", key, name)
+			doubted.Doubt(problem.AttributeSkipped.New(key, name))
 			f = doubted
 		}
 	}
@@ -108,8 +109,7 @@ func (w *workbook) addUnknownElements() {
 		}
 		if hasData {
 			r.chart.About = bi.About{ID: w.project.UniqueID("chart", w.id+"/"+e.name), File: w.file}
-			r.chart.Rows.Doubt("the element %s is not understood, so it is not known which sheets need its fields",
-				e.name)
+			r.chart.Rows.Doubt(problem.SheetElementUnknown.New(e.name))
 			w.project.Charts = append(w.project.Charts, r.chart)
 		}
 	}
@@ -138,7 +138,7 @@ func (s *dataSource) addCalls(f *field, formula string) {
 			switch name := open[len(open)-1]; {
 			case name == "" || takingText[strings.ToLower(name)] || strings.HasPrefix(name, "RAWSQL"):
 			case !strings.HasPrefix(name, "SCRIPT_") || readsData.MatchString(token):
-				f.Doubt("the function %s is not analyzed, and may use other data", name)
+				f.Doubt(problem.TableauFunctionUnknown.New(name))
 			}
 		}
 	}

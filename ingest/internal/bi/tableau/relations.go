@@ -12,6 +12,7 @@ import (
 	"headwater/ingest/dashboard"
 	"headwater/ingest/internal/bi"
 	"headwater/ingest/metadata"
+	"headwater/internal/problem"
 )
 
 // platforms has those for the classes of connections that are databases.
@@ -75,7 +76,7 @@ func (s *dataSource) addRelation(e *element, to *object) (r bi.Relation) {
 		r = s.table(c, e)
 	case "text":
 		d, ok := s.database(c)
-		if r = bi.Missing("the custom SQL for a connection of the class " + c.get("class") + " is not read"); ok {
+		if r = bi.Missing(problem.CustomSQLSkipped.New(c.get("class"))); ok {
 			r = d.Query(doubled.Replace(parameterInSQL.ReplaceAllString(e.text, "NULL")), nil)
 		}
 	case "union":
@@ -86,7 +87,7 @@ func (s *dataSource) addRelation(e *element, to *object) (r bi.Relation) {
 		to.joins = append(to.joins, e.all("clause")...)
 		return nil
 	default:
-		r = bi.Missing("a relation of the type " + kind + " is not analyzed")
+		r = bi.Missing(problem.RelationTypeUnknown.New(kind))
 	}
 	name := e.get("name")
 	if e.get("type") == "project" {
@@ -122,7 +123,7 @@ func (s *dataSource) table(c, e *element) bi.Relation {
 		return bi.FileAt(path.Join(c.get("directory"), last), "")
 	case class == "hyper" || class == "dataengine":
 		store := bi.FileAt(file, strings.TrimPrefix(last, "Extract"))
-		store.Problem = "only an extract is left of " + s.title + ", which does not say where its data are from"
+		store.Problem = problem.OnlyExtract.New(s.title)
 		return store
 	case class == "excel-direct" || class == "excel" || class == "msaccess":
 		return bi.FileAt(file, strings.TrimSuffix(strings.Trim(last, "'"), "$"))
@@ -137,7 +138,7 @@ func (s *dataSource) table(c, e *element) bi.Relation {
 		namespace := strings.TrimSuffix(cmp.Or(class, "tableau")+"://"+host[strings.LastIndexByte(host, '@')+1:], "://")
 		store := bi.Store{Ref: metadata.Ref{Namespace: namespace, Name: cmp.Or(strings.Join(parts, "."), s.title)}}
 		if last != "" && strings.Contains(strings.ToLower(initialSQL(c)), strings.ToLower(last)) {
-			store.Problem = "the initial SQL for a connection of the class " + class + " is not read"
+			store.Problem = problem.InitialSQLSkipped.New(class)
 		}
 		return store
 	}

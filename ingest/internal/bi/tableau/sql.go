@@ -9,6 +9,7 @@ import (
 
 	"headwater/ingest/dashboard"
 	"headwater/ingest/internal/bi"
+	"headwater/internal/problem"
 )
 
 var (
@@ -45,7 +46,7 @@ func (s *dataSource) noteWrites() {
 // which each table has the name of its relation.
 func (s *dataSource) rawSQL(text string) *field {
 	if text == "" {
-		return &field{Value: bi.Unknown("the SQL of a RAWSQL function is no single string")}
+		return &field{Value: bi.Unknown(problem.RawSQLComputed.New())}
 	}
 	var database bi.Database
 	var from []string
@@ -62,7 +63,7 @@ func (s *dataSource) rawSQL(text string) *field {
 		}
 	}
 	if from == nil {
-		return &field{Value: bi.Unknown("RAWSQL is not read, since %s has no known database", s.title)}
+		return &field{Value: bi.Unknown(problem.RawSQLWithoutDatabase.New(s.title))}
 	}
 	f := &field{objects: map[*object]bool{}}
 	f.Value = database.Expression(argumentInSQL.ReplaceAllString(text, "NULL"), strings.Join(from, ", "), inner)

@@ -16,6 +16,7 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest/internal/bi"
+	"headwater/internal/problem"
 )
 
 // parameters is the name of the data source that has them.
@@ -42,10 +43,10 @@ func Read(files []bi.File, databases bi.Databases) *bi.Project {
 	for _, f := range files {
 		root, err := parse(f.Text)
 		if e, ok := errors.AsType[*xml.SyntaxError](err); ok {
-			project.Unread(f.Path, e.Line, "the file is broken: %s", e.Msg)
+			project.Unread(f.Path, e.Line, problem.FileBroken.New(e.Msg))
 			continue
 		} else if err != nil || root.name != "workbook" && root.name != "datasource" {
-			project.Unread(f.Path, 0, "the file is no workbook or data source of Tableau: %v", cmp.Or(err, errors.New("its root is another")))
+			project.Unread(f.Path, 0, problem.NotAWorkbook.New(cmp.Or(err, errors.New("its root is another"))))
 			continue
 		}
 		w := &workbook{project: project, databases: databases, root: root, file: f.Path, sources: map[string]*dataSource{}}

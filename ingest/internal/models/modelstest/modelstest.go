@@ -84,10 +84,10 @@ func render(p *models.Project, withLines bool) string {
 		for _, hook := range m.Hooks {
 			line("  hook", hook.Name, hook.SQL)
 		}
-		line("  problem", m.Problem)
+		line("  problem", m.Problem.String())
 	}
 	for _, problem := range p.Problems {
-		line("problem", problem.Path+":", problem.Reason)
+		line("problem", problem.Path+":", problem.Reason.String())
 	}
 	for _, guess := range p.Guesses {
 		line("guess", guess)

@@ -13,6 +13,7 @@ import (
 
 	"headwater/ingest/task/parser/config"
 	"headwater/ingest/task/shell"
+	"headwater/internal/problem"
 )
 
 // targetVariable chooses the target, as it does for the CLI of Databricks.
@@ -44,8 +45,9 @@ type Start struct {
 // A Guess is a target that was chosen although others give other values, or a setting that is not followed. Values has
 // the parts of names that may be wrong, by program. An empty one means all names.
 type Guess struct {
-	File, Reason string
-	Values       map[string][]string
+	File   string
+	Reason problem.Value
+	Values map[string][]string
 }
 
 // Found is what all bundles say.
@@ -85,8 +87,7 @@ func Read(files Files, given map[string]string) *Found {
 		}
 
 		guess := Guess{File: file, Values: map[string][]string{}}
-		guess.Reason = "the bundle " + file + " is assumed to use the target " + cmp.Or(chosen.target, "none") +
-			" (override with --var " + targetVariable + ")"
+		guess.Reason = problem.GuessedBundleTarget.New(file, cmp.Or(chosen.target, "none"))
 		const mostTargets = 10
 		for i, name := range targets.keys() {
 			if name == chosen.target || given[targetVariable] != "" || i >= mostTargets {

@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"headwater/internal/problem"
 )
 
 // knownKeys has those of the CLI's schema that are followed, and then those that can't change what a program gets.
@@ -60,11 +62,11 @@ func (d *deployment) doubtRoot(broken []string) {
 		d.setting("experimental", "python", "mutators").items() != nil
 	for program, starts := range d.starts {
 		if hasMutators {
-			d.doubt("Python mutators are not evaluated and may change a job's parameters",
+			d.doubt(problem.BundleMutators.New(),
 				program, valuesOf(starts)...)
 		}
 		for _, file := range broken {
-			d.doubt(file+" can't be read, and may change what a program gets", program, valuesOf(starts)...)
+			d.doubt(problem.BundleFileUnread.New(file), program, valuesOf(starts)...)
 		}
 	}
 }
@@ -94,7 +96,7 @@ func (d *deployment) doubtPythonResources() {
 				}
 			}
 			for _, program := range programs {
-				d.doubt("Python resources are not evaluated and may change a job's parameters", program, "")
+				d.doubt(problem.BundlePythonResources.New(), program, "")
 			}
 		}
 	}
@@ -104,8 +106,8 @@ func (d *deployment) doubtPythonResources() {
 var formatField = regexp.MustCompile(`([^$])\{[\w.]*\}`)
 
 // doubt records that those names in a program may be wrong which have one of some values.
-func (d *deployment) doubt(reason, program string, values ...string) {
-	reason = "in the bundle " + d.file + ", " + reason
+func (d *deployment) doubt(reason problem.Value, program string, values ...string) {
+	reason = problem.InBundle.New(d.file, reason)
 	i := slices.IndexFunc(d.guesses, func(g Guess) bool { return g.Reason == reason })
 	if i < 0 {
 		i, d.guesses = len(d.guesses), append(d.guesses, Guess{d.file, reason, map[string][]string{}})

@@ -5,6 +5,8 @@ import (
 	"maps"
 	"regexp"
 	"strings"
+
+	"headwater/internal/problem"
 )
 
 // This file has what a program gets beside its arguments: the settings of its cluster, and its default schema.
@@ -28,7 +30,7 @@ func (r run) start(file string, s Start) {
 	s.Catalog = cmp.Or(s.Catalog, settings["spark.databricks.sql.initial.catalog.namespace"],
 		settings["spark.databricks.sql.initial.catalog.name"], settings["spark.sql.defaultCatalog"])
 	for _, key := range r.unfollowed {
-		r.doubt("the setting "+key+" is not analyzed and may change a job's parameters", file, "")
+		r.doubt(problem.BundleSetting.New(key), file, "")
 	}
 	r.add(file, s)
 }

@@ -9,6 +9,7 @@ import (
 
 	"headwater/ingest/task/parser/config"
 	"headwater/ingest/task/shell"
+	"headwater/internal/problem"
 )
 
 // A run is one of a job. input is the item of a loop, or nil. callers are the keys of the job and of those that run it.
@@ -64,7 +65,7 @@ func (r run) pipeline(key string) {
 			s.From = name.file
 			r.start(file, s)
 			if path.Ext(file) == ".sql" && s.Catalog+s.Schema != "" {
-				r.doubt("the catalog and the schema of the pipeline "+key+" are not applied to SQL files", file, "")
+				r.doubt(problem.PipelineSchemaIgnored.New(key), file, "")
 			}
 		}
 	}
@@ -128,7 +129,7 @@ func (r run) task(t layers) {
 		if path.Ext(word) == ".py" && (i == 0 || submitted[i-1] != "--py-files") {
 			for _, file := range r.find(r.complex(t.get("spark_submit_task", "parameters")).items()[i]) {
 				if slices.Contains(submitted[:i], "--conf") {
-					r.doubt("the --conf of a spark_submit_task is not analyzed", file, "")
+					r.doubt(problem.SubmitConfSkipped.New(), file, "")
 				}
 				r.start(file, Start{From: from, Arguments: submitted[i+1:]})
 			}

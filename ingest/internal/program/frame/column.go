@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"headwater/internal/problem"
 )
 
 // A Column is an expression over the rows of a frame. It is immutable.
@@ -36,7 +38,7 @@ type reference struct {
 // A Doubt says what was not followed in the computation of a frame.
 type Doubt struct {
 	Line   int
-	Reason string
+	Reason problem.Value
 	// IsConfined is set if it concerns only the table that the rows go to. Rows, unless nil, is a pointer to those that it may also have.
 	IsConfined bool
 	Rows       any

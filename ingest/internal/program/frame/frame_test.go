@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"headwater/internal/budget"
+	"headwater/internal/problem"
 )
 
 // catalog knows the table k.
@@ -57,7 +58,7 @@ func TestLines(t *testing.T) {
 }
 
 func TestColumnsAndDoubts(t *testing.T) {
-	k, doubt := Table(1, "k", ""), Doubt{Line: 2, Reason: "why"}
+	k, doubt := Table(1, "k", ""), Doubt{Line: 2, Reason: problem.Text("why")}
 	f := k.With(2, "c", Unknown(doubt)).Join(3, "JOIN", k.Rename(3, "a", "z"), nil, []string{"b"}).Drop(4, []*Column{Named("A")})
 	if got := f.Columns(catalog); !slices.Equal(got, []string{"b", "c", "z"}) || !slices.Equal(f.Doubts(), []Doubt{doubt}) {
 		t.Errorf("columns %v, doubts %v", got, f.Doubts())

@@ -1,0 +1,78 @@
+package main
+
+import (
+	"encoding/json"
+	"fmt"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"headwater/internal/apiclient"
+	"headwater/internal/problem"
+)
+
+// mainReworded is the command with other words for every problem.
+func mainReworded() {
+	problem.Scramble()
+	main()
+}
+
+func (p doubtedProject) runReworded(want int, args ...string) string {
+	p.Helper()
+	command := exec.CommandContext(p.Context(), "headwater-reworded", args...)
+	out, err := command.Output()
+	if code := command.ProcessState.ExitCode(); code != want {
+		p.Errorf("reworded, %s exits with %d (%v), want %d:\n%s", args, code, err, want, out)
+	}
+	return string(out)
+}
+
+// identities returns the causes, IDs, checksums and affected tables in the output of headwater doubts --json.
+func (p doubtedProject) identities(output string) (lines []string) {
+	var list apiclient.CauseList
+	if err := json.Unmarshal([]byte(output), &list); err != nil {
+		p.Fatal(err)
+	}
+	for _, c := range list.Causes {
+		for _, at := range c.Places {
+			lines = append(lines,
+				fmt.Sprintln(c.Cause.Kind, c.Cause.ID, c.AffectedCount, at.StableID, at.Checksum, at.Tables))
+		}
+	}
+	slices.Sort(lines)
+	return lines
+}
+
+func TestWordingOfProblemsDecidesNothing(t *testing.T) {
+	t.Parallel()
+	p := newProjectWithManyCauses(t)
+	p.write("queries/totals.sql", "-- target: mart.totals\nselect sum(pay) as pay from hr.staff")
+	// Only the tag of its job has this problem.
+	p.write("dag.py", "from airflow import DAG\nfrom airflow.operators.python import PythonOperator\n"+
+		"from lost import load\nwith DAG('d'):\n    PythonOperator(task_id='t', python_callable=load)\n")
+
+	usual, reworded := p.doubts(0, "--json"), p.runReworded(0, "doubts", "--scan", p.dir, "--json")
+	if !strings.Contains(usual, "was not found") || strings.Contains(reworded, "was not found") {
+		t.Fatalf("the problems are not reworded:\n%s", reworded)
+	}
+	if diff := cmp.Diff(p.identities(usual), p.identities(reworded)); diff != "" {
+		t.Errorf("(-usual +reworded):\n%s", diff)
+	}
+
+	// A client may have other words than its server.
+	url := serveForTest(t)
+	p.runReworded(0, "scan", "--server", url, "--settled", p.dir)
+	if diff := cmp.Diff(p.identities(usual), p.identities(p.run(0, "doubts", "--server", url, "--json"))); diff != "" {
+		t.Errorf("(-usual +sent by a reworded client):\n%s", diff)
+	}
+
+	file := filepath.Join(t.TempDir(), "baseline.json")
+	p.doubts(0, "--write-baseline", file)
+	p.runReworded(0, "doubts", "--scan", p.dir, "--baseline", file)
+	p.runReworded(5, "doubts", "--scan", p.dir, "--fail-on-doubt")
+	t.Log(p.doubts(0, "show"))
+}

@@ -1,0 +1,99 @@
+package problem
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"headwater/internal/phrase"
+)
+
+// A Cause is what several problems have in common, so that one remedy ends them all.
+type Cause struct {
+	// Kind is a value of GraphQL's DoubtCauseKind. Key identifies the cause within its kind, like [Value.Key].
+	Kind, Key string
+	// Remedy is empty if the cause has none of its own.
+	Summary, Remedy phrase.Phrase
+}
+
+// A cause is a row in the table of causes.
+type cause struct {
+	kind string
+	// summary is zero if only equal problems have the same cause.
+	summary, remedy message
+}
+
+// A message is a phrase with its translations. {0} stands for one argument of the problem.
+type message struct {
+	name, en, ja, zh string
+	// arg is the index of that argument.
+	arg int
+}
+
+func (m message) phrase(args []Value) phrase.Phrase {
+	switch {
+	case m.name == "":
+		return ""
+	case strings.Contains(m.en, "{0}"):
+		return phrase.New(m.name, m.en, args[m.arg])
+	}
+	return phrase.New(m.name, m.en)
+}
+
+// Cause returns the cause of a problem. If the problems within it have several, the first in the table counts.
+func (v Value) Cause() Cause {
+	c, args := v.cause()
+	result := Cause{Kind: c.kind, Summary: c.summary.phrase(args), Remedy: c.remedy.phrase(args)}
+	if c.summary.name == "" {
+		result.Key, result.Summary = withoutPlace(v.ShortKey()).String(), withoutPlace(v.text)
+		return result
+	}
+	first := c.summary
+	first.en = keys()[first.keyName()]
+	result.Key = first.phrase(args).String()
+	return result
+}
+
+func (m message) keyName() string { return "cause " + m.name }
+
+// cause returns the cause, with the arguments of the problem that has it.
+func (v Value) cause() (c *cause, args []Value) {
+	if v.code == "" {
+		return formerCause(v.text)
+	}
+	c = other
+	for part := range v.parts {
+		if e := table[part.code]; e != nil && slices.Index(causes, e.cause) < slices.Index(causes, c) {
+			c, args = e.cause, unpack(part.args)
+		}
+	}
+	if c == missingValue {
+		return causeOfVariable(args[0].text)
+	}
+	return c, args
+}
+
+// Variable returns the name of the variable whose value a problem lacks, or an empty string.
+func (v Value) Variable() string {
+	if c, args := v.cause(); c == missingValue {
+		return args[0].text
+	}
+	return ""
+}
+
+// variableName matches db, ${db} and {{ db }}.
+var variableName = regexp.MustCompile(`(?:^|\$\{|\{\{ ?)([\w.:-]+)(?:\}| ?\}\})?$`)
+
+// causeOfVariable returns the cause for a placeholder without a value. Users can only set those that have a name.
+func causeOfVariable(placeholder string) (*cause, []Value) {
+	if m := variableName.FindStringSubmatch(placeholder); m != nil {
+		return missingValue, []Value{Text(m[1])}
+	}
+	if placeholder == "${?}" {
+		return runTime, nil
+	}
+	return other, nil
+}
+
+// CheckFile returns the remedy for a file that was not analyzed, if no better one is known.
+func CheckFile() phrase.Phrase { return checkFile.phrase(nil) }
