@@ -27,8 +27,8 @@ var layout = map[string][]string{
 	// The paths of nested fields.
 	"internal/fieldpath": {"graph"},
 
-	// Phrases that are shared between the producers of problems and their readers.
-	"internal/wording": {},
+	// The codes of problems, which any package may import.
+	"internal/problem": {"internal/phrase"},
 
 	// Store engines.
 	"graph/topology": {"internal/fieldpath", "graph", "graph/plan", "graph/view"},
@@ -55,12 +55,12 @@ var layout = map[string][]string{
 
 	// Tasks and metadata, as they are defined.
 	"ingest/metadata":               {"graph", "ingest", "ingest/naming", "internal/budget", "internal/columntype"},
-	"ingest/task":                   {"internal/wording", "ingest/internal/namescope", "internal/fieldpath", "graph", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "internal/budget", "internal/mention"},
-	"ingest/task/parser":            {"internal/wording", "ingest/internal/namescope", "ingest/internal/address", "ingest/internal/connector", "ingest/internal/program", "graph", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/task/parser/config", "ingest/task/shell", "internal/budget", "internal/usertext"},
+	"ingest/task":                   {"ingest/internal/namescope", "internal/fieldpath", "graph", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "internal/budget", "internal/mention"},
+	"ingest/task/parser":            {"ingest/internal/namescope", "ingest/internal/address", "ingest/internal/connector", "ingest/internal/program", "graph", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/task/parser/config", "ingest/task/shell", "internal/budget", "internal/usertext"},
 	"ingest/task/parser/config":     {"internal/budget", "internal/usertext"},
 	"ingest/task/shell":             {"ingest/redact", "internal/budget"},
 	"ingest/declared":               {"graph"},
-	"ingest/scan":                   {"internal/parallel", "internal/wording", "internal/accept", "graph", "ingest", "ingest/dashboard", "ingest/dashboard/tool", "ingest/dbt", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/task/parser", "ingest/task/shell", "ingest/internal/connector", "ingest/internal/procedures", "ingest/internal/program", "ingest/internal/routines", "ingest/internal/models", "ingest/internal/jinja", "ingest/internal/sqlmesh", "ingest/internal/dataform", "internal/usertext", "internal/budget", "internal/mention", "internal/doubt"},
+	"ingest/scan":                   {"internal/parallel", "internal/accept", "graph", "ingest", "ingest/dashboard", "ingest/dashboard/tool", "ingest/dbt", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/task/parser", "ingest/task/shell", "ingest/internal/connector", "ingest/internal/procedures", "ingest/internal/program", "ingest/internal/routines", "ingest/internal/models", "ingest/internal/jinja", "ingest/internal/sqlmesh", "ingest/internal/dataform", "internal/usertext", "internal/budget", "internal/mention", "internal/doubt"},
 	"ingest/dbcatalog":              {"internal/parallel", "ingest/internal/pgsession", "ingest/internal/address", "graph", "ingest/internal/procedures", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/internal/routines", "ingest/internal/httpsql", "ingest/internal/clickhouse", "internal/mention", "internal/columntype"},
 	"ingest/internal/otlp":          {},
 	"ingest/internal/address":       {"ingest/internal/pgsession", "ingest/naming", "ingest/redact"},
@@ -73,7 +73,7 @@ var layout = map[string][]string{
 	"ingest/internal/bi/powerquery": {"graph", "ingest/internal/bi", "ingest/metadata", "internal/budget"},
 	"ingest/internal/httpsql":       {"internal/retry"},
 	"ingest/internal/clickhouse":    {"ingest/metadata", "ingest/naming"},
-	"ingest/internal/routines":      {"internal/wording", "ingest", "ingest/sql", "ingest/sql/syntax", "internal/mention"},
+	"ingest/internal/routines":      {"ingest", "ingest/sql", "ingest/sql/syntax", "internal/mention"},
 	"ingest/internal/namescope":     {"ingest/internal/pgsession"},
 	"ingest/internal/pgsession":     {"ingest/sql/syntax"},
 	"ingest/internal/jump":          {"ingest/sql/syntax"},
@@ -82,7 +82,7 @@ var layout = map[string][]string{
 	"ingest/pull":                   {"ingest/internal/gitsource", "ingest/internal/packed", "internal/parallel", "internal/accept", "ingest/internal/scanned", "ingest/internal/address", "internal/cluster/undo", "internal/identity/dated", "ingest/dbt", "graph", "graph/plan", "graph/view", "ingest", "ingest/dashboard", "ingest/dashboard/tool", "ingest/dbcatalog", "ingest/metadata", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/scan", "ingest/task", "internal/usertext", "internal/retry", "internal/budget", "ingest/internal/footprint", "internal/mention", "internal/doubt"},
 
 	// Programs in Python, Java and Scala. Only the package at the top knows data stores.
-	"ingest/internal/program":        {"internal/wording", "ingest/internal/namescope", "ingest/internal/pgsession", "ingest", "ingest/internal/address", "ingest/internal/connector", "ingest/internal/jinja", "ingest/internal/program/bundle", "ingest/internal/program/eval", "ingest/internal/program/frame", "ingest/internal/program/syntax", "ingest/naming", "ingest/task", "ingest/task/shell", "internal/budget"},
+	"ingest/internal/program":        {"ingest/internal/namescope", "ingest/internal/pgsession", "ingest", "ingest/internal/address", "ingest/internal/connector", "ingest/internal/jinja", "ingest/internal/program/bundle", "ingest/internal/program/eval", "ingest/internal/program/frame", "ingest/internal/program/syntax", "ingest/naming", "ingest/task", "ingest/task/shell", "internal/budget"},
 	"ingest/internal/program/bundle": {"ingest/task/parser/config", "ingest/task/shell"},
 	"ingest/internal/program/eval":   {"ingest/internal/jinja", "ingest/internal/program/syntax", "ingest/task/parser/config", "internal/budget"},
 	"ingest/internal/program/frame":  {"internal/budget"},
@@ -265,7 +265,7 @@ var layout = map[string][]string{
 	"ingest/internal/models/modelstest": {"ingest/internal/models"},
 	"ingest/internal/javascript":        {"internal/budget"},
 	"ingest/internal/dataform":          {"ingest/internal/javascript", "ingest/internal/models", "ingest/sql", "internal/budget", "internal/usertext"},
-	"ingest/internal/sqlmesh":           {"internal/wording", "ingest/internal/jinja", "ingest/internal/models", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "internal/budget"},
+	"ingest/internal/sqlmesh":           {"ingest/internal/jinja", "ingest/internal/models", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "internal/budget"},
 	"ingest/internal/packed":            {},
 	"internal/parallel":                 {},
 	"ingest/internal/footprint":         {"graph", "ingest", "internal/budget", "internal/columntype"},
@@ -274,7 +274,7 @@ var layout = map[string][]string{
 	// Why an answer may be short or wrong.
 	"internal/mention": {},
 	"internal/accept":  {"internal/budget", "internal/usertext"},
-	"internal/doubt":   {"internal/keysort", "internal/wording", "internal/accept", "graph/snapshot", "internal/phrase", "internal/fieldpath", "internal/cluster/remote", "graph", "graph/plan", "graph/view", "ingest", "ingest/naming", "internal/mention"},
+	"internal/doubt":   {"internal/keysort", "internal/accept", "graph/snapshot", "internal/phrase", "internal/fieldpath", "internal/cluster/remote", "graph", "graph/plan", "graph/view", "ingest", "ingest/naming", "internal/mention"},
 
 	// Files as users save them.
 	"internal/usertext": {},
@@ -429,7 +429,8 @@ func TestLayout(t *testing.T) {
 				return err
 			}
 			if in, ok := strings.CutPrefix(imp, module); ok {
-				if in != "internal/memory" && !slices.Contains(allowed, in) && !slices.Contains(allowed, "*") {
+				isCommon := in == "internal/memory" || in == "internal/problem"
+				if !isCommon && !slices.Contains(allowed, in) && !slices.Contains(allowed, "*") {
 					t.Errorf("%s imports %s, which the layout does not allow", file, in)
 				}
 				if problem := crossesGroups(pkg, in); problem != "" {
