@@ -50,7 +50,7 @@ func (p doubtedProject) identities(output string) (lines []string) {
 func TestWordingOfProblemsDecidesNothing(t *testing.T) {
 	t.Parallel()
 	p := newProjectWithManyCauses(t)
-	p.write("queries/totals.sql", "-- target: mart.totals\nselect sum(pay) as pay from hr.staff")
+	p.write("totals.sql", "select sum(pay) as pay from hr.staff")
 	// Only the tag of its job has this problem.
 	p.write("dag.py", "from airflow import DAG\nfrom airflow.operators.python import PythonOperator\n"+
 		"from lost import load\nwith DAG('d'):\n    PythonOperator(task_id='t', python_callable=load)\n")
@@ -63,6 +63,9 @@ func TestWordingOfProblemsDecidesNothing(t *testing.T) {
 		t.Errorf("(-usual +reworded):\n%s", diff)
 	}
 
+	// Release 0.5.0 computed the ID of the guessed schema and the checksum of the task from their sentences.
+	wantParts(t, reworded, "d-9a123e043fbc", "e21e0b0130fc")
+
 	// A client may have other words than its server.
 	url := serveForTest(t)
 	p.runReworded(0, "scan", "--server", url, "--settled", p.dir)
@@ -74,5 +77,4 @@ func TestWordingOfProblemsDecidesNothing(t *testing.T) {
 	p.doubts(0, "--write-baseline", file)
 	p.runReworded(0, "doubts", "--scan", p.dir, "--baseline", file)
 	p.runReworded(5, "doubts", "--scan", p.dir, "--fail-on-doubt")
-	t.Log(p.doubts(0, "show"))
 }
