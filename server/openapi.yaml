@@ -789,6 +789,10 @@ components:
         where: {type: string}
         line: {type: integer}
         reason: {type: string}
+        detail:
+          type: object
+          additionalProperties: true
+          description: The `code` and `args` of a problem that Headwater found. Other programs leave it out.
         unread: {type: boolean, description: "If true, items from this location may be missing from the list, so they are not deleted."}
     Preview:
       type: object
