@@ -41,6 +41,9 @@ type Change struct {
 	Deletions []DeletionsEdit
 	// History is set if the segments changed: which content was valid when, or whether it is provisional.
 	History bool
+	// SameFlows is set if the change only adds the newest run or removes the oldest ones, and leaves all flows, aliases,
+	// deletions and mentions as they are. That is usual for a job whose SQL has another date in each run.
+	SameFlows bool `json:"-"`
 	// SamePast is set if the change leaves the earlier runs as they are, or only removes the oldest ones. It then
 	// concerns no data stores but those that the subject uses now and those in its edits.
 	SamePast bool `json:"-"`

@@ -163,6 +163,8 @@ func (s *State) planFull(old *Contribution, d *graph.Delta) (Planned, error) {
 		ch.Names, ch.NameIDs = []graph.Name{d.Subject.Normalized()}, []graph.ID{k.Subject}
 		ch.Index = []IndexEdit{{Node: k.Subject, Put: true}}
 	}
+	edits := len(ch.Flows) + len(ch.Aliases) + len(ch.Deletions) + len(ch.Index)
+	ch.SameFlows = edits == 0 && (appends || d.Task == graph.Expire)
 	ch.SamePast = appends || d.Task == graph.Expire || d.Task == graph.SetVariants
 	if len(ch.PutParts)+len(ch.DropParts) == 0 && !ch.Visible() {
 		ch = nil
