@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"headwater/gateway/catalog"
+	"headwater/gateway/internal/sharing"
 	"headwater/graph"
 	"headwater/region/bus"
 )
@@ -13,7 +14,8 @@ import (
 // A follower that catches up receives entries, but what its region has reported since may be missing.
 func TestRegionIsGapUntilCaughtUp(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		f := newFollower(&Gateway{o: Options{Lease: time.Second}}, catalog.Region{Name: "eu"}, Link{})
+		g := &Gateway{o: Options{Lease: time.Second}, sharer: sharing.New(sharing.Options{})}
+		f := newFollower(g, catalog.Region{Name: "eu"}, Link{})
 		f.complete = true
 		f.changes.beginGeneration(0, true)
 		generation := f.changes.Generation()
