@@ -113,6 +113,27 @@ func (d *draft) execute(c Command) (err error) {
 	return c.Change.apply(d)
 }
 
+// Preview is Apply for a State that will be discarded. It leaves no receipt
+// and no audit entry, whose lists Apply copies for every command.
+func (s *State) Preview(c Command) (_ *State, changed bool, _ error) {
+	b, err := c.Encode()
+	if err == nil {
+		c, err = DecodeCommand(b)
+	}
+	if err != nil {
+		return s, false, err
+	}
+	d := &draft{State: *s}
+	if err := d.execute(c); err != nil {
+		return s, false, err
+	}
+	d.seq++
+	if d.changed {
+		d.version++
+	}
+	return &d.State, d.changed, nil
+}
+
 // addReceipt adds a receipt and drops the oldest one if there are too many.
 func (s *State) addReceipt(r *receipt) {
 	if len(s.receiptOrder) >= maxReceipts {

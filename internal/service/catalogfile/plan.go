@@ -3,7 +3,6 @@ package catalogfile
 import (
 	"cmp"
 	"context"
-	"crypto/rand"
 	"errors"
 	"fmt"
 	"reflect"
@@ -208,10 +207,7 @@ func (s *step) try(t *Target) (changed bool, err error) {
 }
 
 // try replaces t.State with the state after a change, unless that is refused.
-func (t *Target) try(c catalog.Change) (changed bool, _ error) {
-	next, result, err := t.State.Apply(catalog.Command{ID: rand.Text(), BaseSeq: t.State.Seq(), Who: "plan", Change: c})
-	if err == nil {
-		t.State = next
-	}
-	return result.Changed, err
+func (t *Target) try(c catalog.Change) (changed bool, err error) {
+	t.State, changed, err = t.State.Preview(catalog.Command{Who: "plan", Change: c})
+	return changed, err
 }
