@@ -65,13 +65,16 @@ func (l *Finder) noteTwins(b *plan.Batch) {
 	var added []graph.Name
 	for i := range b.Changes {
 		c := &b.Changes[i]
+		admitted := l.compared.admitAliases(c)
 		for i, name := range c.Names {
 			if isDataStore(name) && !l.compared.admit(name, c.NameIDs[i]) {
 				added = append(added, name)
 			}
 		}
 		for _, e := range c.Aliases {
-			ofTwins = append(ofTwins, e.From, e.To)
+			if !admitted[e] {
+				ofTwins = append(ofTwins, e.From, e.To)
+			}
 		}
 		for _, e := range c.Deletions {
 			ofTwins = append(ofTwins, e.Node)

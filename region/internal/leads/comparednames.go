@@ -1,9 +1,11 @@
 package leads
 
 import (
+	"maps"
 	"slices"
 
 	"headwater/graph"
+	"headwater/graph/plan"
 	"headwater/internal/doubt"
 	"headwater/internal/mention"
 )
@@ -18,16 +20,21 @@ type comparedNames struct {
 	// later has the unique data stores that have been added since, and laterWords their words.
 	later      map[uint64]bool
 	laterWords map[mention.Word]bool
+	// aliases has, by ID.Prefix, some names that resolve to another one and whose last word no other name has.
+	aliases map[uint64]graph.Name
 	// paired has the namespaces of server pairs, which depend on the number of tables.
 	paired  map[string]bool
 	schemas doubt.Schemas
 }
 
-// maxLaterNames limits the memory of comparedNames.later.
+// maxLaterNames limits the memory of comparedNames.later and comparedNames.aliases.
 const maxLaterNames = 100_000
 
 func newComparedNames() *comparedNames {
-	return &comparedNames{later: map[uint64]bool{}, laterWords: map[mention.Word]bool{}, paired: map[string]bool{}}
+	return &comparedNames{
+		later: map[uint64]bool{}, laterWords: map[mention.Word]bool{}, aliases: map[uint64]graph.Name{},
+		paired: map[string]bool{},
+	}
 }
 
 // notePairs records the namespaces of some pairs among the names.
@@ -54,6 +61,10 @@ func (c *comparedNames) finish(twins []doubt.Lead, servers []doubt.ServerPair) {
 		isCandidate[p[0].Prefix()], isCandidate[p[1].Prefix()] = true, true
 	}
 	slices.Sort(c.words)
+	maps.DeleteFunc(c.aliases, func(_ uint64, name graph.Name) bool {
+		i, _ := slices.BinarySearch(c.words, doubt.LastWord(name))
+		return i+1 < len(c.words) && c.words[i+1] == c.words[i]
+	})
 	slices.Sort(c.unique)
 	c.unique = slices.DeleteFunc(c.unique, func(prefix uint64) bool { return isCandidate[prefix] })
 }
@@ -72,15 +83,53 @@ func (c *comparedNames) admit(name graph.Name, id graph.ID) bool {
 	if c == nil || c.isUnique(id) {
 		return c != nil
 	}
+	return c.takeWord(name) && c.addUnique(name, id)
+}
+
+// addUnique adds a data store whose last word no other name has. It returns false if findTwins must run again.
+func (c *comparedNames) addUnique(name graph.Name, id graph.ID) bool {
+	if c.paired[name.Namespace] || c.schemas.Add(name) {
+		return false
+	}
+	c.later[id.Prefix()] = true
+	return true
+}
+
+// admitAliases returns the edits of aliases that need no search, because neither name is like any other. That is usual
+// for a job that reads a table from another path in each run.
+func (c *comparedNames) admitAliases(change *plan.Change) map[plan.AliasEdit]bool {
+	if c == nil || len(change.Aliases) == 0 {
+		return nil
+	}
+	begun, admitted := map[graph.ID]plan.AliasEdit{}, map[plan.AliasEdit]bool{}
+	for _, e := range change.Aliases {
+		if !c.isUnique(e.To) {
+			continue
+		}
+		if e.Put {
+			begun[e.From] = e
+		} else if name, ok := c.aliases[e.From.Prefix()]; ok {
+			delete(c.aliases, e.From.Prefix())
+			admitted[e] = c.addUnique(name, e.From)
+		}
+	}
+
+	// A name whose word is still free has never been a data store of its own.
+	for i, id := range change.NameIDs {
+		if e, ok := begun[id]; ok && c.takeWord(change.Names[i]) {
+			admitted[e], c.later[id.Prefix()], c.aliases[id.Prefix()] = true, true, change.Names[i]
+		}
+	}
+	return admitted
+}
+
+// takeWord notes the last word of a name. It returns false if another name has it, or there is no room.
+func (c *comparedNames) takeWord(name graph.Name) bool {
 	word := doubt.LastWord(name)
 	_, isTaken := slices.BinarySearch(c.words, word)
 	if isTaken || c.laterWords[word] || len(c.laterWords) == maxLaterNames {
 		return false
 	}
 	c.laterWords[word] = true
-	if c.paired[name.Namespace] || c.schemas.Add(name) {
-		return false
-	}
-	c.later[id.Prefix()] = true
 	return true
 }

@@ -80,3 +80,29 @@ func TestOnlyNewNamesMakeTwinsStale(t *testing.T) {
 		t.Error("a new table is not compared with its namesake")
 	}
 }
+
+func TestWhichAliasesMakeTwinsStale(t *testing.T) {
+	orders, items := table("shop.orders").ID(), table("shop.items").ID()
+	l := &Finder{twins: newLazyPart("twins", nil), compared: newComparedNames()}
+	l.compared.unique = []uint64{orders.Prefix()}
+	for _, c := range []struct {
+		what, from   string
+		to           graph.ID
+		put, isStale bool
+	}{
+		{"a new name of a table without a twin", "first", orders, true, false},
+		{"its end, which gives the schema an example", "first", orders, false, true},
+		{"a name that has been a table", "first", orders, true, true},
+		{"a new name of a possible twin", "second", items, true, true},
+	} {
+		from := table(c.from)
+		clear(l.twins.changed)
+		l.noteTwins(&plan.Batch{Changes: []plan.Change{{
+			Names: []graph.Name{from}, NameIDs: []graph.ID{from.ID()},
+			Aliases: []plan.AliasEdit{{From: from.ID(), To: c.to, Put: c.put}},
+		}}})
+		if isStale := len(l.twins.changed) > 0; isStale != c.isStale {
+			t.Errorf("%s: stale is %v", c.what, isStale)
+		}
+	}
+}

@@ -37,6 +37,8 @@ func (l *Finder) findTwins(ctx context.Context) (twins []doubt.Lead, work int, e
 			} else if node == id {
 				names, compared.unique = append(names, name), append(compared.unique, id.Prefix())
 				compared.schemas.Add(name)
+			} else if len(compared.aliases) < maxLaterNames {
+				compared.aliases[id.Prefix()] = name
 			}
 		}
 		pairs := doubt.ServerPairs(names)
