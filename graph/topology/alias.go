@@ -28,6 +28,7 @@ func (t *Topology) UpdateAliases(links view.AliasReader, changed []graph.ID) err
 }
 
 func (t *Topology) updateAliases(links view.AliasReader, changed []graph.ID) error {
+	links = &lastSources{AliasReader: links}
 	resolver := view.NewResolver(links, plan.Forever)
 	seen := map[graph.ID]bool{}
 	queue := make([]graph.ID, 0, len(changed))
@@ -67,6 +68,25 @@ func (t *Topology) updateAliases(links view.AliasReader, changed []graph.ID) err
 		}
 	}
 	return nil
+}
+
+// lastSources keeps the last result of AliasSources, which updateAliases needs twice for each node. Reading it is slow
+// after many of a node's aliases have ended, until the store has compacted them.
+type lastSources struct {
+	view.AliasReader
+	to      graph.ID
+	sources []graph.ID
+}
+
+func (l *lastSources) AliasSources(to graph.ID) ([]graph.ID, error) {
+	if to != l.to {
+		sources, err := l.AliasReader.AliasSources(to)
+		if err != nil {
+			return nil, err
+		}
+		l.to, l.sources = to, sources
+	}
+	return l.sources, nil
 }
 
 // linkedNames lists the names that id is linked to: by alias or renaming, and by what it has resolved to so far.
