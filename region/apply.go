@@ -42,13 +42,10 @@ func (n *Node) Run(ctx context.Context) error {
 	close(stop)
 	background.Wait()
 	n.reconciler.Stop()
-	if err == nil {
-		err = n.indexes.Save()
-	}
 	if err != nil {
 		return err
 	}
-	return n.trim(syncAndStop)
+	return errors.Join(n.indexes.Save(), n.trim(syncAndStop))
 }
 
 // apply is Run without trimming the log. It plans one batch while the one before is being written.

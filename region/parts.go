@@ -59,7 +59,7 @@ func (n *Node) openParts() (err error) {
 	// Deriving, learning and reconciling each lead to the others.
 	if n.derivation, err = derivation.Open(derivation.Options{
 		Store: n.store, Log: n.log, Logger: o.Log, Names: n.names, Deriver: o.Derive, Retention: o.Retention,
-		Plan: n.plan,
+		Plan: n.plan, UnknownChanged: func(job graph.ID) { n.leads.Recheck(job) },
 	}, n.applied.Position); err != nil {
 		return err
 	}
@@ -107,7 +107,7 @@ func (n *Node) openReconciler() (err error) {
 		Jobs:       n.options.Jobs, Derives: n.options.Derive != nil, Retention: n.options.Retention,
 		Tables: n.derivation.TablesOfSQL, Interval: n.options.Interval, Environment: n.names.EnvironmentOf,
 		RetireAfter: n.options.RetireAfter, SameAs: n.learner.SameAs, Region: n.options.Region,
-		Analyzer: n.derivation.Analyzer(), Indexes: n.indexes, StabilityChanged: n.leads.StabilityChanged,
+		Analyzer: n.derivation.Analyzer(), Indexes: n.indexes, StabilityChanged: n.leads.Recheck,
 	}
 	for _, r := range n.options.Renamings {
 		o.Renamings = append(o.Renamings, reconcile.Renaming(r))

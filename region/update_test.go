@@ -11,6 +11,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"headwater/ingest"
+	"headwater/region/internal/derivation"
 	"headwater/region/internal/namer"
 	"headwater/region/log"
 )
@@ -24,7 +25,7 @@ func TestFailingExpiryWarnsOnce(t *testing.T) {
 		var logged strings.Builder
 		n := &Node{log: l, stateTurn: make(chan struct{}, 1), options: Options{Region: "eu", MinFree: -1, Log: slog.New(slog.NewTextHandler(&logged, nil))}}
 		n.options.defaults()
-		n.names = &namer.Namer{}
+		n.names, n.derivation = &namer.Namer{}, &derivation.Engine{}
 		ctx, cancel := context.WithTimeout(t.Context(), 3*expiryInterval+time.Second)
 		defer cancel()
 		n.ExpireState(ctx, func(s ingest.State, _ time.Time) ingest.Expired {

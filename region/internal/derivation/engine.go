@@ -33,6 +33,8 @@ type Options struct {
 	Retention time.Duration
 	// Plan loads what a delta needs, and plans it.
 	Plan func(context.Context, *plan.State, *graph.Delta) (plan.Planned, error)
+	// UnknownChanged is called when UnknownTables has a new result for a job. Its lineage may stay the same.
+	UnknownChanged func(job graph.ID)
 }
 
 // A Reconciler tracks the work that follows from events; see reconcile.Reconciler.
@@ -58,6 +60,9 @@ type Engine struct {
 	// sources are the data stores that derived lineage has depended on since the node started. Earlier ones are found
 	// in the store.
 	sources map[graph.ID]bool
+
+	// The next fields describe the batches that have been planned but not written. BatchesWritten resets them.
+
 	// changedSchemas are data stores whose schema changes in a batch that has not been written yet, in a way that
 	// schemas does not cover.
 	changedSchemas map[graph.ID]bool
@@ -69,11 +74,15 @@ type Engine struct {
 	newNames map[string]bool
 	// newTables are the tables that such a batch adds and that may have two names (see joinDefaultSchemas).
 	newTables map[graph.ID]bool
+
 	// scheduled are tasks to be appended to the log before the batch is written.
 	scheduled []scheduledTask
 	// cause is that of the entry which is being planned; see package reconcile.
 	cause uint64
-	view  view.View // view shows what has been written; it is opened when needed.
+
+	// The remaining fields cache what has been read from the store.
+
+	view view.View // view shows what has been written; it is opened when needed.
 	// schemas has those of view, with what the planned batches add. It is nil while view is.
 	schemas *plannedSchemas
 	// ahead analyzes the SQL of the batch that is being planned. It may be nil.
@@ -84,6 +93,21 @@ type Engine struct {
 	written   map[graph.Key]*writerHistory
 	ids       graph.IDCache
 	clock     schemaClock
+}
+
+// Open returns an engine for a store that has applied the log up to a position.
+func Open(o Options, applied uint64) (*Engine, error) {
+	x := &Engine{
+		Options: o, sources: map[graph.ID]bool{}, changedSchemas: map[graph.ID]bool{}, consulted: map[graph.ID]bool{},
+		subjects: map[graph.Key]graph.Name{}, newNames: map[string]bool{}, newTables: map[graph.ID]bool{},
+		histories: map[graph.ID][]pastSchema{},
+	}
+	derives, err := o.Log.Meta(derivesKey)
+	x.active = derives != nil
+	if applied > 0 {
+		x.clock.others = time.Now().UnixNano()
+	}
+	return x, cmp.Or(err, x.waiting.load(o.Log, waitingKey), x.pruned.load(o.Log, prunedKey))
 }
 
 // A scheduledTask is a delta that an entry makes necessary, with the cause of that entry.
@@ -114,21 +138,6 @@ func (x *Engine) Release() (err error) {
 	x.view, x.schemas, x.written, x.ids = nil, nil, nil, graph.IDCache{}
 	clear(x.histories)
 	return err
-}
-
-// Open returns an engine for a store that has applied the log up to a position.
-func Open(o Options, applied uint64) (*Engine, error) {
-	x := &Engine{
-		Options: o, sources: map[graph.ID]bool{}, changedSchemas: map[graph.ID]bool{}, consulted: map[graph.ID]bool{},
-		subjects: map[graph.Key]graph.Name{}, newNames: map[string]bool{}, newTables: map[graph.ID]bool{},
-		histories: map[graph.ID][]pastSchema{},
-	}
-	derives, err := o.Log.Meta(derivesKey)
-	x.active = derives != nil
-	if applied > 0 {
-		x.clock.others = time.Now().UnixNano()
-	}
-	return x, cmp.Or(err, x.waiting.load(o.Log, waitingKey), x.pruned.load(o.Log, prunedKey))
 }
 
 // Save stores which tables jobs depend on without a flow. It may be called while batches are planned.

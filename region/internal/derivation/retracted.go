@@ -41,7 +41,7 @@ func (x *Engine) planRetract(ctx context.Context, s *plan.State, d *graph.Delta,
 		}
 	}
 	if isGone {
-		x.waiting.set(reportKey{d.Subject, d.Origin}, nil)
+		x.setUnknown(d, nil)
 		return nil
 	}
 	return x.rederive(ctx, s, again, planned)

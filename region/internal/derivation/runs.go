@@ -59,7 +59,7 @@ func (x *Engine) deriveRuns(
 		all = append(all, derived)
 	}
 	if reported.To == plan.Forever {
-		x.waiting.set(reportKey{d.Subject, d.Origin}, unresolved)
+		x.setUnknown(d, unresolved)
 	}
 	return all, nil
 }

@@ -34,6 +34,16 @@ type waitingJobs struct {
 // maxWaiting is how many jobs wait at most. Others are only derived again when they report something new.
 const maxWaiting = 100_000
 
+// setUnknown replaces the tables that the job of a delta waits for.
+func (x *Engine) setUnknown(d *graph.Delta, tables [][]string) {
+	job := d.Subject.ID()
+	before := x.waiting.tablesOf(job)
+	x.waiting.set(reportKey{d.Subject, d.Origin}, tables)
+	if !slices.Equal(before, x.waiting.tablesOf(job)) {
+		x.UnknownChanged(job)
+	}
+}
+
 // set replaces the tables that a job waits for.
 func (w *waitingJobs) set(job reportKey, tables [][]string) {
 	var names []string

@@ -1,6 +1,7 @@
 package leads
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
@@ -10,6 +11,8 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
+	"headwater/internal/mention"
+	"headwater/internal/problem"
 )
 
 // Apply implements index.Index. It notes which leads a batch may change.
@@ -29,12 +32,28 @@ func (l *Finder) noteJobs(b *plan.Batch) {
 		}
 	}
 	for i := range b.Refreshes {
-		if r := &b.Refreshes[i]; l.omitted.note(r) || l.runsAddDoubt(r.Key.Subject, r.Record) {
+		if r := &b.Refreshes[i]; l.omitted.note(r) || l.runsAddDoubt(r.Key.Subject, r.Record) || l.revisesLead(r) {
 			l.tagged[r.Key.Subject] = true
 			stale = append(stale, r.Key.Subject)
 		}
 	}
+	for _, o := range b.Expired.Observed {
+		if l.isTagged(o.Node) {
+			l.tagged[o.Node] = true
+			stale = append(stale, o.Node)
+		}
+	}
 	l.jobs.invalidate(stale, nil)
+}
+
+// facetsOfLeads are the keys of the facets from which a lead takes its code, its mentions and its file.
+var facetsOfLeads = [][]byte{[]byte(`"` + problem.Facet + `"`), []byte(`"` + mention.Facet + `"`), []byte(`"task"`)}
+
+// revisesLead reports whether a job with a lead may have reported one of these facets.
+func (l *Finder) revisesLead(r *plan.Refresh) bool {
+	return l.isTagged(r.Key.Subject) && slices.ContainsFunc(r.Observed, func(o graph.Observation) bool {
+		return slices.ContainsFunc(facetsOfLeads, func(key []byte) bool { return bytes.Contains(o.Facets, key) })
+	})
 }
 
 func (l *Finder) isTagged(id graph.ID) bool {
@@ -59,7 +78,7 @@ func (l *Finder) runsAddDoubt(subject graph.ID, r *plan.Record) bool {
 	return r.HasOnlyFailed() || !l.isTagged(subject) && hasDoubtfulVariants(r)
 }
 
-// noteTwins notes the changes of which data stores there are, and of the namespaces of jobs.
+// noteTwins notes the changes of which data stores there are, of who uses them, and of the namespaces of jobs.
 func (l *Finder) noteTwins(b *plan.Batch) {
 	var ofTwins []graph.ID
 	var added []graph.Name
@@ -76,6 +95,7 @@ func (l *Finder) noteTwins(b *plan.Batch) {
 				ofTwins = append(ofTwins, e.From, e.To)
 			}
 		}
+		ofTwins = append(ofTwins, l.compared.pairedUses(c)...)
 		for _, e := range c.Deletions {
 			ofTwins = append(ofTwins, e.Node)
 		}

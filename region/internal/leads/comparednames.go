@@ -23,8 +23,10 @@ type comparedNames struct {
 	// aliases has, by ID.Prefix, some names that resolve to another one and whose last word no other name has.
 	aliases map[uint64]graph.Name
 	// paired has the namespaces of server pairs, which depend on the number of tables.
-	paired  map[string]bool
-	schemas doubt.Schemas
+	paired map[string]bool
+	// pairedTables has the tables that the servers of a pair have in common.
+	pairedTables map[graph.ID]bool
+	schemas      doubt.Schemas
 }
 
 // maxLaterNames limits the memory of comparedNames.later and comparedNames.aliases.
@@ -33,21 +35,35 @@ const maxLaterNames = 100_000
 func newComparedNames() *comparedNames {
 	return &comparedNames{
 		later: map[uint64]bool{}, laterWords: map[mention.Word]bool{}, aliases: map[uint64]graph.Name{},
-		paired: map[string]bool{},
+		paired: map[string]bool{}, pairedTables: map[graph.ID]bool{},
 	}
 }
 
-// notePairs records the namespaces of some pairs among the names.
+// notePairs records the namespaces and tables of some pairs among the names.
 func (c *comparedNames) notePairs(pairs []doubt.ServerPair, names []graph.Name) {
-	first := map[graph.ID]bool{}
 	for _, p := range pairs {
-		first[p[0][0]], first[p[0][1]] = true, true
+		for _, tables := range p {
+			c.pairedTables[tables[0]], c.pairedTables[tables[1]] = true, true
+		}
 	}
 	for i := 0; i < len(names) && len(pairs) > 0; i++ {
-		if first[names[i].ID()] {
+		if c.pairedTables[names[i].ID()] {
 			c.paired[names[i].Namespace] = true
 		}
 	}
+}
+
+// pairedUses returns the tables whose readers or writers a change alters, if that may decide whether their servers are
+// twins.
+func (c *comparedNames) pairedUses(change *plan.Change) (tables []graph.ID) {
+	for i := range change.Flows {
+		row := &change.Flows[i].Row
+		isUse := row.Layer == graph.UseLayer && row.Node.Kind() == graph.DataStoreKind
+		if isUse && (c == nil || c.pairedTables[row.Node]) {
+			tables = append(tables, row.Node)
+		}
+	}
+	return tables
 }
 
 // finish sorts the lists, and removes the data stores from unique that may be twins by their names.

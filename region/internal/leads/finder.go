@@ -93,8 +93,13 @@ func (l *Finder) Await(ctx context.Context) error {
 	return nil
 }
 
-// StabilityChanged must be called when a job enters or leaves the result of Options.Unstable.
-func (l *Finder) StabilityChanged(job graph.ID) { l.jobs.invalidate([]graph.ID{job}, nil) }
+// Recheck must be called when Options.UnknownTables or Options.Unstable has a new result for a job.
+func (l *Finder) Recheck(job graph.ID) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.tagged[job] = true
+	l.jobs.invalidate([]graph.ID{job}, nil)
+}
 
 func (l *Finder) inBackgroundView(ctx context.Context, read func(view.View) error) error {
 	v, err := l.Store.View(ctx, view.At{})

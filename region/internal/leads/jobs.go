@@ -17,48 +17,6 @@ import (
 	"headwater/region/internal/reconcile"
 )
 
-// problemOfTag returns the problem for a tag with which a process shows that it was not fully understood, or else zero.
-func problemOfTag(t graph.Tag) problem.Value {
-	switch t.Name {
-	case mention.IncompleteTag:
-		return cmp.Or(problem.Text(t.Value), problem.ProducerIncomplete.New())
-	case "sql-timed-out":
-		return problem.SQLTooLarge.New()
-	case derivation.RefusedTag:
-		return problem.WriteRefused.New(t.Value)
-	}
-	return problem.Value{}
-}
-
-// isDoubtful reports whether the facts of a process show that some of it was not understood.
-func isDoubtful(f *graph.Facts) bool {
-	isNarrow := func(t graph.Tag) bool {
-		return doubt.IsFieldTag(t) || t.Name == mention.UnclearTag || t.Name == mention.UnknownTablesTag ||
-			t.Name == mention.StarTag
-	}
-	return !reasonToDoubt(f).IsZero() || unresolvedColumnsOf(f) != "" || slices.ContainsFunc(f.Tags, isNarrow)
-}
-
-// unresolvedColumnsOf returns the value of a process's [mention.UnresolvedTag], or an empty string.
-func unresolvedColumnsOf(f *graph.Facts) string {
-	if i := slices.IndexFunc(f.Tags, func(t graph.Tag) bool { return t.Name == mention.UnresolvedTag }); i >= 0 {
-		return f.Tags[i].Value
-	}
-	return ""
-}
-
-func isDataStore(n graph.Name) bool { return n.Kind == graph.DataStoreKind && n.Column == "" }
-
-// reasonToDoubt returns why a process was not fully understood, or zero.
-func reasonToDoubt(f *graph.Facts) problem.Value {
-	for _, t := range f.Tags {
-		if why := problemOfTag(t); !why.IsZero() && t.Column == "" {
-			return why
-		}
-	}
-	return problem.Value{}
-}
-
 // findDoubtfulJobs returns the leads of all jobs, and how many processes it has looked at.
 func (l *Finder) findDoubtfulJobs(ctx context.Context) (all []doubt.Lead, work int, err error) {
 	if err := l.findTagged(ctx); err != nil {
@@ -141,4 +99,44 @@ func (l *Finder) leadsOfJob(ctx context.Context, v view.View, id graph.ID) (_ []
 		leads = append(leads, narrow...)
 	}
 	return leads, failed
+}
+
+// problemOfTag returns the problem for a tag with which a process shows that it was not fully understood, or else zero.
+func problemOfTag(t graph.Tag) problem.Value {
+	switch t.Name {
+	case mention.IncompleteTag:
+		return cmp.Or(problem.Text(t.Value), problem.ProducerIncomplete.New())
+	case "sql-timed-out":
+		return problem.SQLTooLarge.New()
+	case derivation.RefusedTag:
+		return problem.WriteRefused.New(t.Value)
+	}
+	return problem.Value{}
+}
+
+// reasonToDoubt returns why a process was not fully understood, or zero.
+func reasonToDoubt(f *graph.Facts) problem.Value {
+	for _, t := range f.Tags {
+		if why := problemOfTag(t); !why.IsZero() && t.Column == "" {
+			return why
+		}
+	}
+	return problem.Value{}
+}
+
+// isDoubtful reports whether the facts of a process show that some of it was not understood.
+func isDoubtful(f *graph.Facts) bool {
+	isNarrow := func(t graph.Tag) bool {
+		return doubt.IsFieldTag(t) || t.Name == mention.UnclearTag || t.Name == mention.UnknownTablesTag ||
+			t.Name == mention.StarTag
+	}
+	return !reasonToDoubt(f).IsZero() || unresolvedColumnsOf(f) != "" || slices.ContainsFunc(f.Tags, isNarrow)
+}
+
+// unresolvedColumnsOf returns the value of a process's [mention.UnresolvedTag], or an empty string.
+func unresolvedColumnsOf(f *graph.Facts) string {
+	if i := slices.IndexFunc(f.Tags, func(t graph.Tag) bool { return t.Name == mention.UnresolvedTag }); i >= 0 {
+		return f.Tags[i].Value
+	}
+	return ""
 }

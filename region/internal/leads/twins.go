@@ -128,3 +128,5 @@ func standInsOf(sources map[string]bool) func(namespace string) bool {
 		return is
 	}
 }
+
+func isDataStore(n graph.Name) bool { return n.Kind == graph.DataStoreKind && n.Column == "" }
