@@ -16,8 +16,8 @@ type Cause struct {
 	Summary, Remedy phrase.Phrase
 }
 
-// A cause is a row in the table of causes.
-type cause struct {
+// A causeEntry is a row in the table of causes.
+type causeEntry struct {
 	kind string
 	// summary is zero if only equal problems have the same cause.
 	summary, remedy message
@@ -42,12 +42,13 @@ func (m message) phrase(args []Value) phrase.Phrase {
 
 // Cause returns the cause of a problem. If the problems within it have several, the first in the table counts.
 func (v Value) Cause() Cause {
-	c, args := v.cause()
+	c, args := v.findCause()
 	result := Cause{Kind: c.kind, Summary: c.summary.phrase(args), Remedy: c.remedy.phrase(args)}
 	if c.summary.name == "" {
 		result.Key, result.Summary = withoutPlace(v.ShortKey()).String(), withoutPlace(v.text)
 		return result
 	}
+	// The key is the summary in its first wording, so that the ID of a cause survives rewording.
 	first := c.summary
 	first.en = keys()[first.keyName()]
 	result.Key = first.phrase(args).String()
@@ -56,8 +57,8 @@ func (v Value) Cause() Cause {
 
 func (m message) keyName() string { return "cause " + m.name }
 
-// cause returns the cause, with the arguments of the problem that has it.
-func (v Value) cause() (c *cause, args []Value) {
+// findCause returns the cause, with the arguments of the problem that has it.
+func (v Value) findCause() (c *causeEntry, args []Value) {
 	if v.code == "" {
 		return formerCause(v.text)
 	}
@@ -75,7 +76,7 @@ func (v Value) cause() (c *cause, args []Value) {
 
 // Variable returns the name of the variable whose value a problem lacks, or an empty string.
 func (v Value) Variable() string {
-	if c, args := v.cause(); c == missingValue {
+	if c, args := v.findCause(); c == missingValue {
 		return args[0].text
 	}
 	return ""
@@ -85,7 +86,7 @@ func (v Value) Variable() string {
 var variableName = regexp.MustCompile(`(?:^|\$\{|\{\{ ?)([\w.:-]+)(?:\}| ?\}\})?$`)
 
 // causeOfVariable returns the cause for a placeholder without a value. Users can only set those that have a name.
-func causeOfVariable(placeholder string) (*cause, []Value) {
+func causeOfVariable(placeholder string) (*causeEntry, []Value) {
 	if m := variableName.FindStringSubmatch(placeholder); m != nil {
 		return missingValue, []Value{Text(m[1])}
 	}

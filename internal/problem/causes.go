@@ -1,14 +1,14 @@
 package problem
 
 // causes has all causes in order of precedence: a missing package explains a broken template, and so on.
-var causes = []*cause{
+var causes = []*causeEntry{
 	missingPackage, missingValue, missingColumns, sessionSetting, needsManifest, missingFile, columnMismatch,
 	template, runTime, unsupportedFile, unknownTarget, throughRoutines, unknownOrigin, unsupportedCode, syntax,
 	failedJob, other,
 }
 
 var (
-	missingPackage = &cause{
+	missingPackage = &causeEntry{
 		kind: "MISSING_PACKAGE",
 		summary: message{
 			name: "NO_PACKAGE",
@@ -24,7 +24,7 @@ var (
 			arg:  1,
 		},
 	}
-	missingValue = &cause{
+	missingValue = &causeEntry{
 		kind: "MISSING_VALUE",
 		summary: message{
 			name: "NO_VALUE",
@@ -40,7 +40,7 @@ var (
 			zh: "请通过 --var {0}=VALUE 或 .headwater.yml 的 variables 设置。",
 		},
 	}
-	missingColumns = &cause{
+	missingColumns = &causeEntry{
 		kind: "MISSING_COLUMNS",
 		summary: message{
 			name: "NO_COLUMN_LISTS",
@@ -57,7 +57,7 @@ var (
 			zh: "请将数据库与代码仓库一起扫描，或为这些表添加 CREATE TABLE 语句。如果已扫描过数据库，请确认这些表是否存在。",
 		},
 	}
-	sessionSetting = &cause{
+	sessionSetting = &causeEntry{
 		kind: "GUESSED_NAME",
 		summary: message{
 			name: "SESSION_UNKNOWN",
@@ -72,7 +72,7 @@ var (
 			zh:   "请为表名加上 schema，或扫描数据库。",
 		},
 	}
-	needsManifest = &cause{
+	needsManifest = &causeEntry{
 		kind: "MISSING_FILE",
 		remedy: message{
 			name: "PARSE_PROJECT",
@@ -81,7 +81,7 @@ var (
 			zh:   "请使用生产环境的 target 和变量运行 dbt parse，然后重新扫描。",
 		},
 	}
-	missingFile = &cause{
+	missingFile = &causeEntry{
 		kind: "MISSING_FILE",
 		remedy: message{
 			name: "ADD_FILE",
@@ -90,7 +90,7 @@ var (
 			zh:   "请把缺少的文件纳入扫描，或修正对它的引用。",
 		},
 	}
-	columnMismatch = &cause{
+	columnMismatch = &causeEntry{
 		kind: "COLUMN_MISMATCH",
 		summary: message{
 			name: "COLUMNS_DIFFER",
@@ -106,7 +106,7 @@ var (
 			zh: "请修正 SQL 或过时的表定义。如果数据库在上次扫描后有变更，请扫描数据库以获取当前的列。",
 		},
 	}
-	template = &cause{
+	template = &causeEntry{
 		kind: "TEMPLATE",
 		remedy: message{
 			name: "RENDER_TEMPLATE",
@@ -116,7 +116,7 @@ var (
 			zh: "请提供实际运行的 SQL：对于 dbt，运行 dbt compile 后重新扫描；其他情况请接入查询日志。",
 		},
 	}
-	runTime = &cause{
+	runTime = &causeEntry{
 		kind: "RUNTIME_VALUE",
 		summary: message{
 			name: "BUILT_AT_RUN_TIME",
@@ -131,7 +131,7 @@ var (
 			zh:   "请接入查询日志或发送 OpenLineage 事件，以了解作业运行时的行为。",
 		},
 	}
-	unsupportedFile = &cause{
+	unsupportedFile = &causeEntry{
 		kind: "UNSUPPORTED_FILE",
 		summary: message{
 			name: "FILES_UNSUPPORTED",
@@ -141,7 +141,7 @@ var (
 		},
 		remedy: checkFile,
 	}
-	unknownTarget = &cause{
+	unknownTarget = &causeEntry{
 		kind: "UNKNOWN_TARGET",
 		remedy: message{
 			name: "NAME_TARGETS",
@@ -151,7 +151,7 @@ var (
 			zh: "如果这些查询会写入表，请在 .headwater.yml 的 queries 中把路径映射到表名；否则请将其排除。",
 		},
 	}
-	throughRoutines = &cause{
+	throughRoutines = &causeEntry{
 		kind: "UNSUPPORTED_CODE",
 		summary: message{
 			name: "THROUGH_ROUTINES",
@@ -161,7 +161,7 @@ var (
 		},
 		remedy: checkFile,
 	}
-	unknownOrigin = &cause{
+	unknownOrigin = &causeEntry{
 		kind: "UNSUPPORTED_CODE",
 		summary: message{
 			name: "ORIGIN_UNKNOWN",
@@ -171,11 +171,11 @@ var (
 		},
 		remedy: checkFile,
 	}
-	unsupportedCode = &cause{
+	unsupportedCode = &causeEntry{
 		kind:   "UNSUPPORTED_CODE",
 		remedy: checkFile,
 	}
-	syntax = &cause{
+	syntax = &causeEntry{
 		kind: "SYNTAX",
 		summary: message{
 			name: "NOT_PARSED",
@@ -190,7 +190,7 @@ var (
 			zh:   "请修正语句，或通过 --dialect 或 .headwater.yml 设置正确的方言。",
 		},
 	}
-	failedJob = &cause{
+	failedJob = &causeEntry{
 		kind: "FAILED_JOB",
 		summary: message{
 			name: "ONLY_FAILED",
@@ -206,7 +206,7 @@ var (
 			zh: "请查看作业的错误。运行成功后其血缘才会生效；不再运行的作业可用 headwater delete 删除。",
 		},
 	}
-	other = &cause{
+	other = &causeEntry{
 		kind: "OTHER",
 	}
 )

@@ -8,7 +8,7 @@ var (
 		"the types of columns")
 	NeedColumns = define("NEED_COLUMNS", other,
 		"the columns of %s")
-	NeedDbtVariable = define("NEED_DBT_VARIABLE", other,
+	NeedDbtVariable = define("NEED_DBT_VARIABLE", missingValue,
 		"the variable %s; set it with --var")
 	NeedEnvironment = define("NEED_ENVIRONMENT", other,
 		"the environment variable %s")

@@ -1,6 +1,6 @@
 package problem
 
-// Programs and notebooks.
+// Airflow DAGs.
 var (
 	DependencyUnknown = define("DEPENDENCY_UNKNOWN", other,
 		"this line sets a dependency on an unknown task")
@@ -14,6 +14,10 @@ var (
 		"the name of the task %s depends on a value that is only known at run time", SoundText)
 	DynamicJobConfiguration = define("DYNAMIC_JOB_CONFIGURATION", runTime,
 		"the configuration of the job is only known at run time", SoundText)
+)
+
+// Databricks bundles.
+var (
 	GuessedBundleTarget = define("GUESSED_BUNDLE_TARGET", other,
 		"the bundle %s is assumed to use the target %s (override with --var DATABRICKS_BUNDLE_TARGET)")
 	BundleMutators = define("BUNDLE_MUTATORS", other,
@@ -30,6 +34,10 @@ var (
 		"the catalog and the schema of the pipeline %s are not applied to SQL files")
 	SubmitConfSkipped = define("SUBMIT_CONF_SKIPPED", unsupportedCode,
 		"the --conf of a spark_submit_task is not analyzed")
+)
+
+// Library calls and notebook cells.
+var (
 	CollectedValue = define("COLLECTED_VALUE", unsupportedCode,
 		"a value is extracted from query results by code that is not analyzed")
 	ExecSkipped = define("EXEC_SKIPPED", unsupportedCode,
@@ -56,6 +64,10 @@ var (
 		"a column gets its value from code that is not analyzed")
 	DynamicExpectation = define("DYNAMIC_EXPECTATION", runTime,
 		"an expectation that drops rows is only known at run time", SoundText)
+)
+
+// Evaluating a program.
+var (
 	TooManyBranches = define("TOO_MANY_BRANCHES", other,
 		"the program has too many branches to analyze them all")
 	ProgramOverLimit = define("PROGRAM_OVER_LIMIT", other,
@@ -72,6 +84,10 @@ var (
 		"a part of the SQL%s is %s, which is only known at run time", SoundText)
 	DynamicTableColumns = define("DYNAMIC_TABLE_COLUMNS", runTime,
 		"the columns of %s%s are only known at run time", SoundText)
+)
+
+// DataFrames and files.
+var (
 	TableFromFiles = define("TABLE_FROM_FILES", unsupportedCode,
 		"%s creates a table from files, which is not analyzed")
 	ColumnFunctionSkipped = define("COLUMN_FUNCTION_SKIPPED", unsupportedCode,
@@ -94,6 +110,10 @@ var (
 		"the data is sent to a function, which is not analyzed")
 	DynamicDownload = define("DYNAMIC_DOWNLOAD", runTime,
 		"downloads %s, which is only known at run time", SoundText)
+)
+
+// Templates in the arguments of tasks.
+var (
 	TaskTemplateFailed = define("TASK_TEMPLATE_FAILED", template,
 		"the template%s could not be rendered: %s")
 	NeedFilter = define("NEED_FILTER", other,
@@ -102,6 +122,10 @@ var (
 		"the template needs %s%s, which is only known at run time", SoundText, TemplateInput)
 	IncludeMissing = define("INCLUDE_MISSING", missingFile,
 		"%s was not found")
+)
+
+// Code that is not analyzed.
+var (
 	ForTable = define("FOR_TABLE", other,
 		"for %s, %s")
 	MayChangeData = define("MAY_CHANGE_DATA", unsupportedCode,

@@ -1,6 +1,6 @@
 package problem
 
-// Task definitions and shell scripts.
+// Tasks of any type.
 var (
 	SeveralTasks = define("SEVERAL_TASKS", other,
 		"the configuration defines several tasks: send each on its own, or read the file with headwater scan")
@@ -10,6 +10,10 @@ var (
 		"lineage is missing: %s")
 	TaskDatabaseUnset = define("TASK_DATABASE_UNSET", other,
 		"no database is specified, so lineage is recorded only for tables that are already known or match a rule")
+)
+
+// Azkaban flows.
+var (
 	TimeZoneUnknown = define("TIME_ZONE_UNKNOWN", other,
 		"the time zone %s is not known")
 	FlowNodeUnnamed = define("FLOW_NODE_UNNAMED", other,
@@ -20,6 +24,10 @@ var (
 		"the job %s was not found")
 	FlowJobUnsupported = define("FLOW_JOB_UNSUPPORTED", other,
 		"the job %s is of type %q, so its lineage cannot be derived from the flow file")
+)
+
+// Change data capture.
+var (
 	CapturedTablesUnknown = define("CAPTURED_TABLES_UNKNOWN", other,
 		"it captures changes from %s, but the tables there are unknown")
 	CapturedTablesInferred = define("CAPTURED_TABLES_INFERRED", other,
@@ -30,6 +38,10 @@ var (
 		"the filter of fields is not read, so the topics may lack some columns", ColumnsOnly)
 	HashedTableName = define("HASHED_TABLE_NAME", other,
 		"Snowflake adds a hash to the name of the table for the topic %s: name it in snowflake.topic2table.map")
+)
+
+// DataX jobs.
+var (
 	InvalidConfiguration = define("INVALID_CONFIGURATION", other,
 		"not valid %s: %s")
 	JobWithoutContent = define("JOB_WITHOUT_CONTENT", other,
@@ -40,10 +52,18 @@ var (
 		"%s has no table")
 	PluginUnsupported = define("PLUGIN_UNSUPPORTED", other,
 		"the plugin %q is not supported")
+)
+
+// DolphinScheduler workflows.
+var (
 	AwaitedTaskMissing = define("AWAITED_TASK_MISSING", missingFile,
 		"%s waits for the workflow or task with the code %s, which was not found", SoundText)
 	ExportedTaskUnsupported = define("EXPORTED_TASK_UNSUPPORTED", other,
 		"%s is of type %s, so its lineage cannot be derived from the export")
+)
+
+// Flink CDC, Flume, Kafka Connect and Maxwell.
+var (
 	PipelineWithoutSource = define("PIPELINE_WITHOUT_SOURCE", other,
 		"the pipeline has no source")
 	PipelineSourceIncomplete = define("PIPELINE_SOURCE_INCOMPLETE", other,
@@ -71,6 +91,10 @@ var (
 		"the topic %s depends on the type of each change")
 	MaxwellFilterInvalid = define("MAXWELL_FILTER_INVALID", other,
 		"the filter is not understood from %q on")
+)
+
+// Reading a task, and the patterns and programs in it.
+var (
 	TaskCutAtLimit = define("TASK_CUT_AT_LIMIT", other,
 		"the task was only partly read because it %s")
 	TaskTypeUnknown = define("TASK_TYPE_UNKNOWN", other,
@@ -89,6 +113,10 @@ var (
 		"cannot tell whether the data in %s comes from %s, which the program reads")
 	ProgramSkipped = define("PROGRAM_SKIPPED", other,
 		"%s runs a program whose lineage cannot be derived from this script")
+)
+
+// The queries and rows of tasks that copy data.
+var (
 	QueryServerUnknown = define("QUERY_SERVER_UNKNOWN", other,
 		"the server of the query is not known")
 	QuerySyntax = define("QUERY_SYNTAX", syntax,
@@ -109,6 +137,10 @@ var (
 		"the rows have no column %s", ColumnsOnly)
 	ColumnCountsDiffer = define("COLUMN_COUNTS_DIFFER", columnMismatch,
 		"%s columns are read, but %s gets %s", ColumnsOnly)
+)
+
+// SeaTunnel jobs.
+var (
 	SourceOrSinkMissing = define("SOURCE_OR_SINK_MISSING", other,
 		"the job needs a source and a sink")
 	TooManyStreams = define("TOO_MANY_STREAMS", other,
@@ -121,6 +153,10 @@ var (
 		"the statement of the sink is not understood")
 	TransformUnsupported = define("TRANSFORM_UNSUPPORTED", other,
 		"the transform %q is not supported, so its output columns are unknown")
+)
+
+// Commands and the files that they read.
+var (
 	ConditionalSetting = define("CONDITIONAL_SETTING", sessionSetting,
 		"a setting depends on \\if, so the tables after it may be in another schema")
 	ConnectTargetUnknown = define("CONNECT_TARGET_UNKNOWN", sessionSetting,
@@ -147,12 +183,20 @@ var (
 		"Headwater could not determine where field %s of the data for %s comes from")
 	LoadTableInvalid = define("LOAD_TABLE_INVALID", other,
 		"the table %s is not understood")
+)
+
+// Tracking plans.
+var (
 	EventIncomplete = define("EVENT_INCOMPLETE", other,
 		"the event %q needs a name, and a topic or tables")
 	TrackingPlanOverLimit = define("TRACKING_PLAN_OVER_LIMIT", other,
 		"the tracking plan %s")
 	TrackingPlanInvalid = define("TRACKING_PLAN_INVALID", other,
 		"the tracking plan is not valid: %s")
+)
+
+// Shell syntax.
+var (
 	ShellOverLimit = define("SHELL_OVER_LIMIT", other,
 		"the script was only partly read because it %s")
 	ShellSyntax = define("SHELL_SYNTAX", syntax,

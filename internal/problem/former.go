@@ -13,7 +13,7 @@ import (
 
 // formerSigns are tried in order. One sign in the text is enough.
 var formerSigns = []struct {
-	cause *cause
+	cause *causeEntry
 	signs []string
 }{
 	{missingColumns, []string{
@@ -64,7 +64,7 @@ var (
 	passedFile = regexp.MustCompile(`^passes \S+\.\w*ql to `)
 )
 
-func formerCause(text string) (*cause, []Value) {
+func formerCause(text string) (*causeEntry, []Value) {
 	if m := formerPackage.FindStringSubmatch(text); m != nil {
 		return missingPackage, []Value{Text(m[1]), Text(m[2])}
 	}

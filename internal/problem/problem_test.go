@@ -79,3 +79,10 @@ func TestListsAndTagsMayLackCodes(t *testing.T) {
 		t.Error("a facet must count exactly for the tag that it was written for")
 	}
 }
+
+func TestUnsetDbtVariableIsAMissingValue(t *testing.T) {
+	why := TemplateNeeds.New(NeedDbtVariable.New("region_name"))
+	if kind := why.Cause().Kind; kind != "MISSING_VALUE" || why.Variable() != "region_name" {
+		t.Errorf("%q has the cause %s and the variable %q", why, kind, why.Variable())
+	}
+}

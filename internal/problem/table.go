@@ -45,7 +45,7 @@ const (
 type entry struct {
 	// sentence has the verb %s or %q for each argument.
 	sentence string
-	cause    *cause
+	cause    *causeEntry
 	traits   []Trait
 }
 
@@ -53,7 +53,7 @@ func (e *entry) arity() int { return strings.Count(e.sentence, "%") }
 
 var table = map[Code]*entry{}
 
-func define(code Code, c *cause, sentence string, traits ...Trait) Code {
+func define(code Code, c *causeEntry, sentence string, traits ...Trait) Code {
 	if table[code] != nil {
 		panic("problem: " + code + " is defined twice")
 	}
