@@ -1,12 +1,13 @@
 package plan
 
-// An Extent says how much of a long record a reader needs.
+// An Extent says how much of a long record a reader needs. Such a record is stored as a head with its newest runs, and
+// an archive with the older ones.
 type Extent uint8
 
 const (
-	// DistinctRuns is what [Contribution.Abridge] leaves.
+	// DistinctRuns omits the older runs that have the shape of their neighbors: they differ only in literals and dates.
 	DistinctRuns Extent = iota
-	// NewestRuns is at least the head; see [Record.IsHead].
+	// NewestRuns may omit the whole archive.
 	NewestRuns
 )
 

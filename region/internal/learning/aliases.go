@@ -69,8 +69,8 @@ func connectedAliases(v view.View, queue []graph.ID) (targets map[graph.ID][]gra
 // learnAliases implements shared.LearnAliases. It returns once they are applied, so that the next call of aliasesAround
 // does not take a withdrawn alias for one of the region's own.
 func (x *Learner) learnAliases(ctx context.Context, list []shared.Aliases) (bool, error) {
-	x.turn.Lock()
-	defer x.turn.Unlock()
+	x.learning.Lock()
+	defer x.learning.Unlock()
 	d := log.Delivery{State: x.Log.BeginBeside()}
 	for _, a := range list {
 		id := a.From.ID()

@@ -33,17 +33,17 @@ type Sink interface {
 	Receipt() ingest.Receipt
 }
 
-// A Learner is that of one region. It is safe for concurrent use.
+// A Learner answers the gateways' calls for one region. It is safe for concurrent use.
 type Learner struct {
 	Options
 	// Reconciler must be set before Handle is called.
 	Reconciler *reconcile.Reconciler
 
-	// turn is held while schemas are learned.
-	turn sync.Mutex
-	// any is set once the state of the log has a learned schema.
-	any atomic.Bool
-	// offset is that of the last entry with something that was learned.
+	// learning is held while schemas are learned.
+	learning sync.Mutex
+	// hasSchemas is set once the state of the log has a learned schema.
+	hasSchemas atomic.Bool
+	// offset is the offset of the last log entry that stores something from another region.
 	offset atomic.Uint64
 }
 
@@ -71,7 +71,7 @@ func (x *Learner) Handle(s *call.Server) {
 	}
 }
 
-// Offset returns that of the last entry with something that was learned.
+// Offset returns the offset of the last log entry that stores something from another region.
 func (x *Learner) Offset() uint64 { return x.offset.Load() }
 
 // NoteLatest records that the latest entry is such an entry.
@@ -94,7 +94,7 @@ func (x *Learner) appendLearned(ctx context.Context, d log.Delivery) error {
 	if len(d.Events) == 0 {
 		return nil
 	}
-	x.any.Store(true)
+	x.hasSchemas.Store(true)
 	return x.append(ctx, d)
 }
 

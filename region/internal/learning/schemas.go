@@ -57,7 +57,7 @@ func readLearned(state *log.Txn, id graph.ID) (l learnedSchemas, err error) {
 func (x *Learner) openLearned() error {
 	state := x.Log.BeginReading()
 	state.Scan(learnedPrefix, learnedEnd, func(string, []byte) bool {
-		x.any.Store(true)
+		x.hasSchemas.Store(true)
 		return false
 	})
 	return state.Err()
@@ -65,7 +65,7 @@ func (x *Learner) openLearned() error {
 
 // Columns implements derivation.Engine.Learned.
 func (x *Learner) Columns(id graph.ID, at int64, columns []string, until int64) ([]string, int64, error) {
-	if !x.any.Load() {
+	if !x.hasSchemas.Load() {
 		return columns, until, nil
 	}
 	learned, err := readLearned(x.Log.BeginReading(), id)
@@ -92,8 +92,8 @@ func (x *Learner) Columns(id graph.ID, at int64, columns []string, until int64) 
 
 // learn implements shared.Learn. It stores the schemas that SQL needs, and has that derived again.
 func (x *Learner) learn(ctx context.Context, schemas []shared.Schema) (dropped []graph.ID, err error) {
-	x.turn.Lock()
-	defer x.turn.Unlock()
+	x.learning.Lock()
+	defer x.learning.Unlock()
 	v, err := x.Store.View(ctx, view.At{})
 	if err != nil {
 		return nil, err
@@ -188,7 +188,7 @@ func learnSame(ctx context.Context, v view.View, state *log.Txn, node graph.ID, 
 
 // SameAs implements reconcile.Options.SameAs.
 func (x *Learner) SameAs(node graph.ID) (graph.ID, error) {
-	if !x.any.Load() {
+	if !x.hasSchemas.Load() {
 		return node, nil
 	}
 	learned, err := readLearned(x.Log.BeginReading(), node)

@@ -12,15 +12,15 @@ import (
 
 // learnSeries implements shared.LearnSeries.
 func (x *Learner) learnSeries(ctx context.Context, names []graph.ID) (bool, error) {
-	x.turn.Lock()
-	defer x.turn.Unlock()
+	x.learning.Lock()
+	defer x.learning.Unlock()
 	return true, x.Names.LearnSeries(names, func(d log.Delivery) error { return x.append(ctx, d) })
 }
 
 // storeDates implements shared.StoreDates.
 func (x *Learner) storeDates(ctx context.Context, names []graph.Name) (bool, error) {
-	x.turn.Lock()
-	defer x.turn.Unlock()
+	x.learning.Lock()
+	defer x.learning.Unlock()
 	d := log.Delivery{State: x.Log.BeginBeside()}
 	err := reconcile.Read(ctx, x.Store, func(v view.View) error {
 		for _, name := range names {

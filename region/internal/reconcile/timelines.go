@@ -10,7 +10,8 @@ import (
 	"headwater/region/internal/variants"
 )
 
-// timelines caches those of long records, so that examining a job after a run does not read its earlier runs again.
+// timelines caches a summary of the runs of each job with a long history, from which its variants follow, so that
+// examining a job after a run does not read its earlier runs again.
 //
 // A timeline is valid until its job, or a name in its runs, is pending with the reason revised. A view may show such a
 // change a little earlier. The job is then examined once more.
@@ -29,7 +30,7 @@ const (
 	minCachedRuns = 64
 )
 
-// A timeline is that of one record, with what it depends on.
+// A timeline is the summary of one record, with what it depends on.
 type timeline struct {
 	*variants.Timeline
 	// nodes has the job, the names in its runs, and what these resolve to.
