@@ -283,7 +283,10 @@ func sourceMessage(s ingest.SourceStatus) *pb.Source {
 		LastAttempt: nanoseconds(s.LastAttempt), LastSuccess: nanoseconds(s.LastSuccess), ProblemCount: int64(s.ProblemCount),
 		Description: strings.ToValidUTF8(s.Description, "?"),
 		Problems: convert(s.Problems, func(p ingest.Problem) *pb.SourceProblem {
-			return &pb.SourceProblem{Where: valid(p.Where), Line: int64(p.Line), Reason: valid(p.Reason), Unread: p.Unread}
+			detail, _ := p.Detail.MarshalJSON() // it has only strings
+			return &pb.SourceProblem{
+				Where: valid(p.Where), Line: int64(p.Line), Reason: valid(p.Reason), Unread: p.Unread, Detail: detail,
+			}
 		}),
 	}
 }
@@ -300,7 +303,9 @@ func parseSource(m *pb.Source) ingest.SourceStatus {
 		LastAttempt: parseTime(m.LastAttempt), LastSuccess: parseTime(m.LastSuccess), ProblemCount: int(m.ProblemCount),
 		Description: m.Description,
 		Problems: convert(m.Problems, func(p *pb.SourceProblem) ingest.Problem {
-			return ingest.Problem{Where: p.Where, Line: int(p.Line), Reason: p.Reason, Unread: p.Unread}
+			parsed := ingest.Problem{Where: p.Where, Line: int(p.Line), Reason: p.Reason, Unread: p.Unread}
+			_ = parsed.Detail.UnmarshalJSON(p.Detail) // regions of release 0.5.0 send none
+			return parsed
 		}),
 	}
 }

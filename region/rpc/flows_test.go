@@ -13,6 +13,7 @@ import (
 	"headwater/graph/plan"
 	"headwater/graph/view"
 	"headwater/graph/walk"
+	"headwater/internal/problem"
 	pb "headwater/region/rpc/internal/regionpb"
 )
 
@@ -132,7 +133,8 @@ func roundTrip[T any](t *testing.T, convert func(*testing.T, T) T) {
 	t.Helper()
 	var want T
 	fill(reflect.ValueOf(&want).Elem())
-	if diff := cmp.Diff(want, convert(t, want)); diff != "" {
+	sameProblem := cmp.Comparer(func(a, b problem.Value) bool { return a == b })
+	if diff := cmp.Diff(want, convert(t, want), sameProblem); diff != "" {
 		t.Errorf("%T, want - got +:\n%s", want, diff)
 	}
 }
@@ -143,6 +145,10 @@ func fill(v reflect.Value) {
 	case reflect.Struct:
 		if t, ok := v.Addr().Interface().(*time.Time); ok {
 			*t = time.Unix(1, 1)
+			return
+		}
+		if p, ok := v.Addr().Interface().(*problem.Value); ok {
+			*p = problem.WriteRefused.New("text")
 			return
 		}
 		for i := range v.NumField() {

@@ -3340,11 +3340,13 @@ func (x *Source) GetDescription() string {
 }
 
 type SourceProblem struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Where         string                 `protobuf:"bytes,1,opt,name=where,proto3" json:"where,omitempty"`
-	Line          int64                  `protobuf:"varint,2,opt,name=line,proto3" json:"line,omitempty"`
-	Reason        string                 `protobuf:"bytes,3,opt,name=reason,proto3" json:"reason,omitempty"`
-	Unread        bool                   `protobuf:"varint,4,opt,name=unread,proto3" json:"unread,omitempty"`
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	Where  string                 `protobuf:"bytes,1,opt,name=where,proto3" json:"where,omitempty"`
+	Line   int64                  `protobuf:"varint,2,opt,name=line,proto3" json:"line,omitempty"`
+	Reason string                 `protobuf:"bytes,3,opt,name=reason,proto3" json:"reason,omitempty"`
+	Unread bool                   `protobuf:"varint,4,opt,name=unread,proto3" json:"unread,omitempty"`
+	// The code and the arguments of the reason, as JSON.
+	Detail        []byte `protobuf:"bytes,5,opt,name=detail,proto3" json:"detail,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3405,6 +3407,13 @@ func (x *SourceProblem) GetUnread() bool {
 		return x.Unread
 	}
 	return false
+}
+
+func (x *SourceProblem) GetDetail() []byte {
+	if x != nil {
+		return x.Detail
+	}
+	return nil
 }
 
 type CloseViewsRequest struct {
@@ -4375,12 +4384,13 @@ const file_region_proto_rawDesc = "" +
 	"\bproblems\x18\b \x03(\v2\".headwater.region.v1.SourceProblemR\bproblems\x12#\n" +
 	"\rproblem_count\x18\t \x01(\x03R\fproblemCount\x12 \n" +
 	"\vdescription\x18\n" +
-	" \x01(\tR\vdescription\"i\n" +
+	" \x01(\tR\vdescription\"\x81\x01\n" +
 	"\rSourceProblem\x12\x14\n" +
 	"\x05where\x18\x01 \x01(\tR\x05where\x12\x12\n" +
 	"\x04line\x18\x02 \x01(\x03R\x04line\x12\x16\n" +
 	"\x06reason\x18\x03 \x01(\tR\x06reason\x12\x16\n" +
-	"\x06unread\x18\x04 \x01(\bR\x06unread\"+\n" +
+	"\x06unread\x18\x04 \x01(\bR\x06unread\x12\x16\n" +
+	"\x06detail\x18\x05 \x01(\fR\x06detail\"+\n" +
 	"\x11CloseViewsRequest\x12\x16\n" +
 	"\x06leases\x18\x01 \x03(\fR\x06leases\"\x14\n" +
 	"\x12CloseViewsResponse\"\xb6\x01\n" +
