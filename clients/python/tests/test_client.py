@@ -89,7 +89,7 @@ class ClientTest(unittest.TestCase):
         self.assertRaisesRegex(ValueError, "time zone", client.nodes, [], as_of=datetime(2026, 3, 1))
         self.assertRaises(TypeError, client.send, {"eventType": "START"})
 
-    @unittest.skipUnless(os.getenv("HEADWATER_TEST_SERVER"), "go test ./internal/testkit/clients runs this with a server")
+    @unittest.skipUnless(os.getenv("HEADWATER_TEST_SERVER"), "go test ./internal/testkit/clients provides a server")
     def test_with_server(self) -> None:
         client = Client([self.script(LOST)[0], os.environ["HEADWATER_TEST_SERVER"]])
         database = {"namespace": "mysql://db:3306"}
