@@ -80,24 +80,35 @@ const (
 )
 
 // HeatIndex returns the hottest data stores without waiting. It returns nil if s is, or if heat has not been computed yet. It
-// starts to compute heat if that is missing or old.
+// starts to compute heat if that is missing or old, or lacks a region that is back.
 func (s *Service) HeatIndex() *heat.Index {
 	if s == nil {
 		return nil
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if now := time.Now(); now.After(s.indexDue) {
+	if now := time.Now(); now.After(s.indexDue) || s.rankingLacksWhatIsBack() {
 		s.indexDue = now.Add(searchRetry)
 		d := &heatReport
 		if s.scanTables != nil && s.scanned.Load() == nil {
 			d = &rankingOnly
 		}
 		if e, err := s.entry(d, nil); err == nil {
+			s.ranking = e
 			_ = s.start(e) // it fails only if the server is stopping
 		}
 	}
 	return s.index.Load()
+}
+
+// rankingLacksWhatIsBack reports whether a region that the last ranking lacked answers again. That ranking was slow
+// only because it waited for the region, so it needs no rest. The caller holds mu.
+func (s *Service) rankingLacksWhatIsBack() bool {
+	e := s.ranking
+	if e == nil || e.running != nil || e.err != nil {
+		return false
+	}
+	return e.last != nil && e.last.lacksWhatIsBack(&s.sources)
 }
 
 func (s *Service) setIndex(index *heat.Index, took time.Duration, isWhole bool) {

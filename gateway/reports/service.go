@@ -60,6 +60,8 @@ type Service struct {
 	paged   []*Result
 	// indexDue is when a search may next have heat computed.
 	indexDue time.Time
+	// ranking is the entry that a search has last had computed, or nil.
+	ranking *entry
 }
 
 // An entry is a report with values for its options.

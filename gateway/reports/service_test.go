@@ -15,6 +15,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/snapshot"
 	"headwater/graph/view"
+	"headwater/ingest/usage"
 	"headwater/internal/testkit/snapshottest"
 )
 
@@ -34,6 +35,10 @@ func (r fakeReader) View(context.Context, view.At) (view.View, error) { return r
 
 func (g *fakeGraph) Marks() map[string]graph.Mark {
 	return map[string]graph.Mark{"eu": {Revision: g.revision.Load()}}
+}
+
+func (g *fakeGraph) Nodes(context.Context, []graph.ID, view.Want, func(view.Node) error) ([]view.Gap, error) {
+	return nil, nil
 }
 
 func (g *fakeGraph) Close() error { return nil }
@@ -218,6 +223,26 @@ func TestSearchesSoonRepeatHeatThatHasFailed(t *testing.T) {
 		}
 		if got := s.Stats.Failures.Load(); got != 2 {
 			t.Errorf("%d attempts, want 2", got)
+		}
+	})
+}
+
+func TestSearchesRepeatHeatOnceItsRegionIsBack(t *testing.T) {
+	inService(t, 2*time.Second, func(g *fakeGraph, s *Service, _ func(int, bool) *Result) {
+		s.RankWith(g.scan)
+		s.sources.Usage = func(context.Context, usage.Question) (a usage.Answer, _ []view.Gap, _ error) { return }
+		g.lacking.Store(true)
+
+		// The second ranking still lacks the region, so there is no third.
+		for i, isMissing := range []bool{true, false} {
+			g.missing.Store(isMissing)
+			for range 20 {
+				s.HeatIndex()
+				time.Sleep(time.Second)
+			}
+			if got := s.Stats.Reports.Load(); int(got) != i+1 {
+				t.Fatalf("%d rankings while missing is %t, want %d", got, isMissing, i+1)
+			}
 		}
 	})
 }
