@@ -81,10 +81,8 @@ func (s *State) ApplyEncoded(b []byte) (*State, Result, error) {
 	if err = d.execute(c); err != nil {
 		d = &draft{State: *s}
 	}
-	next := &d.State
-	next.seq++
+	next := d.counted()
 	if d.changed {
-		next.version++
 		entry := &AuditEntry{Version: next.version, At: c.At, Who: c.Who, What: c.Change.kind(), Of: d.subject,
 			Before: auditText(d.before), After: auditText(d.after)}
 		next.audit = append(slices.Clip(lastN(next.audit, maxAuditEntries-1)), entry)
@@ -127,11 +125,16 @@ func (s *State) Preview(c Command) (_ *State, changed bool, _ error) {
 	if err := d.execute(c); err != nil {
 		return s, false, err
 	}
+	return d.counted(), d.changed, nil
+}
+
+// counted returns the state after the draft's command.
+func (d *draft) counted() *State {
 	d.seq++
 	if d.changed {
 		d.version++
 	}
-	return &d.State, d.changed, nil
+	return &d.State
 }
 
 // addReceipt adds a receipt and drops the oldest one if there are too many.

@@ -54,9 +54,7 @@ func (r *Reconciler) resume() error {
 	r.resumed = r.saved
 	if r.saved.Settled != last || r.applied != last {
 		r.replayEnd = last
-		if first, _ := l.Bounds(); first > r.saved.Settled+1 {
-			r.unsettled = r.options.Indexes.Select(nil)
-		}
+		r.selectAllIfTrimmed() // now, so that it shares the scan of the indexes
 		r.mark(r.recovery, item{id: everything}, unknownCause)
 	}
 	return nil

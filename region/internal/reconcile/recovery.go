@@ -61,15 +61,20 @@ func (r *Reconciler) recover(ctx context.Context, b *batch) error {
 	return nil
 }
 
+// selectAllIfTrimmed treats all subjects as unsettled if the log no longer has the entries after the checkpoint.
+func (r *Reconciler) selectAllIfTrimmed() {
+	if first, _ := r.options.Log.Bounds(); first > r.resumed.Settled+1 && r.unsettled == nil {
+		r.unsettled = r.options.Indexes.Select(nil)
+	}
+}
+
 // unsettledSubjects returns the subjects of the entries that the store had at the start and that were not settled, or
 // all subjects if the log no longer has these entries. scripts has a task graph.Rederive for the SQL after the
 // checkpoint.
 func (r *Reconciler) unsettledSubjects(ctx context.Context) (subjects []graph.ID, scripts []graph.Delta, _ error) {
-	if first, _ := r.options.Log.Bounds(); first > r.resumed.Settled+1 {
+	r.selectAllIfTrimmed()
+	if r.unsettled != nil {
 		r.options.Logger.Info("examining all stored jobs and tables once; until then, answers have the doubt PENDING")
-		if r.unsettled == nil { // the log was trimmed after the start
-			r.unsettled = r.options.Indexes.Select(nil)
-		}
 		all, err := r.unsettled.Subjects(ctx)
 		return all, nil, err
 	}
