@@ -117,6 +117,8 @@ type Delta struct {
 	Removals []Removal `json:",omitempty"`
 	// Variation is set for SetVariants, unless there is none.
 	Variation *Variation `json:",omitempty"`
+	// KeepSpans, unless 0, makes SetVariants keep the spans that have ended by this time. Variation has only the others.
+	KeepSpans int64 `json:",omitzero"`
 	// Explanations are set for Explain.
 	Explanations []Explanation `json:",omitempty"`
 	// Retraction is set for Retract.

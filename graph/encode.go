@@ -102,6 +102,9 @@ func codeDelta(c *codec.Coder, d *Delta) {
 		state = retireState
 	case SetVariants:
 		state = variantsState
+		if d.KeepSpans != 0 {
+			state = laterSpansState
+		}
 	case Explain:
 		state = explainState
 	case SetActivity:
@@ -138,6 +141,12 @@ func codeDelta(c *codec.Coder, d *Delta) {
 	if d.Task == SetVariants {
 		CodeVariation(c, &d.Variation)
 	}
+	if state == laterSpansState {
+		c.Int64(&d.KeepSpans)
+		if d.KeepSpans == 0 {
+			c.Fail()
+		}
+	}
 	if d.Task == Explain {
 		CodeExplanations(c, &d.Explanations)
 	}
@@ -162,10 +171,11 @@ func codeDelta(c *codec.Coder, d *Delta) {
 // In the binary form a delta's task is a special value of its state, and the node of RederiveUsers and Forget is the column
 // of an otherwise empty subject.
 const (
-	explainState   = 240
-	unobserveState = 244
-	observeState   = 245
-	retractState   = 246
+	explainState    = 240
+	laterSpansState = 241 // SetVariants with KeepSpans
+	unobserveState  = 244
+	observeState    = 245
+	retractState    = 246
 
 	forgetState   = 248
 	activityState = 249
@@ -192,7 +202,7 @@ func (d *Delta) setTask(c *codec.Coder, subject Name, state uint8) {
 		d.Task = SetRemovals
 	case state == retireState:
 		d.Task = Retire
-	case state == variantsState:
+	case state == variantsState, state == laterSpansState:
 		d.Task = SetVariants
 	case state == explainState:
 		d.Task = Explain

@@ -1,6 +1,7 @@
 package pebble
 
 import (
+	"cmp"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -10,6 +11,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
+	"headwater/internal/jobs/variation"
 	"headwater/internal/testkit/graphtest"
 	"headwater/internal/testkit/longtest"
 )
@@ -124,11 +126,35 @@ func randomHour(rnd *rand.Rand, hour, literals int, stored *plan.Record) []graph
 				task.Variation.Spans, seen[run.Shape] = append(task.Variation.Spans, span), true
 			}
 		}
+		slices.SortFunc(task.Variation.Spans, variation.Compare)
 	}
 	if task.Task != graph.Report {
 		return []graph.Delta{task}
 	}
 	return []graph.Delta{start, end}
+}
+
+// laterSpans returns a task that ends all spans at a recent time, and begins new ones for some shapes.
+func laterSpans(rnd *rand.Rand, hour int, stored *plan.Record) graph.Delta {
+	at := atHour(hour - rnd.IntN(1+rnd.IntN(min(hour, 200))))
+	d := graph.Delta{Task: graph.SetVariants, Subject: longJob, Origin: longKey.Origin, Time: at, KeepSpans: at - 1}
+	d.Variation = &graph.Variation{}
+	for _, span := range cmp.Or(stored.Variation, &graph.Variation{}).Spans {
+		if span.From < at && at <= span.To {
+			span.To = at
+			d.Variation.Spans = append(d.Variation.Spans, span)
+		}
+	}
+	seen := map[uint64]bool{0: true}
+	for _, run := range stored.Runs {
+		if !seen[run.Shape] && rnd.IntN(3) == 0 {
+			span := graph.VariantSpan{Shape: run.Shape, From: at, To: plan.Forever}
+			d.Variation.Spans = append(d.Variation.Spans, span)
+		}
+		seen[run.Shape] = true
+	}
+	slices.SortFunc(d.Variation.Spans, variation.Compare)
+	return d
 }
 
 func TestArchivesChangeNoRow(t *testing.T) {
@@ -150,6 +176,9 @@ func TestArchivesChangeNoRow(t *testing.T) {
 				sent = append(sent, deltas...)
 				if rnd.IntN(4) == 0 {
 					deltas = slices.Insert(deltas, 0, sent[rnd.IntN(len(sent))])
+				}
+				if seed%3 == 0 {
+					deltas = slices.Insert(deltas, 0, laterSpans(rnd, hour, &want))
 				}
 				if state == nil || rnd.IntN(2) == 0 {
 					state, ofModel = plan.NewBatchState(), plan.NewBatchState()

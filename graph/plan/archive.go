@@ -8,6 +8,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/codec"
+	"headwater/internal/jobs/variation"
 )
 
 // The archive of a record is a set of numbered rows. The first are pages of runs, oldest first. The others are
@@ -40,7 +41,22 @@ const (
 // markerValue is the value of every marker.
 var markerValue = []byte{1}
 
-func codePage(c *codec.Coder, runs *[]Run) {
+// A page has the runs and the ended spans in one row of an archive, or in several together.
+type page struct {
+	runs  []Run
+	spans []graph.VariantSpan
+}
+
+func codePage(c *codec.Coder, p *page) {
+	codeRuns(c, &p.runs)
+	if len(p.spans) > 0 || c.Decoding() && len(c.Buffer()) > 0 {
+		v := &graph.Variation{Spans: p.spans}
+		graph.CodeVariation(c, &v)
+		p.spans = v.Spans
+	}
+}
+
+func codeRuns(c *codec.Coder, runs *[]Run) {
 	before := &Run{}
 	codec.List(c, runs, 1, func(c *codec.Coder, r *Run) {
 		codeRun(c, r, before)
@@ -53,21 +69,41 @@ func (r *Record) Whole(read func(row uint64) ([]byte, error)) (Record, error) {
 	if !r.IsHead() {
 		return *r, nil
 	}
-	var pages [][]Run
+	archived, err := r.readPages(read)
+	if err != nil {
+		return Record{}, err
+	}
+	return r.with(archived), nil
+}
+
+// readPages returns all that the archive of a head has.
+func (r *Record) readPages(read func(row uint64) ([]byte, error)) (all page, _ error) {
+	var runs [][]Run
 	for row := range uint64(r.Archived.Pages) {
 		b, err := read(row)
 		if err != nil {
-			return Record{}, err
+			return page{}, err
 		}
-		runs, err := graph.Decode(b, "page of runs", codePage)
+		p, err := graph.Decode(b, "page of runs", codePage)
 		if err != nil {
-			return Record{}, fmt.Errorf("read the older runs of %s: %w", r.Subject, err)
+			return page{}, fmt.Errorf("read the older runs of %s: %w", r.Subject, err)
 		}
-		pages = append(pages, runs)
+		runs, all.spans = append(runs, p.runs), append(all.spans, p.spans...)
 	}
+
+	// The list leaves room for the runs of the head.
+	own := r.Runs[r.copies():]
+	all.runs = slices.Concat(append(runs, own)...)
+	all.runs = all.runs[:len(all.runs)-len(own)]
+	return all, nil
+}
+
+// with returns the whole record of a head, given the result of readPages.
+func (r *Record) with(archived page) Record {
 	whole := *r
-	whole.Runs, whole.Archived = slices.Concat(append(pages, r.Runs[r.copies():])...), Archived{}
-	return whole, nil
+	whole.Runs, whole.Archived = append(archived.runs, r.Runs[r.copies():]...), Archived{}
+	whole.Variation = variation.Join(archived.spans, r.Variation)
+	return whole
 }
 
 // hashRunID returns the hash in the marker of a run's ID, or 0 if it has none.
@@ -111,8 +147,8 @@ type archive struct {
 	rows  map[uint64][]byte
 	edits []ArchiveEdit
 	pages int
-	// restored has the archived runs while the state has the whole record, in which they may have changed since.
-	restored []Run
+	// restored has what was archived while the state has the whole record, in which it may have changed since.
+	restored page
 	// streak counts the deltas since the whole record was last needed.
 	streak int
 	// shared is the record that all refreshes of the current batch point to, or nil if there are none.
@@ -150,22 +186,49 @@ func (a *archive) has(hashes ...uint64) (bool, error) {
 	return false, nil
 }
 
-// put archives the runs before a cut: those of a head, which are added, or those of a whole record, which replace all.
-func (a *archive) put(runs []Run) {
-	old := a.restored
-	a.restored = nil
-	if len(old) <= len(runs) && sameRuns(old, runs[:len(old)]) {
-		old, runs = nil, runs[len(old):]
+// without returns what a page has beyond another. ok is false if it lacks or has changed anything of the other.
+func (p page) without(old page) (rest page, ok bool) {
+	if len(old.runs) > len(p.runs) || !sameRuns(old.runs, p.runs[:len(old.runs)]) {
+		return page{}, false
 	}
+	rest.runs = p.runs[len(old.runs):]
+	unmatched := slices.SortedFunc(slices.Values(old.spans), variation.Compare)
+	for _, span := range p.spans {
+		if len(unmatched) > 0 && sameSpan(unmatched[0], span) {
+			unmatched = unmatched[1:]
+		} else {
+			rest.spans = append(rest.spans, span)
+		}
+	}
+	return rest, len(unmatched) == 0
+}
+
+func sameSpan(a, b graph.VariantSpan) bool {
+	return a.Shape == b.Shape && a.From == b.From && a.To == b.To && a.Without.Equal(b.Without)
+}
+
+// put archives what lies before a cut. That of a head is added, and that of a whole record replaces all.
+func (a *archive) put(p page) {
+	old := a.restored.runs
+	if rest, ok := p.without(a.restored); ok {
+		old, p = nil, rest
+	}
+	a.restored = page{}
 	for ; len(old) > 0 && a.pages > 0; a.pages-- {
 		a.write(uint64(a.pages-1), nil)
 	}
 
-	for page := range slices.Chunk(runs, pageRuns) {
-		a.write(uint64(a.pages), graph.Encode(nil, &page, codePage))
+	addPage := func(p page) {
+		a.write(uint64(a.pages), graph.Encode(nil, &p, codePage))
 		a.pages++
 	}
-	difference(markersOf(old), markersOf(runs), cmp.Compare[uint64], func(row uint64, isNew bool) {
+	for runs := range slices.Chunk(p.runs, pageRuns) {
+		addPage(page{runs: runs})
+	}
+	if len(p.spans) > 0 {
+		addPage(page{spans: p.spans})
+	}
+	difference(markersOf(old), markersOf(p.runs), cmp.Compare[uint64], func(row uint64, isNew bool) {
 		if isNew {
 			a.write(row, markerValue)
 		} else {

@@ -51,7 +51,7 @@ const (
 func codeRecord(c *codec.Coder, r *Record) {
 	graph.CodeName(c, &r.Subject)
 	c.String(&r.Origin)
-	codePage(c, &r.Runs)
+	codeRuns(c, &r.Runs)
 
 	// A record ends after the last of these sections that is not empty.
 	continues := func(section int) bool { return r.sections() >= section || c.Decoding() && len(c.Buffer()) > 0 }
@@ -81,6 +81,10 @@ func codeRecord(c *codec.Coder, r *Record) {
 		c.Near(&a.Began, a.From)
 		coded++
 	}
+	if continues(5) {
+		c.Bool(&r.Archived.HasSpans)
+		coded++
+	}
 	if coded != r.sections() {
 		c.Fail()
 	}
@@ -89,6 +93,8 @@ func codeRecord(c *codec.Coder, r *Record) {
 // sections returns how many of the optional sections the binary form of the record has.
 func (r *Record) sections() int {
 	switch {
+	case r.IsHead() && r.Archived.HasSpans:
+		return 5
 	case r.IsHead():
 		return 4
 	case !r.Days.IsZero() || r.Variation != nil || r.Activity != graph.Active || len(r.Explanations) > 0:

@@ -14,6 +14,7 @@ import (
 //  2. Before the cut, the head has copies of the few archived runs that the present depends on.
 //  3. For any time after Archived.Until, the head shows the same as the whole record, and since the same time.
 //  4. Planning with the head changes no run up to the cut. A delta that might is planned with the whole record.
+//  5. The spans of variants that have ended by the cut are archived too.
 
 // Archived describes the runs that the head of a record lacks. It is zero for a whole record.
 type Archived struct {
@@ -23,6 +24,8 @@ type Archived struct {
 	Cut, Until int64
 	// From is when the segment at the cut began, and Began is the start of the run that began it.
 	From, Began int64
+	// HasSpans is set if the archive has spans of variants.
+	HasSpans bool
 }
 
 const (
@@ -66,7 +69,7 @@ func (r *Record) fromCut(segs []Segment) []Segment {
 // nextCut returns the index of the newest run at which the record can be cut, or 0 if that would gain too little.
 func (r *Record) nextCut() int {
 	first, last := r.copies()+cutRuns, len(r.Runs)-headRuns
-	if last >= first && len(r.spans()) > 0 { // thinVariants needs all runs of the days that it has not finished
+	if last >= first && r.hasSpans() { // thinVariants needs all runs of the days that it has not finished
 		day := calendar.DayOf(r.Runs[max(len(r.Runs)-detailedRuns-1, 0)].Start)
 		last = r.firstFrom(day.Start()) - 1
 	}
@@ -122,7 +125,7 @@ func (r *Record) headAt(cut int, segs []Segment, pages int) Record {
 	kept[0], kept[s.run], kept[one], kept[other] = true, true, true, true
 
 	// A sum needs the latest run of each variant, and orders their contents by first appearance.
-	if len(r.spans()) > 0 {
+	if r.hasSpans() {
 		r.eachCarried(start, func(i int) { kept[i] = true })
 		contents := map[uint64]bool{}
 		for i := range r.Runs {

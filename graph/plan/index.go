@@ -180,7 +180,7 @@ func (c *Change) indexNewest(old, next *Contribution) error {
 	if !run.effective() || run.ContentHash == before.ContentHash {
 		return nil
 	}
-	if len(old.Record.spans()) > 0 && old.Record.hasContent(run.ContentHash) {
+	if old.Record.hasSpans() && old.Record.hasContent(run.ContentHash) {
 		return nil // a variant has returned
 	}
 	m := next.memory.nameSet()

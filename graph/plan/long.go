@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"headwater/graph"
+	"headwater/internal/jobs/variation"
 )
 
 // This file decides whether a State has the head of a long record or all of it; see head.go.
@@ -68,11 +69,11 @@ func (s *State) makeWhole(k graph.Key) (err error) {
 	if !c.Record.IsHead() {
 		return nil
 	}
-	whole := *c
-	if whole.Record, err = c.Record.Whole(c.archive.read); err != nil {
+	if c.archive.restored, err = c.Record.readPages(c.archive.read); err != nil {
 		return err
 	}
-	c.archive.restored = whole.Record.Runs[:whole.Record.firstFrom(c.Record.Archived.Cut)]
+	whole := *c
+	whole.Record = c.Record.with(c.archive.restored)
 	s.contributions[k] = &whole
 	return nil
 }
@@ -88,9 +89,11 @@ func (s *State) shorten(k graph.Key) {
 	if err != nil {
 		return // the record stays as it is, and planning reports the damage
 	}
-	c.archive.put(c.Record.Runs[c.Record.copies():cut])
+	ended, rest := variation.Split(c.Record.Variation, c.Record.Runs[cut].Start)
+	c.archive.put(page{c.Record.Runs[c.Record.copies():cut], ended})
 	head := *c
 	head.Record = c.Record.headAt(cut, segs, c.archive.pages)
+	head.Record.Variation, head.Record.Archived.HasSpans = rest, c.Record.Archived.HasSpans || len(ended) > 0
 	s.contributions[k] = &head
 }
 
@@ -105,7 +108,7 @@ func (s *State) reach(k graph.Key, d *graph.Delta) (err error) {
 	case d.Task == graph.Expire, d.Task == graph.Retire:
 		isOld = true
 	case d.Task == graph.SetVariants:
-		isOld = !slices.EqualFunc(r.spans(), (&Record{Variation: d.Variation}).spans(), sameSpan)
+		isOld = r.changesOldSpans(d)
 	case d.Task != graph.Report:
 	case !r.IsHead():
 		isOld = len(r.Runs)-r.firstFrom(d.Time) >= headRuns
@@ -122,8 +125,28 @@ func (s *State) reach(k graph.Key, d *graph.Delta) (err error) {
 	return s.makeWhole(k)
 }
 
-func sameSpan(a, b graph.VariantSpan) bool {
-	return a.Shape == b.Shape && a.From == b.From && a.To == b.To && a.Without.Equal(b.Without)
+// changesOldSpans reports whether a task graph.SetVariants may concern more than the head of a record.
+func (r *Record) changesOldSpans(d *graph.Delta) bool {
+	if r.Archived.HasSpans && (d.KeepSpans < r.Archived.Cut || d.Variation == nil) {
+		return true
+	}
+	next := Record{Variation: r.variationAfter(d), Archived: r.Archived}
+	first := variation.FirstDifference(r.Variation, next.Variation)
+	if first == 0 {
+		return false
+	}
+	if !r.IsHead() || first <= r.Archived.Until || r.hasSpans() != next.hasSpans() {
+		return true
+	}
+
+	// A span needs the latest run of its shape. The head has it if it is recent, or an earlier span has needed it.
+	return slices.ContainsFunc((&Record{Variation: d.Variation}).spans(), func(s graph.VariantSpan) bool {
+		isEarlier := func(old graph.VariantSpan) bool {
+			return old.Shape == s.Shape && old.From <= s.From && old.To > r.Archived.Cut
+		}
+		isRecent := func(run Run) bool { return run.Shape == s.Shape && run.Start <= s.From && run.effective() }
+		return !slices.ContainsFunc(r.spans(), isEarlier) && !slices.ContainsFunc(r.Runs[r.copies():], isRecent)
+	})
 }
 
 // planLong is Plan for a contribution with an archive.
@@ -170,7 +193,7 @@ func (c *Change) checkHead(old, next *Contribution, content uint64) (err error) 
 	}
 
 	// A content that returns has its old place in a sum.
-	if len(next.Record.spans()) > 0 && !old.Record.hasContent(content) && isArchived(content) {
+	if next.Record.hasSpans() && !old.Record.hasContent(content) && isArchived(content) {
 		return errNeedsWhole
 	}
 	return err
@@ -199,7 +222,7 @@ func (s *State) Finish(b *Batch) error {
 		}
 		if a.store != nil {
 			s.shorten(k)
-			a.put(nil) // a record that stays whole has no archive
+			a.put(page{}) // a record that stays whole has no archive
 		} else if err := s.makeWhole(k); err != nil {
 			return err
 		}

@@ -75,7 +75,7 @@ func (s *State) planFull(old *Contribution, d *graph.Delta) (Planned, error) {
 		if err != nil {
 			return Planned{}, err
 		}
-		next.Record.Runs, next.Record.Variation = runs, d.Variation
+		next.Record.Runs, next.Record.Variation = runs, old.Record.variationAfter(d)
 	default:
 		if info.pieces != nil {
 			added = *next.addPieces(d, info)

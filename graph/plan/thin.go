@@ -9,7 +9,7 @@ const detailedRuns = 128
 // last of each day. No sum depends on them. An hourly job with five variants keeps a twelfth of its runs.
 func (r *Record) thinVariants(kept []bool) {
 	old := len(r.Runs) - detailedRuns
-	if old <= 0 || len(r.spans()) == 0 {
+	if old <= 0 || !r.hasSpans() {
 		return
 	}
 	since := map[uint64]int64{}

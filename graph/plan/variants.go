@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"headwater/graph"
+	"headwater/internal/jobs/variation"
 )
 
 // The content of a contribution with variants is a sum: that of its latest run, and for each span of its
@@ -28,6 +29,18 @@ func (r *Record) spans() []graph.VariantSpan {
 		return nil
 	}
 	return r.Variation.Spans
+}
+
+// hasSpans reports whether the record or its archive has any.
+func (r *Record) hasSpans() bool { return len(r.spans()) > 0 || r.Archived.HasSpans }
+
+// variationAfter returns the variation that a task graph.SetVariants leaves.
+func (r *Record) variationAfter(d *graph.Delta) *graph.Variation {
+	if d.KeepSpans == 0 {
+		return d.Variation
+	}
+	kept, _ := variation.Split(r.Variation, d.KeepSpans)
+	return variation.Join(kept, d.Variation)
 }
 
 // term returns what a content, without some of its stores, adds to the hash of a sum.
@@ -79,7 +92,7 @@ func (r *Record) spanEdges() (edges []spanEdge) {
 
 // withVariants turns the segments of the runs alone into those of the sums.
 func (r *Record) withVariants(alone []Segment) (segs []Segment) {
-	if len(r.spans()) == 0 {
+	if !r.hasSpans() {
 		return alone
 	}
 	total := runningSum{
@@ -308,7 +321,7 @@ func (c *Contribution) addVariants(p *Period, s *Segment) error {
 
 // eachCarried calls f with the latest run, up to a time, of each shape that has a span after that time.
 func (r *Record) eachCarried(at int64, f func(i int)) {
-	if len(r.spans()) == 0 || len(r.Runs) == 0 || at < r.Runs[0].Start {
+	if !r.hasSpans() || len(r.Runs) == 0 || at < r.Runs[0].Start {
 		return
 	}
 	wanted := map[uint64]bool{}

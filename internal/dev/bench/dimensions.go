@@ -27,6 +27,7 @@ var dimensions = []dimension{
 	{"words-singly", 200, "runs with another alias in their SQL, each settled", nil, singly(hourly(newAlias))},
 	{"links-singly", 200, "runs with a new symlink to their input, each settled", nil, singly(hourly(newSymlink))},
 	{"turns-singly", 200, "runs of three variants with a time, each settled", nil, singly(hourly(inTurns))},
+	{"rotation-singly", 200, "runs with new inputs and three outputs, each settled", nil, singly(hourly(rotation))},
 	{"writers-singly", 200, "runs of two writers with a time, each settled", nil, singly(hourly(twoWriters))},
 	{"variants", 40, "variants on three days", nil, inBatches(variantRuns(false))},
 	{"variants-sql", 40, "variants with SQL on three days", nil, inBatches(variantRuns(true))},
@@ -165,6 +166,12 @@ func locationOf(tables []fields, path string) []fields {
 func inTurns(r *growthRun, number int) {
 	r.read(fmt.Sprintf("raw.shop%dx", number%3))
 	r.sql += " where id > '" + r.start.Format(time.DateTime) + "'"
+}
+
+func rotation(r *growthRun, number int) {
+	input, output := fmt.Sprintf("raw.upload%dx", number), fmt.Sprintf("dw.shop%dx", number%3)
+	r.inputs, r.outputs = dataset(input, "id"), dataset(output, "id")
+	r.sql = "insert into " + output + " select id from " + input
 }
 
 func twoWriters(r *growthRun, number int) {

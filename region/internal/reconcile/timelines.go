@@ -118,6 +118,20 @@ func (r *Reconciler) extend(g *jobGraph, t *timeline, c *plan.Contribution, job 
 	return t.Extend(job)
 }
 
+// conclude returns the variation of a contribution. If archived spans may change, it makes the record whole. Otherwise
+// the result lacks them, as the head does.
+func (t *timeline) conclude(c *plan.Contribution) (*graph.Variation, error) {
+	if archived := c.Record.Archived; archived.HasSpans {
+		if v, ok := t.ConcludeAfter(c.Record.Variation, archived.Cut); ok {
+			return v, nil
+		}
+		if err := c.ReadArchive(); err != nil {
+			return nil, err
+		}
+	}
+	return t.Conclude(c.Record.Variation), nil
+}
+
 // admitsAliases adds the aliases of a new run with a shape. It returns false if they change what earlier names mean.
 func (t *timeline) admitsAliases(shape uint64, targets map[graph.Name]graph.Name) bool {
 	if !t.aliases.differ {

@@ -1,12 +1,14 @@
 package reconcile
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
+	"headwater/internal/jobs/variation"
 	"headwater/region/internal/variants"
 )
 
@@ -163,7 +165,7 @@ func (r *Reconciler) concludeVariants(g *jobGraph, job graph.ID) (deltas []graph
 	}
 
 	for _, c := range contributions {
-		record := &c.Record
+		record, hasArchivedSpans := &c.Record, c.Record.Archived.HasSpans
 		if !record.MayVary() {
 			continue
 		}
@@ -171,13 +173,22 @@ func (r *Reconciler) concludeVariants(g *jobGraph, job graph.ID) (deltas []graph
 		if err != nil {
 			return nil, err
 		}
-		concluded := t.Conclude()
-		if !concluded.Equal(record.Variation) {
-			deltas = append(deltas, graph.Delta{
-				Task: graph.SetVariants, Subject: record.Subject, Origin: record.Origin, Variation: concluded,
-				Time: variants.FirstDifference(record.Variation, concluded),
-			})
+		concluded, err := t.conclude(c)
+		if err != nil {
+			return nil, err
 		}
+		if concluded.Equal(record.Variation) {
+			continue
+		}
+		d := graph.Delta{
+			Task: graph.SetVariants, Subject: record.Subject, Origin: record.Origin, Variation: concluded,
+			Time: variation.FirstDifference(record.Variation, concluded),
+		}
+		if hasArchivedSpans && concluded != nil { // the task leaves out what has ended before the first difference
+			d.KeepSpans = cmp.Or(d.Time, plan.Forever) - 1
+			_, d.Variation = variation.Split(concluded, d.KeepSpans)
+		}
+		deltas = append(deltas, d)
 	}
 	return deltas, nil
 }

@@ -44,7 +44,7 @@ type feature struct {
 	period int64
 	// isBrief is set if it was seen on one occasion, and mayReturn if it has only ended because a run lacked it.
 	isBrief, mayReturn bool
-	// isOpen is set unless the next turn has replaced it, which makes the sighting final.
+	// isOpen is set unless its next chance has replaced it, which makes the sighting final.
 	isOpen bool
 }
 
@@ -78,6 +78,9 @@ func appendOnce(turns []int, turn int) []int {
 
 func (f *feature) last() *sighting { return &f.sightings[len(f.sightings)-1] }
 
+// nextChance returns the first turn after one that could have had the feature. There must be such a turn.
+func (f *feature) nextChance(turn int) int { return after(f.chances.turns, turn)[0] }
+
 func (f *feature) isAlive() bool { return f.last().until == plan.Forever }
 
 func (h *history) lastSeen(f *feature) int64 { return f.last().run.Start }
@@ -109,6 +112,8 @@ type trace struct {
 	runs  int
 	first int64
 	need  need
+	// end is when the last of these sightings ends.
+	end int64
 }
 
 // findFeatures records the sightings and the chances of the turns from an index on.

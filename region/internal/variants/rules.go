@@ -1,6 +1,7 @@
 package variants
 
 import (
+	"cmp"
 	"slices"
 
 	"headwater/graph/plan"
@@ -73,11 +74,14 @@ func (h *history) judge(f *feature) {
 				end, f.mayReturn = known, false
 			}
 		}
+		if until := min(end, nextAt); until != s.until {
+			h.agreesUntil = min(h.agreesUntil, until, cmp.Or(s.until, s.run.Start))
+		}
 		s.until, s.ends = min(end, nextAt), end < nextAt
 
 		switch {
 		case next == len(h.turns):
-			isNoticed := len(missed) > 0 && missed[0] == s.turn+1
+			isNoticed := len(missed) > 0 && !f.mayEndBefore(missed[0])
 			f.isOpen = !isNoticed || len(e.pauses) > 0 || f.kind == outputFeature
 		case len(missed) == 0:
 			e.present += nextAt - s.run.Start
@@ -89,6 +93,14 @@ func (h *history) judge(f *feature) {
 			h.addFinal(f, s)
 		}
 	}
+}
+
+// mayEndBefore reports whether a feature may yet turn out to have ended before the first turn that has lacked it. That
+// is so for a shape if a run without details has reported on its inputs in between.
+func (f *feature) mayEndBefore(missed int) bool {
+	return slices.ContainsFunc(f.needs, func(needed *feature) bool {
+		return needed.kind == inputFeature && needed.nextChance(f.last().turn) < missed
+	})
 }
 
 // rememberedPauses returns what the stored conclusion knows about a feature from runs that have expired.

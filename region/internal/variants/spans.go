@@ -6,6 +6,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/plan"
+	"headwater/internal/jobs/variation"
 )
 
 // An interval is the time [from, to).
@@ -83,10 +84,11 @@ func (h *history) outlives(f *feature, s *sighting) bool {
 
 // addFinal records a sighting that no later turn can change.
 func (h *history) addFinal(f *feature, s *sighting) {
-	outlives := h.outlives(f, s)
-	h.traces[s.run.Shape].need.add(f, s, outlives)
+	t, outlives := h.traces[s.run.Shape], h.outlives(f, s)
+	t.need.add(f, s, outlives)
+	t.end = max(t.end, s.until)
 	if outlives {
-		h.lasting[s.run.Shape] = true
+		h.lasting[s.run.Shape] = t
 	}
 	if f.kind == inputFeature {
 		f.life = appendInterval(f.life, s.life())
@@ -94,13 +96,17 @@ func (h *history) addFinal(f *feature, s *sighting) {
 }
 
 // needs returns those of the shapes whose runs have outlived their turns, with the sightings that are not final.
-func (h *history) needs() map[uint64]*need {
+// It may leave out the shapes that no longer count after a time.
+func (h *history) needs(after int64) map[uint64]*need {
 	needs := map[uint64]*need{}
-	for hash := range h.lasting {
-		needs[hash] = h.traces[hash].need.clone()
+	for hash, t := range h.lasting {
+		if t.end > after {
+			needs[hash] = t.need.clone()
+		}
 	}
 	for _, f := range h.open {
-		if hash := f.last().run.Shape; needs[hash] == nil && h.outlives(f, f.last()) {
+		hash := f.last().run.Shape
+		if needs[hash] == nil && (h.lasting[hash] != nil || h.outlives(f, f.last())) {
 			needs[hash] = h.traces[hash].need.clone()
 		}
 	}
@@ -112,15 +118,15 @@ func (h *history) needs() map[uint64]*need {
 	return needs
 }
 
-// spans returns those of the history, within the limits.
-func (h *history) spans() (spans []graph.VariantSpan) {
+// spans returns those of the history, within the limits. It may leave out those that have ended by a time.
+func (h *history) spans(after int64) (spans []graph.VariantSpan) {
 	lives := map[*feature][]interval{}
-	for hash, n := range h.needs() {
+	for hash, n := range h.needs(after) {
 		spans = append(spans, h.spansOf(hash, n, lives)...)
 	}
 
 	// A sum with a very wide run would have too many flows.
-	h.cut = false
+	h.cut, h.isLimited = false, false
 	if h.isTooWide {
 		h.cut = slices.ContainsFunc(spans, func(s graph.VariantSpan) bool { return s.To == plan.Forever })
 		return nil
@@ -203,16 +209,14 @@ func (h *history) limit(spans []graph.VariantSpan) {
 		if once > MaxSeenOnce || len(open) > MaxVariants {
 			oldest := open[max(slices.IndexFunc(open, isOnce), 0)]
 			h.cut = h.cut || oldest.To == plan.Forever
-			oldest.To = now
+			oldest.To, h.isLimited = now, true
 		}
 	}
 }
 
 // joinSpans sorts spans, drops the empty ones, and joins those that continue each other. It reuses the list.
 func joinSpans(spans []graph.VariantSpan) []graph.VariantSpan {
-	slices.SortFunc(spans, func(a, b graph.VariantSpan) int {
-		return cmp.Or(cmp.Compare(a.Shape, b.Shape), cmp.Compare(a.From, b.From))
-	})
+	slices.SortFunc(spans, variation.Compare)
 	joined := spans[:0]
 	for _, s := range spans {
 		n := len(joined) - 1
@@ -239,34 +243,6 @@ func clip(spans []graph.VariantSpan, from, to int64) []graph.VariantSpan {
 	return spans
 }
 
-// FirstDifference returns the earliest time at which the spans of two variations differ, or 0. Either may be nil.
-func FirstDifference(a, b *graph.Variation) int64 {
-	type key struct {
-		shape uint64
-		from  int64
-	}
-	first, unmatched := int64(plan.Forever), map[key]graph.VariantSpan{}
-	for _, s := range cmp.Or(a, &graph.Variation{}).Spans {
-		unmatched[key{s.Shape, s.From}] = s
-	}
-	for _, s := range cmp.Or(b, &graph.Variation{}).Spans {
-		other, ok := unmatched[key{s.Shape, s.From}]
-		delete(unmatched, key{s.Shape, s.From})
-		if !ok || !other.Without.Equal(s.Without) {
-			first = min(first, s.From)
-		} else if other.To != s.To {
-			first = min(first, s.To, other.To)
-		}
-	}
-	for k := range unmatched {
-		first = min(first, k.from)
-	}
-	if first == plan.Forever {
-		return 0
-	}
-	return first
-}
-
 // variants describes the shapes that count now, if there are several.
 func (h *history) variants(spans []graph.VariantSpan) (list []graph.Variant) {
 	current := map[uint64]graph.Stores{}
@@ -276,7 +252,7 @@ func (h *history) variants(spans []graph.VariantSpan) (list []graph.Variant) {
 		}
 	}
 	for _, run := range h.turns[len(h.turns)-1].runs {
-		if len(spans) > 0 {
+		if len(spans)+len(h.lasting) > 0 && !h.isTooWide {
 			current[run.Shape] = graph.Stores{}
 		}
 	}

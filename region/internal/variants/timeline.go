@@ -1,15 +1,17 @@
 package variants
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
 	"headwater/graph"
 	"headwater/graph/plan"
+	"headwater/internal/jobs/variation"
 )
 
 // A Timeline has the features of a job's runs. Adding a run takes time in proportion to the variants that the job has
-// had, not to its runs. It is not safe for concurrent use.
+// now, not to its runs. It is not safe for concurrent use.
 type Timeline struct {
 	job *Job
 	// past has the spans up to the last deletion. current has the turns after it, and is nil if there are none.
@@ -34,7 +36,7 @@ func NewTimeline(job *Job) *Timeline {
 			break
 		}
 		if n > 0 {
-			t.past = append(t.past, newHistory(job, turnsOf(runs[:n]), runs[n].Start).spans()...)
+			t.past = append(t.past, newHistory(job, turnsOf(runs[:n]), runs[n].Start).spans(0)...)
 		}
 		runs = runs[n+1:]
 	}
@@ -106,10 +108,35 @@ func (s *Shape) equal(o *Shape) bool {
 }
 
 // Conclude returns the variation of the job, or nil if its latest run is all that counts and ever did.
-func (t *Timeline) Conclude() *graph.Variation {
+// stored is the last conclusion with all its spans, or nil.
+func (t *Timeline) Conclude(stored *graph.Variation) *graph.Variation {
+	t.job.Stored = stored
+	if v := t.variationAfter(0); !isEmpty(v) {
+		return v
+	}
+	return nil
+}
+
+// ConcludeAfter is Conclude without the spans that have ended by a time, which stored may lack too. ok is false if any
+// of these may have changed. The caller must then use Conclude.
+func (t *Timeline) ConcludeAfter(stored *graph.Variation, at int64) (v *graph.Variation, ok bool) {
+	h := t.current
+	isPastFinal := func() bool { return h != nil && h.agreesUntil > at && !h.isLimited }
+	if !isPastFinal() {
+		return nil, false
+	}
+	_, t.job.Stored = variation.Split(stored, at)
+	v = t.variationAfter(at)
+	return v, isPastFinal()
+}
+
+func isEmpty(v *graph.Variation) bool { return v.Equal(&graph.Variation{Horizon: v.Horizon}) }
+
+// variationAfter returns the variation with the spans that end after a time, and notes where the stored one differs.
+func (t *Timeline) variationAfter(at int64) *graph.Variation {
 	v := &graph.Variation{Spans: slices.Clone(t.past)}
 	if h := t.current; h != nil {
-		spans := h.spans()
+		spans := h.spans(at)
 		v.Spans = append(v.Spans, spans...)
 		v.Variants, v.Lapsed, v.Rhythms, v.Cut = h.variants(spans), h.lapsed(), h.rhythms(), h.cut
 	}
@@ -121,8 +148,9 @@ func (t *Timeline) Conclude() *graph.Variation {
 		v.Spans = append(clip(job.Stored.Spans, 0, middle), clip(v.Spans, middle, plan.Forever)...)
 	}
 	v.Spans = joinSpans(v.Spans)
-	if v.Equal(&graph.Variation{Horizon: v.Horizon}) {
-		return nil
+	_, v = variation.Split(v, at)
+	if t.current != nil {
+		t.current.agreesUntil = cmp.Or(variation.FirstDifference(t.job.Stored, v), plan.Forever)
 	}
 	return v
 }

@@ -9,6 +9,7 @@ import (
 
 	"headwater/graph"
 	"headwater/internal/jobs/calendar"
+	"headwater/internal/jobs/variation"
 	"headwater/internal/testkit/longtest"
 )
 
@@ -65,11 +66,12 @@ func part(job *Job, from, to int) *Job {
 }
 
 func TestExtendedTimelineEqualsNewOne(t *testing.T) {
-	extended, refused := 0, 0
+	extended, refused, partial := 0, 0, 0
 	for seed := range uint64(longtest.Sizes(500, 20, 3)) {
 		rnd := rand.New(rand.NewPCG(seed, 1))
 		job := randomJob(rnd)
 		timeline := NewTimeline(part(job, 0, 1))
+		var stored *graph.Variation
 		for from, to := 1, 0; from < len(job.Runs); from = to {
 			to = min(from+rnd.IntN(5), len(job.Runs))
 			fresh := NewTimeline(part(job, 0, to))
@@ -78,26 +80,39 @@ func TestExtendedTimelineEqualsNewOne(t *testing.T) {
 			} else {
 				timeline, refused = fresh, refused+1
 			}
-			if got, want := timeline.Conclude(), fresh.Conclude(); !got.Equal(want) {
+
+			// The older spans are archived, and some conclusions are never stored.
+			cut := job.Runs[max(from-1-int(seed%10), 0)].Start - 1
+			archived, head := variation.Split(stored, cut)
+			got, ok := timeline.ConcludeAfter(head, cut)
+			if ok && len(archived) > 0 {
+				got, partial = variation.Join(archived, got), partial+1
+			} else {
+				got = timeline.Conclude(stored)
+			}
+			if want := fresh.Conclude(nil); !got.Equal(want) {
 				t.Fatalf("seed %d, after %d runs:\ngot  %+v\nwant %+v", seed, to, got, want)
+			}
+			if rnd.IntN(4) > 0 {
+				stored = got
 			}
 		}
 	}
-	if extended < 5*refused {
-		t.Errorf("%d extensions were accepted, and %d refused", extended, refused)
+	if extended < 5*refused || partial < refused {
+		t.Errorf("%d extensions were accepted, %d refused, and %d concluded in part", extended, refused, partial)
 	}
 }
 
 func TestReplacedInputsAreNotJudgedAgain(t *testing.T) {
 	var runs strings.Builder
 	for i := range 1000 {
-		fmt.Fprintf(&runs, "new%d>t ", i)
+		fmt.Fprintf(&runs, "new%d>t%d ", i, i%2)
 	}
 	timeline := NewTimeline(jobOf(day/24, runs.String()))
-	if open := len(timeline.current.open); open != 3 {
-		t.Errorf("%d features are open, want the output, the input and the shape of the last run", open)
+	if open := len(timeline.current.open); open != 6 {
+		t.Errorf("%d features are open, want the outputs, inputs and shapes of the last two runs", open)
 	}
-	if lapsed := timeline.Conclude().Lapsed; len(lapsed) != maxRemembered || lapsed[0].Name.Name != "new998" {
+	if lapsed := timeline.Conclude(nil).Lapsed; len(lapsed) != maxRemembered || lapsed[0].Name.Name != "new997" {
 		t.Errorf("the lapsed inputs are not the newest: %v", lapsed)
 	}
 }

@@ -88,25 +88,29 @@ type history struct {
 	open []*feature
 	// replaced has the inputs that were replaced, in that order. Some may have returned since.
 	replaced []replacedInput
-	// lasting has the shapes of the runs that are known to have outlived their turns.
-	lasting map[uint64]bool
+	// lasting has the traces of the shapes whose runs are known to have outlived their turns.
+	lasting map[uint64]*trace
 	// earlier has the first start of each shape that ran before the history.
 	earlier map[uint64]int64
 
-	isTooWide, cut bool
+	// agreesUntil is the time before which the stored spans are known to be right.
+	agreesUntil int64
+
+	// isLimited is set if a span has been ended because there were too many, and cut if it would still count.
+	isTooWide, isLimited, cut bool
 }
 
-// A replacedInput is one that a turn has had, and the next one has not.
+// A replacedInput is one that a turn has had, and the next one with the same output has not.
 type replacedInput struct {
 	*feature
-	turn int
+	turn, next int
 }
 
 func newHistory(job *Job, turns []turn, until int64) *history {
 	h := &history{
 		Job: job, turns: turns, until: until, isTooWide: job.hasWideShape(),
 		features: map[featureKey]*feature{}, hashes: map[uint64]bool{}, traces: map[uint64]*trace{},
-		chances: map[featureKey]*chances{}, lasting: map[uint64]bool{}, earlier: map[uint64]int64{},
+		chances: map[featureKey]*chances{}, lasting: map[uint64]*trace{}, earlier: map[uint64]int64{},
 	}
 	h.restoreSeries()
 	h.judgeFrom(0)
@@ -125,11 +129,11 @@ func (h *history) judgeFrom(first int) {
 	for _, f := range h.open {
 		h.judge(f)
 		if !f.isOpen && f.kind == inputFeature {
-			h.replaced = append(h.replaced, replacedInput{f, f.last().turn})
+			h.replaced = append(h.replaced, replacedInput{f, f.last().turn, f.nextChance(f.last().turn)})
 		}
 	}
 	h.open = slices.DeleteFunc(h.open, func(f *feature) bool { return !f.isOpen })
-	slices.SortStableFunc(h.replaced[known:], func(a, b replacedInput) int { return a.turn - b.turn })
+	slices.SortStableFunc(h.replaced[known:], func(a, b replacedInput) int { return a.next - b.next })
 }
 
 func (j *Job) hasWideShape() bool {
@@ -211,8 +215,8 @@ func (h *history) lapsed() (lapsed []graph.LapsedInput) {
 	}
 	for f := range h.newestFeatures {
 		last, patience := h.lastSeen(f), week+day
-		turnEnd := h.turns[f.last().turn].runs[0].Start
-		if len(lapsed) == maxRemembered || !f.isOpen && h.now()-turnEnd > month {
+		isLongGone := !f.isOpen && h.now()-h.turns[f.nextChance(f.last().turn)-1].runs[0].Start > month
+		if len(lapsed) == maxRemembered || isLongGone {
 			break
 		}
 		if f.isBrief {

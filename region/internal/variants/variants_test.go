@@ -38,7 +38,7 @@ func jobOf(interval int64, runs string) *Job {
 
 // describe lists the variants of a job, and its lapsed inputs.
 func describe(job *Job) string {
-	v := NewTimeline(job).Conclude()
+	v := NewTimeline(job).Conclude(nil)
 	if v == nil {
 		return ""
 	}
@@ -98,7 +98,7 @@ func TestLimitsAreMarked(t *testing.T) {
 		for i := range c.tables {
 			fmt.Fprintf(&turn, "a%d>t%d ", i, i)
 		}
-		v := NewTimeline(jobOf(day/1000, strings.Repeat(turn.String(), c.turns))).Conclude()
+		v := NewTimeline(jobOf(day/1000, strings.Repeat(turn.String(), c.turns))).Conclude(nil)
 		if len(v.Variants) != c.want || v.Cut != (c.want < c.tables) {
 			t.Errorf("%+v: got %d variants, and cut is %v", c, len(v.Variants), v.Cut)
 		}
