@@ -126,6 +126,12 @@ func (f *Forgetter) remainsOf(
 		return nil, err
 	}
 
+	// A retracted name takes the alias with it that a rule has given it, even if the table stays.
+	isOnlyRuled := len(own) == 1 && own[0].Record.Origin == graph.RuleOrigin
+	if horizon <= namer.RuleTime && isOnlyRuled && !f.Names.HasConfiguredAlias(own[0].Record.Subject) {
+		return own, nil
+	}
+
 	// The names of a table go together. A date goes alone: its name resolves to the series without an alias.
 	h := view.NameHistory{Name: own[0].Record.Subject, IDs: []graph.ID{id}, Contributions: own}
 	if !slices.ContainsFunc(own, func(c *plan.Contribution) bool { return c.Record.Origin == graph.SeriesOrigin }) ||
