@@ -20,9 +20,8 @@ func (s *Region) atlasFormats() ingest.Formats {
 	return atlas.Formats(atlas.Options{Clusters: atlas.Clusters(s.config.AtlasClusters), Transient: s.splicer.Rules.Match})
 }
 
-// routeAtlas adds the routes of Atlas' API, and the expiry of what its messages leave in the state. catalog may be nil.
+// routeAtlas adds the routes of Atlas' API. catalog may be nil.
 func (s *Region) routeAtlas(catalog api.Catalog) {
-	s.expiries = append(s.expiries, atlas.Expire)
 	s.router.handle(atlasapi.Prefix, access.Read, atlasapi.New(atlasapi.Options{
 		Reader: s.router.guard.Reader(checkedReader{s}), Catalog: catalog, Clusters: atlas.Clusters(s.config.AtlasClusters),
 		Timeout: time.Duration(s.config.Timeout), Incomplete: s.metrics.incomplete, Log: s.logger,

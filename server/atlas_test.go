@@ -132,7 +132,7 @@ func TestAtlasStateSurvivesRestarts(t *testing.T) {
 	s.wantLineage("hive://c db.a", "db.a", "db.b")
 	s.wantAnswer(`{ node(of: `+refTo("hive://c db.b")+`) { owners description } }`, `{"owners":["ann"],"description":"Orders"}`)
 
-	if err := s.region.Node.ExpireStateOnce(t.Context(), time.Now().Add(2*atlas.PartTimeout), s.region.expiries...); err != nil {
+	if err := s.region.Node.ExpireStateOnce(t.Context(), time.Now().Add(2*atlas.PartTimeout), s.region.sideStores().Expiries()...); err != nil {
 		t.Fatal(err)
 	}
 	dead, err := s.region.Log.DeadLetters("", 10)

@@ -83,8 +83,6 @@ type Region struct {
 	pulls   []func(context.Context)
 	// senders publish and forward changes until their contexts end.
 	senders []func(context.Context)
-	// expiries remove from the state of the log what is no longer needed.
-	expiries []ingest.Expiry
 	// topics have events.
 	topics []*source.Kafka
 	// streams has the change stream, and traceBrokers traces, if they have addresses.
@@ -190,7 +188,6 @@ func openRegion(ctx context.Context, c RegionConfig, shared *front, logger *slog
 		Region: c.Region, Sink: s.Node, Reader: s.Node, Naming: s.deriver.Naming, Sampling: float64(c.TraceSampling), Expiry: time.Duration(c.TraceExpiry), Log: logger,
 	})
 	s.queries = s.newQueryDecoder()
-	s.expiries = append(s.expiries, temporary.Expire, s.queries.Expire, s.history.Expire, s.expireArrivals)
 	sink := reportSink{s.Node, s.deriver, jobs}
 	s.intake = source.NewHTTP(source.HTTPOptions{Sink: settlingSink{sink, s}, Decode: s.newDecoder(), Region: c.Region, AddTrace: s.addTrace, Delete: s.deleteReported(jobs), Log: logger})
 	if err := s.trackSources(sink); err != nil {

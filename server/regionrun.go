@@ -39,7 +39,7 @@ func (s *Region) Run(ctx context.Context, up func(url string)) error {
 	g.Go(func() error { return s.Node.Sweep(gctx) })
 	g.Go(func() error { return s.stopWhenFenced(gctx) })
 	g.Go(func() error {
-		s.Node.ExpireState(gctx, s.expiries...)
+		s.Node.ExpireState(gctx, s.sideStores().Expiries()...)
 		return nil
 	})
 	if len(s.streams.Addresses) > 0 && s.config.ServeGateways {

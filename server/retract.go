@@ -10,8 +10,6 @@ import (
 	"time"
 
 	"headwater/ingest"
-	"headwater/ingest/atlas"
-	"headwater/ingest/temporary"
 	"headwater/internal/cluster/undo"
 )
 
@@ -55,10 +53,7 @@ func (in regionInputs) Forget(ctx context.Context, q *undo.Retraction, outcome *
 	if err := in.forgetTraces(ctx, q, outcome); err != nil {
 		return err
 	}
-	return in.region.editState(ctx, func(state ingest.State) {
-		atlas.Retracted(state, outcome)
-		temporary.Retracted(state, outcome)
-	})
+	return in.region.editState(ctx, func(state ingest.State) { in.region.sideStores().Retract(state, outcome) })
 }
 
 func (s *Region) editState(ctx context.Context, edit func(ingest.State)) error {

@@ -102,7 +102,7 @@ func (s *Region) openFolder(ctx context.Context) (err error) {
 	}
 
 	folder := scrub.Folder{Dir: c.Data, Region: c.Region, Store: s.Store, Log: s.Log, Remote: s.nebula != nil, Logger: s.logger}
-	folder.State = region.RedactArrivals
+	folder.State = s.sideStores().Redact
 	copied, err := folder.Copy(ctx)
 	if err != nil && ctx.Err() == nil {
 		s.logger.Warn("the secrets that an earlier release may have stored stay on disk, and are removed as they are read", "why", err)

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"time"
 
 	"headwater/access"
 	"headwater/graph"
@@ -14,7 +13,6 @@ import (
 	"headwater/ingest/jobname"
 	"headwater/ingest/openlineage"
 	"headwater/internal/cluster/undo"
-	"headwater/region"
 )
 
 // undo retracts reports or retires jobs. A change that has begun goes on if its client leaves.
@@ -52,12 +50,6 @@ func (s *Region) undoForGateway(ctx context.Context, q undo.Request) (undo.Resul
 		return undo.Result{Refusal: bad.What}, nil
 	}
 	return result, err
-}
-
-// expireArrivals is an ingest.Expiry. Arrivals are kept as long as runs, so every run in the history can be retracted.
-func (s *Region) expireArrivals(state ingest.State, now time.Time) ingest.Expired {
-	region.ExpireArrivals(state, now.Add(-time.Duration(cmp.Or(s.config.RunRetention, defaultRunRetention))))
-	return ingest.Expired{}
 }
 
 // preview returns what the listing of a source would change, or if the name is empty, what its messages would.

@@ -142,7 +142,7 @@ func TestUsage(t *testing.T) {
 		s.want(`{ reads(user: "ann", first: 1, after: `+strings.TrimRight(next, "}\n")+`) { reads { statement } next } }`, `"select * from customers"}],"next":null`)
 	})
 	t.Run("expires", func(t *testing.T) {
-		if err := s.region.Node.ExpireStateOnce(t.Context(), time.Now().AddDate(0, 0, 92), s.region.expiries...); err != nil {
+		if err := s.region.Node.ExpireStateOnce(t.Context(), time.Now().AddDate(0, 0, 92), s.region.sideStores().Expiries()...); err != nil {
 			t.Fatal(err)
 		}
 		_ = s.region.Node.ReadState(func(state ingest.StateReader) {
@@ -212,7 +212,7 @@ func TestStatementCountsOnceItHasEnded(t *testing.T) {
 	s.send(fmt.Sprintf(`{"query": {"namespace": %q, "time": %q, "database": "shop", "session": "t", "state": "started", "statement": %q}}`,
 		shop, anHourAgo.Format(time.RFC3339), "insert into last select id from customers"))
 	for _, after := range []time.Duration{0, 2 * audit.Patience, 3 * audit.Patience} {
-		if err := s.region.Node.ExpireStateOnce(t.Context(), time.Now().Add(after), s.region.expiries...); err != nil {
+		if err := s.region.Node.ExpireStateOnce(t.Context(), time.Now().Add(after), s.region.sideStores().Expiries()...); err != nil {
 			t.Fatal(err)
 		}
 		s.want(`{ usage(of: `+shopTable("customers")+`) { reads } }`, fmt.Sprint(`"reads":`, 3+min(1, int(after))))

@@ -186,7 +186,10 @@ func cutDates(sql string) (template string, dates []string) {
 func fillDates(template string, dates []string) string {
 	var b strings.Builder
 	for _, date := range dates {
-		before, after, _ := strings.Cut(template, dateMark)
+		before, after, found := strings.Cut(template, dateMark)
+		if !found { // see redactShape
+			break
+		}
 		b.WriteString(before + date)
 		template = after
 	}

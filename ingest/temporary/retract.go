@@ -13,9 +13,8 @@ import (
 // otherwise be reported again when that arrives.
 func Retracted(s ingest.State, outcome *undo.Outcome) {
 	isLost := func(d graph.Delta) bool { return outcome.Runs[undo.Run{Origin: d.Origin, RunKey: d.RunKey()}] }
-	const letter = len(keyPrefix + "20060102/")
 	s.Scan(keyPrefix, ingest.PrefixEnd(keyPrefix), func(key string, value []byte) bool {
-		if key[letter] != 't' {
+		if !isTableKey(key) {
 			return true
 		}
 		t, err := graph.Decode(bytes.Clone(value), "temporary table", codeTable)

@@ -95,6 +95,9 @@ func tableKey(name graph.Name) string {
 	return "t" + string(id.Bytes())
 }
 
+// isTableKey reports whether a whole key of the state is that of a table.
+func isTableKey(key string) bool { return key[len(keyPrefix+"20060102/")] == 't' }
+
 // table returns what is remembered of a table. If that is damaged it is nothing, and its readers are marked as incomplete.
 func (m *memory) table(name graph.Name) table {
 	if stored := m.get(tableKey(name)); stored != nil {
