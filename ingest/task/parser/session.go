@@ -183,9 +183,12 @@ func (s *session) note(statement string) {
 	}
 }
 
+// psqlWord matches a command of psql or one of its arguments, which may have spaces within quotes.
+var psqlWord = regexp.MustCompile(`(?:'[^']*'|"[^"]*"|\S)+`)
+
 // psqlCommand carries out a command of psql, and returns false if it ends a statement instead. flush ends the current step.
 func (s *session) psqlCommand(r *reader, command string, flush func()) bool {
-	words := strings.Fields(strings.TrimRight(s.psqlVariables(command), "; \t\r"))
+	words := psqlWord.FindAllString(strings.TrimRight(s.psqlVariables(command), "; \t\r"), -1)
 	for i, w := range words {
 		words[i] = strings.ReplaceAll(strings.ReplaceAll(strings.ReplaceAll(w, "''", "\x00"), "'", ""), "\x00", "'")
 	}
