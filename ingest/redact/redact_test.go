@@ -39,6 +39,10 @@ var sqlCases = []string{
 	"host sqlplus -s ann/«x»@orcl @next\n!expdp ann/«x» tables=t\n-- connect ann/«x»@orcl",
 	"CONNECT TO d USER ann USING «x»;\n:connect h -U ann -P «x»",
 	"connect / as sysdba\nconnect &u/&pw@&db\nconnect ann/${pw}@orcl\nSELECT conn FROM t\nCONNECT BY a/b = PRIOR c -- connect in/out ports",
+	`INSERT INTO t SELECT a FROM s o IDENTIFIED BY '«x»'; CRATE USER a IDENTIFIED WITH sha2 BY "«y»"`,
+	`SET ROLE r IDENTIFIED BY "«x»"; USER a IDENTIFIED BY '«x»' REPLACE '«y»'`,
+	`CREATE TABLE t (a INT ENCRYPT IDENTIFIED BY "«x»", b INT)`,
+	`LOAD XML INFILE 'f' INTO TABLE t ROWS IDENTIFIED BY '<row>'; INSERT INTO identified BY NAME SELECT 1 AS a`,
 	`SELECT identified AS flag FROM t; SET @token = (SELECT token FROM t); SET v_token = t.token`,
 }
 

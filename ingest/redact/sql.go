@@ -133,6 +133,18 @@ func (x *sqlScanner) afterIdentified() bool {
 		l[0].is("replace") && l[2].is("by") || l[0].is("=") && l[1].is("password"))
 }
 
+// afterIdentifiedBy reports whether a quoted value is a password in any statement, even one whose first words are
+// misspelled or missing. A value without quotes may be prose there, as in "identified by id".
+func (x *sqlScanner) afterIdentifiedBy() bool {
+	switch l := &x.last; {
+	case l[0].is("by") && l[1].is("identified"):
+		return !l[2].is("rows") // MySQL's LOAD XML has ROWS IDENTIFIED BY '<tag>'
+	case l[0].is("by", "as") && l[2].is("with"), l[0].is("replace") && l[2].is("by"):
+		return l[3].is("identified")
+	}
+	return false
+}
+
 // inSetting reports whether the value of a statement like SET fs.s3a.secret.key=value begins at i. It needs no quotes.
 func (x *sqlScanner) inSetting(i int) bool {
 	l := &x.last
@@ -196,6 +208,8 @@ func (x *sqlScanner) redact(t token) {
 		if setting {
 			x.replace(t.start, t.end, addresses(t.text))
 		}
+	case t.quote != '`' && x.afterIdentifiedBy():
+		x.mask(t.start, t.end)
 	case x.afterKey(t), t.quote == '\'' && (g.inSecret && x.last[0].is("(") || x.declaring || x.aliasIsKey(t)):
 		x.mask(t.start, t.end)
 	case t.quote == '\'' && g.secret > 0 && g.argument == g.secret && x.last[0].is(",") && !isSecretKey(t.text) &&
