@@ -53,6 +53,9 @@ func (a *api) presentError(ctx context.Context, err error) *gqlerror.Error {
 	if shown.Extensions["code"] != nil {
 		return shown // an error of gqlgen or gqlparser, such as an invalid query
 	}
+	if name := refusedArgument(ctx, shown.Path); name != "" && !isForClient(err) {
+		err = badInput("%s: %s", name, truncate(goTypes.Replace(shown.Message)))
+	}
 	e := a.toClientError(shown, err)
 	shown.Message = e.message
 	shown.Extensions = map[string]any{"code": e.code}

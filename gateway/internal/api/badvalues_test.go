@@ -1,0 +1,29 @@
+package api
+
+import "testing"
+
+func TestValuesThatCannotBeConvertedAreBadInput(t *testing.T) {
+	s := serve(t, Options{}, samplePlatform()...)
+	const search = `query($v: [NodeKind!]) { found: search(query: "a", kinds: $v) { nodes { name } } }`
+	wantText(t, s.wantError("BAD_INPUT", search, "v", "datastore"), "kinds[0]: datastore is not a valid NodeKind")
+
+	const asOf = `query($of: NodeRef!, $v: DateTime) { lineage(of: $of, asOf: $v) { complete } }`
+	wantText(t, s.wantError("BAD_INPUT", asOf, "of", ref(sales), "v", []any{}), "asOf: a list is not a string")
+
+	const literal = `query($of: NodeRef!) { lineage(of: $of, asOf: {a: 1}) { complete } }`
+	wantText(t, s.wantError("BAD_INPUT", literal, "of", ref(sales)), "asOf: an object is not a string")
+}
+
+func TestNullIsNoCondition(t *testing.T) {
+	s := serve(t, Options{}, samplePlatform()...)
+	for _, selection := range []string{
+		`{ node(of: $of) @skip(if: $v) { id } }`,
+		`{ node(of: $of) { id ... @include(if: $v) { name } } }`,
+		`{ node(of: $of) { ...F ...F @include(if: $v) } } fragment F on Node { name }`,
+		`{ node(of: $of) { id ...F } } fragment F on Node { name @skip(if: $v) }`,
+	} {
+		query := `query($of: NodeRef!, $v: Boolean = true) ` + selection
+		s.wantError("GRAPHQL_VALIDATION_FAILED", query, "of", ref(sales), "v", nil)
+		s.ask(query, "of", ref(sales))
+	}
+}
