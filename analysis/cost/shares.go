@@ -11,7 +11,7 @@ import (
 	"headwater/graph/snapshot"
 	"headwater/internal/doubt"
 	"headwater/internal/keysort"
-	"headwater/internal/phrase"
+	"headwater/internal/problem"
 )
 
 // The kinds of rows of the report on cost.
@@ -65,8 +65,8 @@ func (m *Model) report(ctx context.Context, budget int) (*report.Report, error) 
 		Notes:   m.notes(),
 	}
 	if m.costed < m.tasks && !m.HasGaps {
-		r.Doubts = []doubt.Doubt{doubt.Of(doubt.NoRuns, nil, phrase.New("NO_COSTS",
-			"{0} of {1} tasks have not reported a cost or a run duration", m.tasks-m.costed, m.tasks))}
+		r.Doubts = []doubt.Doubt{doubt.OfProblem(doubt.NoRuns, nil,
+			problem.CostsUnreported.New(m.tasks-m.costed, m.tasks))}
 	}
 	if m.ended > 0 {
 		r.Summary = append(r.Summary, m.figures("Ended jobs'", m.endedCost)...)

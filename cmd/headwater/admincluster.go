@@ -60,7 +60,7 @@ func (a *admin) status(ctx context.Context) error {
 // clusterStatus returns nil for a server that is no gateway, and for a release that does not describe its cluster.
 func clusterStatus(ctx context.Context, client *apiclient.Client) (*apiclient.ClusterStatus, error) {
 	r, err := apiclient.Cluster(ctx, client)
-	if reason := fmt.Sprint(err); strings.Contains(reason, "Cannot query") || strings.Contains(reason, "no catalog") {
+	if strings.Contains(fmt.Sprint(err), "Cannot query") || apiclient.LacksCatalog(err) {
 		return nil, nil
 	}
 	return r.Catalog.Cluster, err

@@ -54,7 +54,7 @@ func deadlinesCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, [
 				return a.show(err, changeReport(r.Answer))
 			case verb == "remove" && len(args) == 2:
 				r, err := apiclient.RemoveDeadline(ctx, a, args[1])
-				if err != nil && strings.HasPrefix(err.Error(), "there is no") {
+				if apiclient.HasCode(err, "BAD_INPUT") { // the catalog refuses only an unknown name
 					return fmt.Errorf("%w in the catalog; to remove a task's deadline, edit the task definition", err)
 				}
 				return a.show(err, changeReport(r.Answer))

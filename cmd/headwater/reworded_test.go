@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 
@@ -31,7 +30,7 @@ func (p doubtedProject) runReworded(want int, args ...string) string {
 	return string(out)
 }
 
-// identities returns the causes, IDs, checksums and affected tables in the output of headwater doubts --json.
+// identities returns the causes, codes, IDs, checksums and tables that headwater doubts --json has printed, in order.
 func (p doubtedProject) identities(output string) (lines []string) {
 	var list apiclient.CauseList
 	if err := json.Unmarshal([]byte(output), &list); err != nil {
@@ -39,11 +38,13 @@ func (p doubtedProject) identities(output string) (lines []string) {
 	}
 	for _, c := range list.Causes {
 		for _, at := range c.Places {
-			lines = append(lines,
-				fmt.Sprintln(c.Cause.Kind, c.Cause.ID, c.AffectedCount, at.StableID, at.Checksum, at.Tables))
+			if at.ProblemCode == "" {
+				p.Errorf("%s has no code: %s", at.Label, at.Reason)
+			}
+			lines = append(lines, fmt.Sprintln(
+				c.Cause.Kind, c.Cause.ID, c.AffectedCount, at.ProblemCode, at.StableID, at.Checksum, at.Tables))
 		}
 	}
-	slices.Sort(lines)
 	return lines
 }
 

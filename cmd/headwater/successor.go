@@ -43,8 +43,7 @@ func allHandovers(ctx context.Context, api *apiclient.Client, job string) ([]han
 
 // isNotOffered reports whether an error means that the server has no such thing, or none for this reader.
 func isNotOffered(err error) bool {
-	return apiclient.HasCode(err, "FORBIDDEN") || apiclient.HasCode(err, "NOT_FOUND") ||
-		apiclient.HasCode(err, "UNAVAILABLE") && strings.Contains(err.Error(), "has no catalog")
+	return apiclient.HasCode(err, "FORBIDDEN") || apiclient.HasCode(err, "NOT_FOUND") || apiclient.LacksCatalog(err)
 }
 
 // handovers returns those among some deadlines and rules. Unless only is empty, it is the ID of their job.

@@ -11,6 +11,7 @@ import (
 	"headwater/ingest"
 	"headwater/ingest/sql"
 	"headwater/internal/mention"
+	"headwater/internal/problem"
 )
 
 // This file corrects what Hive's hook leaves out of a process or reports wrongly.
@@ -147,7 +148,7 @@ func (r *runBuilder) completeFromSQL(operation string) (outputs []graph.Name) {
 		}
 	}
 	if omitted != "" {
-		reason := fmt.Sprintf("Hive's hook did not report the table %.100s, which may be temporary or empty", omitted)
+		reason := problem.HiveTableOmitted.New(fmt.Sprintf("%.100s", omitted)).Key()
 		c.Facts.Tags = []graph.Tag{{Name: mention.IncompleteTag, Value: reason}}
 	}
 	return outputs

@@ -12,6 +12,7 @@ import (
 
 	"headwater/ingest/internal/httpsql"
 	"headwater/ingest/querylog"
+	"headwater/internal/problem"
 )
 
 const (
@@ -71,8 +72,7 @@ func readClickHouseHistory(ctx context.Context, u *url.URL, c *catalog, r *readi
 	if len(rows) == 0 {
 		return err
 	}
-	return r.emit(querylog.Record{Fault: "query_log begins after the last pull, so queries may be missing; " +
-		"after an upgrade they are in system.query_log_0 or the like, on which the user needs SELECT"})
+	return r.fault(problem.HistoryBeginsLate.New())
 }
 
 // findLog returns the table with the queries of all replicas, and the time of the server. Without the name of a cluster, it takes the

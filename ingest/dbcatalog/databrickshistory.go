@@ -13,6 +13,7 @@ import (
 
 	"headwater/ingest/internal/httpsql"
 	"headwater/ingest/querylog"
+	"headwater/internal/problem"
 )
 
 // databricksQueries and databricksLineage select a page of their tables. Their verbs are a time in microseconds, an ID, a limit and a condition.
@@ -74,7 +75,7 @@ func readDatabricksHistory(ctx context.Context, u *url.URL, c *catalog, r *readi
 	case err == nil && redacted && !readable:
 		return errors.New("their texts are hidden: " + hiddenTextsAdvice)
 	case err == nil && lacksWrites:
-		err = r.emit(querylog.Record{Fault: "the texts of some statements that write are hidden: " + hiddenTextsAdvice})
+		err = r.fault(problem.HistoryTextsHidden.New(hiddenTextsAdvice))
 	}
 	if err != nil || !s.wants(lineageOption) {
 		return err

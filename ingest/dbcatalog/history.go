@@ -15,6 +15,7 @@ import (
 	"headwater/ingest/naming"
 	"headwater/ingest/querylog"
 	"headwater/ingest/redact"
+	"headwater/internal/problem"
 )
 
 // historyReaders read the logs that an engine keeps, by the scheme of its URL.
@@ -151,14 +152,19 @@ func (r *reading) read(ctx context.Context, e *engine, log engineLog) error {
 	return nil
 }
 
+// fault reports that a part of the history is missing.
+func (r *reading) fault(why problem.Value) error {
+	return r.emit(querylog.Record{Fault: why.String(), Detail: why})
+}
+
 // readBeside is read for a log that the others do not need. If its statement fails, that is a fault, with some advice for a refusal.
 func (r *reading) readBeside(ctx context.Context, e *engine, log engineLog, advice string) error {
 	err := r.read(ctx, e, log)
 	if httpsql.IsRefusal(err) {
-		return r.emit(querylog.Record{Fault: fmt.Sprintf("%s was not read: %v; %s", log.name, err, advice)})
+		return r.fault(problem.HistoryNotRead.New(log.name, problem.Both.New(err, advice)))
 	}
 	if err != nil && errors.Is(err, e.failure) {
-		return r.emit(querylog.Record{Fault: fmt.Sprintf("%s was not read: %v", log.name, err)})
+		return r.fault(problem.HistoryNotRead.New(log.name, err))
 	}
 	return err
 }

@@ -105,7 +105,7 @@ func (m *contentBuilder) tagGuessedTable() {
 		if _, ok := x.dataStore(u.Candidates[0]); !ok {
 			continue
 		}
-		// Derived lineage has no facet for a code, so the tag keeps the wording that regions recognize.
+		// Derived lineage has no facet for a code, so the tag has the key, which problem.OfTag decodes.
 		reason = cmp.Or(reason, problem.About.New(u.Name, u.Why()).Key())
 		if u.Table != nil { // the region derives the lineage again when a table of this name appears
 			x.missing([]string{u.Table.Name})

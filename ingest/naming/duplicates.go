@@ -6,16 +6,22 @@ import (
 	"strings"
 
 	"headwater/graph"
+	"headwater/internal/problem"
 )
 
 // A Duplicate is a pair of names that probably mean one data store, although no rule can know. To is the better name.
 type Duplicate struct {
 	From, To graph.Name
 	Reason   string
+	// Detail has the code of Reason.
+	Detail problem.Value `json:",omitzero"`
 }
 
 // A likeness is what two names of a region have in common if they are alike for a reason.
-type likeness struct{ reason, region, place, name string }
+type likeness struct {
+	reason              problem.Code
+	region, place, name string
+}
 
 // Duplicates returns the probable duplicates among the canonical names of different nodes, in the order of the names.
 func Duplicates(names []graph.Name) iter.Seq[Duplicate] {
@@ -33,7 +39,8 @@ func Duplicates(names []graph.Name) iter.Seq[Duplicate] {
 			for _, l := range asSource {
 				for _, j := range targets[l] {
 					pair := [2]int{min(i, j), max(i, j)}
-					if i != j && !listed[pair] && !yield(Duplicate{n, names[j], l.reason}) {
+					why := l.reason.New()
+					if i != j && !listed[pair] && !yield(Duplicate{n, names[j], why.String(), why}) {
 						return
 					}
 					listed[pair] = true
@@ -54,7 +61,7 @@ func likenesses(n graph.Name) (from, to []likeness) {
 	if p == nil {
 		return from, to
 	}
-	add := func(isFrom, isTo bool, reason, place, name string) {
+	add := func(isFrom, isTo bool, reason problem.Code, place, name string) {
 		if isFrom {
 			from = append(from, likeness{reason, n.Region, place, name})
 		}
@@ -74,38 +81,37 @@ func likenesses(n graph.Name) (from, to []likeness) {
 			host, port = server[:i], server[i:]
 		}
 		if machine, _, isNamed := strings.Cut(host, `\`); p.Scheme == "mssql" { // port 1433 is the default instance's
-			add(isNamed, !isNamed && port != ":1433", "same host, with an instance and with a port", machine, name)
+			add(isNamed, !isNamed && port != ":1433", problem.TwinInstance, machine, name)
 		}
-		add(true, port != "", "same host, with another port or other brokers", p.Scheme+" "+host+"/"+within, name)
+		add(true, port != "", problem.TwinPort, p.Scheme+" "+host+"/"+within, name)
 		short, _, hasDomain := strings.Cut(host, ".")
-		add(!hasDomain, hasDomain, "same host, with and without its domain", p.Scheme+" "+short+port+"/"+within, name)
+		add(!hasDomain, hasDomain, problem.TwinDomain, p.Scheme+" "+short+port+"/"+within, name)
 	}
 	if !p.hasTables() {
 		return from, to
 	}
 	name = strings.ToLower(strings.Join(Parts(name), "."))
 	_, rest, qualified := strings.Cut(name, ".")
-	add(true, true, "same name in another case", namespace, name)
-	const unqualified, queried = "same name without its database", "same table through a query engine"
-	add(true, false, unqualified, namespace, name)
-	add(false, qualified, unqualified, namespace, rest)
+	add(true, true, problem.TwinCase, namespace, name)
+	add(true, false, problem.TwinWithoutDatabase, namespace, name)
+	add(false, qualified, problem.TwinWithoutDatabase, namespace, rest)
 	switch p.Scheme {
 	case "trino", "presto":
-		add(qualified, false, queried, "", rest)
+		add(qualified, false, problem.TwinThroughEngine, "", rest)
 	case "oracle", "db2":
 		// Clients know the service, but not the schema of their user. The name of a service may have dots.
-		const withoutSchema = "same name without its schema"
-		add(true, false, withoutSchema, namespace, name)
+		add(true, false, problem.TwinWithoutSchema, namespace, name)
 		if parts := strings.Split(name, "."); len(parts) > 2 {
 			schema := len(parts) - 2
-			add(false, schema > 1, unqualified, namespace, strings.Join(parts[schema:], "."))
-			add(false, true, withoutSchema, namespace, strings.Join(slices.Delete(parts, schema, schema+1), "."))
+			add(false, schema > 1, problem.TwinWithoutDatabase, namespace, strings.Join(parts[schema:], "."))
+			add(false, true, problem.TwinWithoutSchema, namespace,
+				strings.Join(slices.Delete(parts, schema, schema+1), "."))
 		}
 	case "hive":
-		add(false, true, queried, "", name)
+		add(false, true, problem.TwinThroughEngine, "", name)
 	case "snowflake":
 		locator := strings.Contains(hosts, ".")
-		add(locator, !locator, "same table under an account's locator and under a name", "", name)
+		add(locator, !locator, problem.TwinLocator, "", name)
 	}
 	return from, to
 }

@@ -10,6 +10,7 @@ import (
 	"headwater/graph"
 	"headwater/internal/budget"
 	"headwater/internal/mention"
+	"headwater/internal/problem"
 )
 
 // maxUnlocated is how many tables a doubt names.
@@ -49,7 +50,7 @@ func (e *event) tagUnlocated(c *graph.Content) {
 	if tables = slices.Compact(tables); len(tables) > maxUnlocated {
 		tables = append(tables[:maxUnlocated], "others")
 	}
-	reason := "Flink did not report the data store behind " + strings.Join(tables, ", ")
+	reason := problem.FlinkStoreOmitted.New(strings.Join(tables, ", ")).Key()
 	c.Facts.Tags = append(c.Facts.Tags, graph.Tag{Name: mention.IncompleteTag, Value: reason})
 }
 

@@ -31,7 +31,7 @@ func (accept AcceptLog) OpenHistory(catalog *Source, c Config) *Source {
 				if r.Fault == "" {
 					return emit(r)
 				}
-				missing = append(missing, ingest.Problem{Reason: r.Fault})
+				missing = append(missing, ingest.Problem{Reason: r.Fault, Detail: r.Detail})
 				return nil
 			})
 		})

@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"maps"
 	"reflect"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -210,10 +211,13 @@ func isOnlyNamed(lead *doubt.Lead) bool {
 	return slices.Equal(lead.Mentions.Tables, []mention.Table{mention.Named(lead.File.Path, mention.Writes|mention.Defines)})
 }
 
+// formerPartial matches the errors that releases up to 0.5.0 stored in place of state.Partial.
+var formerPartial = regexp.MustCompile(`^the source could (only be partly read|be read only in part)`)
+
 // failedDatabases returns those of PostgreSQL that a partial scan has not read, or nil if it may lack more. On other
 // platforms, what a database has may use the tables of all others.
 func (s *state) failedDatabases() (names []string) {
-	isPartial := strings.HasPrefix(s.Status.Error, readInPart) || strings.HasPrefix(s.Status.Error, formerReadInPart)
+	isPartial := s.Partial || formerPartial.MatchString(s.Status.Error)
 	if !isPartial || !slices.Equal(s.Platforms, []string{"postgres"}) || s.Status.ProblemCount > len(s.Status.Problems) {
 		return nil
 	}

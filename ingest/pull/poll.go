@@ -90,6 +90,7 @@ func (t *Tracker) noteFailure(source *Source, err error) {
 	defer t.endTurn()
 	s := *t.state(source.Name)
 	s.Status.Kind, s.Status.LastAttempt, s.Status.Error = source.Kind, time.Now().UTC(), err.Error()
+	s.Partial = false
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.sources[source.Name] = &s

@@ -27,6 +27,8 @@ type key struct {
 // A state is what is known about one source.
 type state struct {
 	Status ingest.SourceStatus
+	// Partial is set if the only error in Status is that the last listing was partial.
+	Partial bool `json:",omitempty"`
 	// Cursor is where an incremental pull continues, and LastFull when the last complete one began.
 	Cursor   string
 	LastFull time.Time
@@ -117,6 +119,7 @@ func (s *state) bury(vanished []key, at time.Time) {
 func (s *state) conclude(u *Update, failure string, problems []ingest.Problem) {
 	status := &s.Status
 	status.Kind, status.LastAttempt, status.Error = u.Kind, time.Now().UTC(), failure
+	s.Partial = u.Partial && u.Err == nil
 	if failure == "" {
 		status.LastSuccess, s.Cursor = status.LastAttempt, u.Cursor
 		if !u.Incremental {

@@ -106,9 +106,6 @@ func (u *pendingUpdate) body(i int) []byte {
 	return u.Items[i].Body
 }
 
-// readInPart begins the error of a source whose listing is partial. Earlier releases stored formerReadInPart.
-const readInPart, formerReadInPart = "the source could only be partly read", "the source could be read only in part"
-
 // Limits of what is kept for sources.
 const (
 	maxSources  = 1000
@@ -177,7 +174,7 @@ func (t *Tracker) apply(ctx context.Context, name string, u pendingUpdate) (resu
 	case u.Err != nil:
 		result.Incomplete = redact.Text(u.Err.Error())
 	case u.Partial:
-		result.Incomplete = readInPart
+		result.Incomplete = "the source could only be partly read"
 		isCause := func(p ingest.Problem) bool {
 			return u.Kind == AuditLog || u.Kind == Database && p.Why().Has(problem.NotRead)
 		}

@@ -20,6 +20,7 @@ import (
 	"headwater/ingest"
 	"headwater/ingest/sql/syntax"
 	"headwater/internal/budget"
+	"headwater/internal/problem"
 	"headwater/internal/usertext"
 )
 
@@ -115,6 +116,8 @@ type Record struct {
 	Query  *Query
 	Access *Access
 	Fault  string
+	// Detail has the code and the arguments of Fault, if they are known.
+	Detail problem.Value `json:",omitzero"`
 }
 
 // Message returns the message that reports the query or the access.

@@ -5,10 +5,11 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest/task"
+	"headwater/internal/problem"
 )
 
 // incomplete is the tag of a process that has lost sources.
-var incomplete = graph.Tag{Name: task.IncompleteTag, Value: "the write of a temporary table is not known"}
+var incomplete = graph.Tag{Name: task.IncompleteTag, Value: problem.TemporaryWriteUnknown.New().Key()}
 
 // finish adds next, the permanent part of a report d with these tables, to the result, unless the process exists only for them.
 func (x *splicing) finish(d, next graph.Delta, tables tableSet, c *composer, again bool) {

@@ -51,6 +51,8 @@ type Error struct {
 	Message    string
 	Extensions struct {
 		Code string
+		// Reason tells some errors with the same code apart.
+		Reason string
 		// Problem is set if a short name refers to no node, or to several. Candidates are the first of CandidateCount.
 		Problem        string
 		Candidates     []Candidate
@@ -69,6 +71,12 @@ type Candidate struct{ Kind, Region, Namespace, Name, Column string }
 func HasCode(err error, code string) bool {
 	e, ok := errors.AsType[*Error](err)
 	return ok && e.Extensions.Code == code
+}
+
+// LacksCatalog reports whether an error comes from a server that has no catalog. Releases up to 0.5.0 send no reason.
+func LacksCatalog(err error) bool {
+	e, ok := errors.AsType[*Error](err)
+	return ok && (e.Extensions.Reason == "NO_CATALOG" || strings.Contains(e.Message, "has no catalog"))
 }
 
 // MakeRequest implements graphql.Client.
@@ -111,8 +119,10 @@ func (c *Client) sendOrOlder(ctx context.Context, query string, variables map[st
 	if lacks("activity") || lacks("successor") {
 		older = activityFields.ReplaceAllString(older, "")
 	}
-	if lacks("formerJob") {
-		older = strings.ReplaceAll(older, "formerJob", "")
+	for _, field := range []string{"formerJob", "problemCode"} {
+		if lacks(field) {
+			older = strings.ReplaceAll(older, field, "")
+		}
 	}
 	if older == query {
 		return err

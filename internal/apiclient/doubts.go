@@ -71,6 +71,7 @@ type DoubtPlace struct {
 	Checksum          string           `json:"checksum"`
 	Label             string           `json:"label"`
 	Reason            string           `json:"reason"`
+	ProblemCode       string           `json:"problemCode,omitzero"`
 	File              DoubtFile        `json:"file,omitzero"`
 	Tables            []string         `json:"tables"`
 	Acceptance        *DoubtAcceptance `json:"acceptance"`

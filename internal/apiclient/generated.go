@@ -2066,7 +2066,7 @@ func (v *FindTablesSearchNodeConnection) GetNodes() []Node { return v.Nodes }
 
 // FlagFlowResponse is returned by FlagFlow on success.
 type FlagFlowResponse struct {
-	// Flags an edge as wrong or missing, unless an open flag already says so. Any reader can flag an edge. The lineage does
+	// Flags an edge as wrong or missing, unless the same flag is already open. Any reader can flag an edge. The lineage does
 	// not change until an editor accepts the flag. The `version` in the result is the flag's number.
 	Answer Change `json:"answer"`
 }
@@ -11332,6 +11332,7 @@ query DoubtCauses ($first: Int!) {
 				checksum
 				label
 				reason
+				problemCode
 				file {
 					source
 					path

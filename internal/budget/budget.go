@@ -9,6 +9,8 @@ import (
 	"fmt"
 	"strconv"
 	"sync/atomic"
+
+	"headwater/internal/problem"
 )
 
 // A Limit is the most that one input may have or use of something. It is safe for concurrent use.
@@ -76,7 +78,10 @@ func (l *Limit) Enforce(n int) {
 // An Error says that an input exceeds a limit.
 type Error struct{ Limit *Limit }
 
-func (e *Error) Error() string { return "exceeds the limit of " + e.Limit.String() }
+func (e *Error) Error() string { return e.Unwrap().Error() }
+
+// Unwrap returns the error as a problem with a code.
+func (e *Error) Unwrap() error { return problem.OverLimit.New(e.Limit.String()) }
 
 // Catch must be deferred. It stores the *Error of a panic in err, and passes other panics on.
 func Catch(err *error) {

@@ -14,6 +14,7 @@ import (
 	"headwater/ingest/naming"
 	"headwater/internal/keysort"
 	"headwater/internal/mention"
+	"headwater/internal/problem"
 )
 
 // Alike has the pairs of schemas that are probably one, and that no region can compare because different regions report
@@ -31,7 +32,7 @@ type Alike struct {
 // A schemaPair has the better name last.
 type schemaPair struct {
 	sides  [2]*resolvedSchema
-	reason string
+	reason problem.Value
 }
 
 // A resolvedSchema has the prefix that the catalog's rules lead to, and the regions that report it.
@@ -71,7 +72,7 @@ func CompareSchemas(parts []*Part, resolve func(graph.Name) (graph.Name, bool)) 
 		for _, from := range byTable[d.From] {
 			for _, to := range byTable[d.To] {
 				if len(from.regions) > 1 || !slices.Equal(from.regions, to.regions) {
-					a.add(&schemaPair{[2]*resolvedSchema{from, to}, d.Reason})
+					a.add(&schemaPair{[2]*resolvedSchema{from, to}, d.Detail})
 				}
 			}
 		}
@@ -118,7 +119,7 @@ func (a *Alike) add(p *schemaPair) {
 // duplicate returns the names that a table would have on both sides.
 func (p *schemaPair) duplicate(last string) naming.Duplicate {
 	from, to := naming.Respell(p.sides[0].table(last)), naming.Respell(p.sides[1].table(last))
-	return naming.Duplicate{From: from, To: to, Reason: p.reason}
+	return naming.Duplicate{From: from, To: to, Reason: p.reason.String(), Detail: p.reason}
 }
 
 // Guesses returns the duplicates that a data store may have. Each has n as one of its names. The other need not exist.

@@ -9,6 +9,7 @@ import (
 	"headwater/internal/cluster/remote"
 	"headwater/internal/mention"
 	"headwater/internal/phrase"
+	"headwater/internal/problem"
 )
 
 // Unruled has the namespaces that several regions report while no rule says whose they are, each with these regions.
@@ -82,7 +83,7 @@ func (f *finder) describeAllBorders() (doubts []Doubt) {
 }
 
 func originOfBorder(namespace string) Origin {
-	return Origin{ID: newID("namespace", namespace), Label: namespace, Reason: "no rule says which region owns it"}
+	return Origin{ID: newID("namespace", namespace), Label: namespace}.because(problem.NamespaceWithoutOwner.New())
 }
 
 func causeOfBorder(namespace string) Cause {

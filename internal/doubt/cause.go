@@ -19,10 +19,19 @@ type Cause struct {
 	ID              string
 	Kind            CauseKind
 	Summary, Remedy phrase.Phrase
+
+	// key is the summary in the first wording of its problem. It orders causes that are otherwise equal.
+	key phrase.Phrase
 }
 
 func newCause(kind CauseKind, summary, remedy phrase.Phrase) Cause {
-	return Cause{"c-" + accept.Hash(string(kind), summary.String()), kind, summary, remedy}
+	return Cause{"c-" + accept.Hash(string(kind), summary.String()), kind, summary, remedy, summary}
+}
+
+// worded returns a cause with another summary, but the same ID and position.
+func (c Cause) worded(summary phrase.Phrase) Cause {
+	c.Summary = summary
+	return c
 }
 
 // causeKinds has the kind of cause for the kinds of doubts that have only one.
@@ -36,9 +45,19 @@ var causeKinds = map[Kind]CauseKind{
 func causeOfProblem(kind Kind, why problem.Value) Cause {
 	c := why.Cause()
 	if only, ok := causeKinds[kind]; ok {
-		c = problem.Cause{Kind: string(only), Key: why.ShortKey(), Summary: phrase.Text(why.String())}
+		c = problem.Cause{Kind: string(only), Key: phrase.Text(why.ShortKey()), Summary: why.Phrase()}
 	}
-	return Cause{"c-" + accept.Hash(c.Kind, c.Key), CauseKind(c.Kind), c.Summary, cmp.Or(c.Remedy, remedies[kind])}
+	return newCause(CauseKind(c.Kind), c.Key, cmp.Or(c.Remedy, remedies[kind])).worded(c.Summary)
+}
+
+// causeOfTwins returns the cause of the duplicates that are alike for one reason.
+func causeOfTwins(why problem.Value) Cause {
+	summary := func(reason phrase.Phrase) phrase.Phrase {
+		return phrase.New("DUPLICATES", "some tables seem to be recorded under two names: {0}", reason)
+	}
+	remedy := phrase.New("MERGE_DUPLICATES", "If they are the same table, merge them with headwater admin alias set, "+
+		"or set namespace and schema in .headwater.yml.")
+	return newCause(causeKinds[Twin], summary(phrase.Text(why.Key())), remedy).worded(summary(why.Phrase()))
 }
 
 // rootCause returns the cause behind one of a lead's reasons.

@@ -5,12 +5,14 @@ import (
 	"context"
 	"encoding/json"
 	"slices"
+	"strings"
 
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/ingest"
 	"headwater/internal/mention"
 	"headwater/internal/phrase"
+	"headwater/internal/problem"
 )
 
 // describeHits returns the doubts for the leads that were hit.
@@ -72,17 +74,16 @@ func (f *finder) load(ctx context.Context, ids []graph.ID, want view.Want) (map[
 }
 
 // withheldMessages are those for readers who may not see all names.
-var withheldMessages = map[Kind]phrase.Phrase{
-	PartlyUnderstood: phrase.New("SOME_JOB", "a job in this lineage was only partly analyzed"),
-	Unread:           phrase.New("SOME_FILE", "a file that could not be analyzed may contain lineage that is missing here"),
-	GuessedName:      phrase.New("SOME_GUESS", "a name in this lineage was guessed"),
-	Lapsed:           phrase.New("SOME_LAPSE", "a job recently stopped reading it, but may read it again"),
-	Twin: phrase.New("SOME_TWIN",
-		"a data store in this lineage probably has a duplicate with more lineage"),
+var withheldMessages = map[Kind]problem.Value{
+	PartlyUnderstood: problem.WithheldJob.New(),
+	Unread:           problem.WithheldFile.New(),
+	GuessedName:      problem.WithheldGuess.New(),
+	Lapsed:           problem.WithheldLapse.New(),
+	Twin:             problem.WithheldTwin.New(),
 }
 
 func (f *finder) withhold(kind Kind, nodes []graph.ID, origin Origin) Doubt {
-	d := Of(kind, nodes, withheldMessages[kind])
+	d := OfProblem(kind, nodes, withheldMessages[kind])
 	d.Origin = origin.withheld()
 	d.setRemedy(phrase.New("ASK_SOMEONE",
 		"You do not have permission to see file and job names. Ask someone who can see all nodes."))
@@ -103,12 +104,12 @@ func (f *finder) describe(h *hit, job *view.Node) Doubt {
 	}
 
 	// The lines of a job's own lead are those of its SQL, which may be a part of the file.
-	file, reason := l.File, l.Why()
+	file, why := l.File, l.Why()
 	if h.line > 0 && file.Source != "" && l.Kind == Unread {
 		file.Line = h.line
 	}
 	if cause != nil {
-		file.Line, reason = cause.Line, cause.Why()
+		file.Line, why = cause.Line, cause.Why()
 	}
 	subject := phrase.Text(file.String())
 	if job != nil {
@@ -121,6 +122,7 @@ func (f *finder) describe(h *hit, job *view.Node) Doubt {
 		subject = phrase.New("OF_SOURCE", "{0} of {1}", subject, file.Source)
 	}
 	slices.Sort(h.names)
+	reason := why.Phrase()
 	var message phrase.Phrase
 	switch names := enumerate(slices.Compact(h.names)); {
 	case l.Kind == GuessedName && names == "":
@@ -142,8 +144,8 @@ func (f *finder) describe(h *hit, job *view.Node) Doubt {
 			"{0} may {1} {2}, and was only partly analyzed: {3}", subject, verbOf(h.use), names, reason)
 	}
 	d := Of(l.Kind, nodes, message)
-	d.Origin, d.Cause = f.originOf(l), l.rootCause(reason)
-	d.Origin.Label, d.Origin.Reason = subject.String(), reason.String()
+	d.Origin, d.Cause = f.originOf(l).because(why), l.rootCause(why)
+	d.Origin.Label = subject.String()
 	d.setRemedy(d.Cause.Remedy)
 	if !h.isSure {
 		d.remoteness++
@@ -175,12 +177,18 @@ func verbOf(use mention.Use) phrase.Phrase {
 }
 
 // enumerate joins the first few of some names, and counts the others.
-func enumerate(names []string) phrase.Phrase {
+func enumerate(names []string) phrase.Phrase { return listOf(names).Phrase() }
+
+// listOf is enumerate for the argument of a problem.
+func listOf(names []string) problem.Value {
 	const most = 3
-	if last := len(names) - 1; last > 0 && last < most {
-		return phrase.New("AND", "{0} and {1}", phrase.List(names[:last], most), names[last])
+	switch n := len(names); {
+	case n > most:
+		return problem.AndMore.New(strings.Join(names[:most], ", "), n-most)
+	case n > 1:
+		return problem.And.New(strings.Join(names[:n-1], ", "), names[n-1])
 	}
-	return phrase.List(names, most)
+	return problem.Text(strings.Join(names, ""))
 }
 
 // FileOf returns the path of the file that defines a job, or an empty string. The node must have its observed facets.

@@ -51,7 +51,7 @@ func (f *finder) describeTwins(ctx context.Context) (doubts []Doubt, err error) 
 		store, twin := nodes[t.store], nodes[t.twin]
 		origin := originOfBorder(t.across[1].Namespace)
 		if t.lead != nil {
-			origin = originOfTwins(store, twin, t.lead.Reason)
+			origin = originOfTwins(store, twin).because(t.lead.Why())
 		}
 		switch origin = f.withAcceptance(origin, ""); {
 		case len(users[i]) == 0 && !f.Everything:
@@ -64,17 +64,14 @@ func (f *finder) describeTwins(ctx context.Context) (doubts []Doubt, err error) 
 		case t.lead == nil:
 			across = append(across, t)
 		default:
-			d := describeTwin(store, twin, t.lead.Reason, users[i], jobs)
+			d := describeTwin(store, twin, t.lead.Why().Phrase(), users[i], jobs)
 			if t.twin == t.lead.Twins[0] {
 				d.proposeAlias(twin.Name, store.Name)
 			} else {
 				d.proposeAlias(store.Name, twin.Name)
 			}
 			d.Origin, d.about = origin, store.ID
-			d.Cause = newCause(causeKinds[Twin], phrase.New("DUPLICATES",
-				"some tables seem to be recorded under two names: {0}", t.lead.Reason), phrase.New("MERGE_DUPLICATES",
-				"If they are the same table, merge them with headwater admin alias set, "+
-					"or set namespace and schema in .headwater.yml."))
+			d.Cause = causeOfTwins(t.lead.Why())
 			doubts = append(doubts, d)
 		}
 	}
@@ -112,7 +109,7 @@ func (f *finder) usersOfTwins(ctx context.Context, nodes map[graph.ID]*view.Node
 	return users, nil
 }
 
-func describeTwin(store, twin *view.Node, reason string, users []graph.ID, jobs map[graph.ID]*view.Node) Doubt {
+func describeTwin(store, twin *view.Node, reason phrase.Phrase, users []graph.ID, jobs map[graph.ID]*view.Node) Doubt {
 	d := Of(Twin, []graph.ID{store.ID, twin.ID}, phrase.New("PROBABLY_ALSO",
 		"{0} is probably also {1} ({2})", spelled(store, twin), spelled(twin, store), reason))
 	var names []string

@@ -49,6 +49,8 @@ type Doubt struct {
 	Message, Remedy string
 	// The same for translation. A phrase counts only while it says the same as its text.
 	MessagePhrase, RemedyPhrase phrase.Phrase
+	// Detail has the code and the arguments of Message, if the doubt comes from no lead.
+	Detail problem.Value `json:",omitzero"`
 	// Nodes are the first of those that it concerns, and Files where to look.
 	Nodes []graph.ID
 	Files []File
@@ -63,6 +65,8 @@ type Doubt struct {
 	about graph.ID
 	// remoteness orders the doubts of a kind: 0 for a file that surely names what was asked about, and up to 3.
 	remoteness int
+	// sortKey caches the result of key for Sorted.
+	sortKey string
 }
 
 // A File is a place in a source. Line is 0 if it is not known.
@@ -109,6 +113,13 @@ func Of(kind Kind, nodes []graph.ID, message phrase.Phrase) Doubt {
 	return d
 }
 
+// OfProblem is like Of for a message from the table of problems. Rewording it does not change the ID of the doubt.
+func OfProblem(kind Kind, nodes []graph.ID, why problem.Value) Doubt {
+	d := Of(kind, nodes, why.Phrase())
+	_, d.Detail = why.Split()
+	return d
+}
+
 // New is like Of for a message that is not translated.
 func New(kind Kind, nodes []graph.ID, format string, args ...any) Doubt {
 	return Of(kind, nodes, phrase.Text(fmt.Sprintf(format, args...)))
@@ -119,8 +130,7 @@ func (d *Doubt) setRemedy(p phrase.Phrase)  { d.Remedy, d.RemedyPhrase = p.Strin
 
 // OfUnchecked returns the doubt for jobs that a change may break, and whose SQL is unknown or withheld.
 func OfUnchecked(jobs []graph.ID) Doubt {
-	d := Of(PartlyUnderstood, jobs, phrase.New("JOB_UNCHECKED",
-		"the change may break more than is shown, because the SQL of a job that it reaches is unavailable"))
+	d := OfProblem(PartlyUnderstood, jobs, problem.JobUnchecked.New())
 	d.setRemedy(phrase.New("CHECK_CODE",
 		"Check the job's code. If an access policy withholds its SQL, ask someone who can see all nodes."))
 	return d
@@ -128,7 +138,7 @@ func OfUnchecked(jobs []graph.ID) Doubt {
 
 // OfGap returns the doubt for a region that is missing.
 func OfGap(g view.Gap) Doubt {
-	return Of(Gap, nil, phrase.New("REGION_MISSING", "region {0} is missing: {1}", g.Region, g.Reason))
+	return OfProblem(Gap, nil, problem.RegionMissing.New(g.Region, g.Reason))
 }
 
 // IsTransient reports whether a doubt may pass without a change of the graph or of the leads.

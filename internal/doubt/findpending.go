@@ -10,6 +10,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/internal/mention"
+	"headwater/internal/problem"
 )
 
 // A scopeName is a name that a region has for a node that an answer depends on.
@@ -44,7 +45,7 @@ func (f *finder) notePending(node, id graph.ID, name graph.Name, use mention.Use
 func (f *finder) describePending(ctx context.Context) (doubts []Doubt, _ error) {
 	for _, s := range f.Stale {
 		if nodes := f.stale[s.Message]; len(nodes) > 0 || f.Everything {
-			doubts = append(doubts, Unsettled(nodes, s.Message))
+			doubts = append(doubts, Unsettled(nodes, s.Detail.Worded(s.Message)))
 		}
 	}
 	isSharing := f.Unshared != nil && f.Unshared(ctx, f.view.Marks(), nil).Any()
@@ -78,9 +79,9 @@ func (f *finder) describePending(ctx context.Context) (doubts []Doubt, _ error) 
 			found = f.Unshared(ctx, f.view.Marks(), slices.Concat(own, upstream))
 		}
 		if found.Any() {
-			message := "regions are still synchronizing their shared tables"
+			message := problem.SharingPending.New()
 			if found.Stalled != "" {
-				message = "regions cannot synchronize their shared tables: " + found.Stalled
+				message = problem.SharingStalled.New(found.Stalled)
 			}
 			isUpstream := func(id graph.ID) bool { return slices.Contains(upstream, id) }
 			doubts = append(doubts, Unsettled(slices.DeleteFunc(found.Nodes, isUpstream), message))
@@ -168,7 +169,7 @@ func (f *finder) ask(ctx context.Context, b Backlog, everything bool) []Doubt {
 
 	found, err := b.Find(ctx, q)
 	if err != nil {
-		return []Doubt{Unsettled(nil, "region "+b.Region+" has not confirmed that it has processed all events")}
+		return []Doubt{Unsettled(nil, problem.RegionUnconfirmed.New(b.Region))}
 	}
 	if !found.Any() {
 		return nil
@@ -178,6 +179,6 @@ func (f *finder) ask(ctx context.Context, b Backlog, everything bool) []Doubt {
 		nodes[nodeOf[name]] = true
 	}
 	delete(nodes, graph.ID{})
-	message := "region " + b.Region + " is still processing recent events"
+	message := problem.RegionBusy.New(b.Region)
 	return []Doubt{Unsettled(slices.Collect(maps.Keys(nodes)), message)}
 }

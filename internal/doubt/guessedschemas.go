@@ -16,7 +16,7 @@ func OfGuessedSchemas(service graph.Name, c *graph.Content) []Lead {
 	}
 	tables := mention.SplitUnresolved(c.Facts.Tags[at].Value)
 	l := Lead{Kind: PartlyUnderstood, Subject: "the service " + service.Name}
-	l = l.Because(problem.GuessedTraceSchema.New(enumerate(tables).String()))
+	l = l.Because(problem.GuessedTraceSchema.New(listOf(tables)))
 	for _, d := range c.Reads {
 		if slices.Contains(tables, d.Name.Name) {
 			l.Reads = append(l.Reads, d.Name.ID())

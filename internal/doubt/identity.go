@@ -10,6 +10,8 @@ import (
 
 	"headwater/graph/view"
 	"headwater/internal/accept"
+	"headwater/internal/phrase"
+	"headwater/internal/problem"
 )
 
 // An Origin is the place that a doubt comes from: a file, a job, a guess or a pair of duplicates. Its ID does not
@@ -18,12 +20,19 @@ type Origin struct {
 	ID string
 	// Checksum changes with the text of the place. Label names the place, and Reason says what is wrong there.
 	Checksum, Label, Reason string
+	// Detail has the code and the arguments of Reason, if they are known.
+	Detail problem.Value `json:",omitzero"`
 	// Accepted is nil unless a team has accepted this checksum. Expired is set if it has only accepted another.
 	Accepted *accept.Entry
 	Expired  bool
 
 	// namespace is that of its lead.
 	namespace string
+}
+
+func (o Origin) because(why problem.Value) Origin {
+	o.Reason, o.Detail = why.Split()
+	return o
 }
 
 func newID(parts ...string) string { return "d-" + accept.Hash(parts...) }
@@ -42,23 +51,32 @@ func (l *Lead) originID() string {
 }
 
 // originOfTwins leaves the servers out of the ID, because a scan names an unknown server after the checkout.
-func originOfTwins(a, b *view.Node, reason string) Origin {
+func originOfTwins(a, b *view.Node) Origin {
 	key := func(n *view.Node) string { return PlatformOf(n.Name.Namespace) + " " + n.Name.Name }
 	x, y := spelled(a, b), spelled(b, a)
 	id := newID("duplicate", min(key(a), key(b)), max(key(a), key(b)))
-	return Origin{ID: id, Label: min(x, y) + " / " + max(x, y), Reason: reason}
+	return Origin{ID: id, Label: min(x, y) + " / " + max(x, y)}
 }
 
 var digits = regexp.MustCompile(`\b\d+\b`)
 
+// key returns the message in the first wording of its problem.
+func (d *Doubt) key() string {
+	if !d.Detail.IsZero() {
+		return d.Detail.Key()
+	}
+	return strings.Replace(d.Message, d.Origin.Detail.String(), d.Origin.Detail.Key(), 1)
+}
+
 // identify gives a doubt that comes from no lead an ID and a cause of its own.
 func (d *Doubt) identify() {
 	if d.Origin.ID == "" {
-		d.Origin.ID = newID(string(d.Kind), digits.ReplaceAllString(d.Message, ""))
+		d.Origin.ID = newID(string(d.Kind), digits.ReplaceAllString(d.key(), ""))
 	}
 	if d.Cause.ID == "" {
 		kind := cmp.Or(causeKinds[d.Kind], "OTHER")
-		d.Cause = newCause(kind, d.MessagePhrase.Or(d.Message), d.RemedyPhrase.Or(d.Remedy))
+		d.Cause = newCause(kind, phrase.Text(d.key()), d.RemedyPhrase.Or(d.Remedy))
+		d.Cause.Summary = d.MessagePhrase.Or(d.Message)
 	}
 }
 

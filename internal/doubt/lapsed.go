@@ -7,7 +7,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/view"
-	"headwater/internal/phrase"
+	"headwater/internal/problem"
 )
 
 // OfLapsedInput returns the lead for a data store that the latest runs of a job no longer read.
@@ -55,10 +55,8 @@ func (f *finder) describeLapses(ctx context.Context) (doubts []Doubt, _ error) {
 			doubts = append(doubts, f.withhold(Lapsed, []graph.ID{root}, Origin{}))
 		default:
 			store := names[l.Reads[0]].Name.Name
-			message := phrase.New("LAPSED",
-				"the job {0} last read {1} on {2}: either the job has changed, or only some runs read that table",
-				job.Name.Name, store, l.Reason)
-			doubts = append(doubts, Of(Lapsed, []graph.ID{job.ID, root}, message))
+			message := problem.ReadLapsed.New(job.Name.Name, store, l.Reason)
+			doubts = append(doubts, OfProblem(Lapsed, []graph.ID{job.ID, root}, message))
 		}
 	}
 	return doubts, err

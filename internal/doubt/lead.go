@@ -106,7 +106,7 @@ func (l *Lead) LimitToColumns(columns []string) {
 	l.ColumnsOnly, l.Unresolved = true, true
 	*l = l.Because(problem.ManyColumnsUnresolved.New())
 	if columns != nil {
-		*l = l.Because(problem.ColumnsUnresolved.New(enumerate(columns).String()))
+		*l = l.Because(problem.ColumnsUnresolved.New(listOf(columns)))
 	}
 	for _, name := range columns {
 		outer, _, _ := strings.Cut(name, ".")

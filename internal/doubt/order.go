@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"headwater/graph"
-	"headwater/internal/phrase"
+	"headwater/internal/problem"
 )
 
 // Sorted returns the doubts of an answer with their IDs and ranks: in the order of Kinds, the nearest first and each
@@ -13,10 +13,14 @@ import (
 func Sorted(doubts []Doubt) (sorted []Doubt) {
 	compare := func(a, b Doubt) int {
 		return cmp.Or(slices.Index(Kinds, a.Kind)-slices.Index(Kinds, b.Kind), a.urgency()-b.urgency(),
-			a.remoteness-b.remoteness, cmp.Compare(a.Message, b.Message),
+			a.remoteness-b.remoteness, cmp.Compare(a.sortKey, b.sortKey),
 			slices.CompareFunc(a.Nodes, b.Nodes, graph.ID.Compare))
 	}
-	doubts = slices.SortedFunc(slices.Values(doubts), compare)
+	doubts = slices.Clone(doubts)
+	for i := range doubts {
+		doubts[i].sortKey = doubts[i].key()
+	}
+	slices.SortFunc(doubts, compare)
 	doubts = slices.CompactFunc(doubts, func(a, b Doubt) bool { return compare(a, b) == 0 })
 	for len(doubts) > 0 {
 		n := 1
@@ -25,8 +29,7 @@ func Sorted(doubts []Doubt) (sorted []Doubt) {
 		}
 		sorted = append(sorted, doubts[:min(n, MaxOfKind)]...)
 		if n > MaxOfKind {
-			more := Of(doubts[0].Kind, nil, phrase.New("MORE_DOUBTS",
-				"{0} more doubts of this kind are not listed", n-MaxOfKind))
+			more := OfProblem(doubts[0].Kind, nil, problem.MoreDoubts.New(n-MaxOfKind))
 			// Accepted doubts come last, so if the first of the rest is accepted, all are.
 			more.remoteness, more.Origin = doubts[n-1].remoteness, doubts[MaxOfKind].Origin.withheld()
 			sorted = append(sorted, more)

@@ -7,6 +7,7 @@ import (
 	"headwater/graph/view"
 	"headwater/internal/mention"
 	"headwater/internal/phrase"
+	"headwater/internal/problem"
 )
 
 // A Backlog is the work that a region has yet to do because of its events, such as joining jobs.
@@ -58,6 +59,8 @@ type Stale struct {
 	Nodes   []graph.ID
 	// Tables has the last parts of the names of new data stores: others with such a name may have got a twin.
 	Tables []mention.Word
+	// Detail has the code and the arguments of Message, if they are known.
+	Detail problem.Value
 }
 
 // busyBacklogs returns the backlogs that may have had work at the positions of a view.
@@ -81,13 +84,12 @@ func (k *Knowledge) IsSettled(ctx context.Context, v view.View) bool {
 
 // HalfStored returns the doubt for a source whose changes become visible bit by bit.
 func HalfStored() Doubt {
-	return Of(Pending, nil, phrase.New("SCAN_PENDING",
-		"a scan is being stored, so some of its results may still be missing"))
+	return OfProblem(Pending, nil, problem.ScanPending.New())
 }
 
 // Unsettled returns a doubt that ends once the graph has settled. nodes may be nil.
-func Unsettled(nodes []graph.ID, message string) Doubt {
-	d := New(Pending, graph.SortedSet(nodes), "%s", message)
+func Unsettled(nodes []graph.ID, message problem.Value) Doubt {
+	d := OfProblem(Pending, graph.SortedSet(nodes), message)
 	d.setRemedy(waitRemedy)
 	return d
 }

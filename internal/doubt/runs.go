@@ -7,7 +7,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
-	"headwater/internal/phrase"
+	"headwater/internal/problem"
 )
 
 // maxJobs is how many jobs OfSilentJobs examines.
@@ -44,11 +44,9 @@ func OfSilentJobs(ctx context.Context, v view.View, nodes []graph.ID) (doubts []
 	switch slices.Sort(names); {
 	case len(gaps)+len(f.gaps) > 0: // the missing region may have the runs
 	case len(ran) == 0 && len(nodes) > 0:
-		doubts = append(doubts, Of(NoRuns, ids, phrase.New("NO_RUNS",
-			"none of these jobs report their runs, so failures and delays cannot be detected")))
+		doubts = append(doubts, OfProblem(NoRuns, ids, problem.NoRuns.New()))
 	case len(silent) > 0:
-		doubts = append(doubts, Of(NoRuns, ids, phrase.New("NO_RUNS_OF",
-			"no runs are recorded for {0}, so failures and delays there cannot be detected", enumerate(names))))
+		doubts = append(doubts, OfProblem(NoRuns, ids, problem.NoRunsOf.New(listOf(names))))
 	}
 	for _, g := range append(gaps, f.gaps...) {
 		doubts = append(doubts, OfGap(g))

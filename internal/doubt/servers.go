@@ -9,6 +9,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/ingest/naming"
+	"headwater/internal/problem"
 )
 
 // A ServerPair has the tables with the same names on two servers of one platform.
@@ -89,7 +90,7 @@ func (p ServerPair) Twins(ctx context.Context, v view.View) (leads []Lead, err e
 		}
 	}
 	for i := 0; i < min(len(p), maxTwins) && isWritten[0] != isWritten[1]; i++ {
-		leads = append(leads, Lead{Kind: Twin, Reason: "both servers have the same tables, but jobs write to only one server", Twins: p[i]})
+		leads = append(leads, Lead{Kind: Twin, Twins: p[i]}.Because(problem.TwinServers.New()))
 	}
 	return leads, nil
 }

@@ -152,7 +152,7 @@ func (s *Survey) add(d Doubt, store snapshot.Node, spreads graph.Direction) *Sur
 	// A file has a line for each table. Keep the first, and prefer the lines of a scan to those of a job.
 	if len(d.Files) > 0 && d.Kind != Twin {
 		if f := d.Files[0]; p.File.Source == "" || f.Source != "" && f.Line > 0 && f.Line < p.File.Line {
-			p.File, p.Label, p.Reason = f, d.Origin.Label, d.Origin.Reason
+			p.File, p.Label, p.Reason, p.Detail = f, d.Origin.Label, d.Origin.Reason, d.Origin.Detail
 		}
 	}
 	if store != snapshot.None {
@@ -189,7 +189,7 @@ func (s *Survey) conclude(ctx context.Context) error {
 		}
 	}
 	s.Causes = slices.SortedFunc(maps.Values(s.byID), func(a, b *SurveyedCause) int {
-		return cmp.Or(b.Affected-a.Affected, b.Open-a.Open, cmp.Compare(a.Summary, b.Summary))
+		return cmp.Or(b.Affected-a.Affected, b.Open-a.Open, cmp.Compare(a.key, b.key))
 	})
 	return nil
 }

@@ -9,6 +9,7 @@ import (
 	"headwater/graph"
 	"headwater/ingest/naming"
 	"headwater/internal/mention"
+	"headwater/internal/problem"
 )
 
 // maxTwins is how many pairs of twins a region keeps. With that many, whole servers are there twice.
@@ -27,7 +28,7 @@ func OfTwins(names []graph.Name, isStandIn func(namespace string) bool) (leads [
 }
 
 func ofDuplicate(d naming.Duplicate) Lead {
-	return Lead{Kind: Twin, Reason: d.Reason, Twins: [2]graph.ID{d.From.ID(), d.To.ID()}}
+	return Lead{Kind: Twin, Twins: [2]graph.ID{d.From.ID(), d.To.ID()}}.Because(d.Detail)
 }
 
 // duplicatesAmong is OfTwins with names in place of leads.
@@ -42,13 +43,14 @@ func duplicatesAmong(names []graph.Name, isStandIn func(namespace string) bool) 
 	slices.SortFunc(names, graph.Name.Compare)
 
 	listed := map[[2]graph.ID]bool{}
-	add := func(a, b graph.Name, reason string) {
+	add := func(a, b graph.Name, why problem.Value) {
 		if pair := [2]graph.ID{a.ID(), b.ID()}; !listed[pair] && !listed[[2]graph.ID{pair[1], pair[0]}] && len(found) < maxTwins {
-			listed[pair], found = true, append(found, naming.Duplicate{From: a, To: b, Reason: reason})
+			listed[pair] = true
+			found = append(found, naming.Duplicate{From: a, To: b, Reason: why.String(), Detail: why})
 		}
 	}
 	for d := range naming.Duplicates(names) {
-		if add(d.From, d.To, d.Reason); len(found) == maxTwins {
+		if add(d.From, d.To, d.Detail); len(found) == maxTwins {
 			return found
 		}
 	}
@@ -63,7 +65,7 @@ func duplicatesAmong(names []graph.Name, isStandIn func(namespace string) bool) 
 		}
 		for _, other := range earlier[table] {
 			switch reason := serverLikeness(other, n, isStandIn); {
-			case reason == "":
+			case reason.IsZero():
 			case !isMadeUp(other) && (isMadeUp(n) || isAddress(n.Namespace)): // the better name comes last
 				add(n, other, reason)
 			default:
@@ -78,20 +80,20 @@ func duplicatesAmong(names []graph.Name, isStandIn func(namespace string) bool) 
 // anyDatabase is the scheme of a server of which a scan knows nothing.
 const anyDatabase = "sql"
 
-// serverLikeness returns why two tables with the same name and schema may be on one server, or an empty string.
-func serverLikeness(a, b graph.Name, isStandIn func(string) bool) string {
+// serverLikeness returns why two tables with the same name and schema may be on one server, or zero.
+func serverLikeness(a, b graph.Name, isStandIn func(string) bool) problem.Value {
 	x, y := PlatformOf(a.Namespace), PlatformOf(b.Namespace)
 	switch {
 	case a.Namespace == b.Namespace || x != y && x != anyDatabase && y != anyDatabase:
-		return ""
+		return problem.Value{}
 	case x == "mssql" && y == x && inDifferentDatabases(a, b): // most tables are in dbo, so the schema says little
-		return ""
+		return problem.Value{}
 	case isStandIn != nil && (isStandIn(a.Namespace) || isStandIn(b.Namespace)):
-		return "one of the server names is a placeholder from a scan"
+		return problem.TwinPlaceholder.New()
 	case strings.EqualFold(a.Name, b.Name) && isAddress(a.Namespace) != isAddress(b.Namespace):
-		return "one server is identified by IP address and the other by host name"
+		return problem.TwinAddress.New()
 	}
-	return ""
+	return problem.Value{}
 }
 
 func inDifferentDatabases(a, b graph.Name) bool {

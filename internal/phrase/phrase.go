@@ -99,11 +99,14 @@ func (p Phrase) writeEnglish(b *strings.Builder) {
 		}
 		values := fields[2:]
 		for english := string(fields[1]); english != ""; {
-			text, english, _ = strings.Cut(english, "{")
+			var hasBrace bool
+			text, english, hasBrace = strings.Cut(english, "{")
 			b.WriteString(text)
 			if len(english) >= len("0}") && int(english[0]-'0') < len(values) {
 				values[english[0]-'0'].writeEnglish(b)
 				english = english[len("0}"):]
+			} else if hasBrace {
+				b.WriteByte('{')
 			}
 		}
 		p = rest

@@ -26,6 +26,7 @@ func TestEnglishAndJSON(t *testing.T) {
 		{New("K", "{1} of {0}", "{1}", 2), "2 of {1}", `{"kind":"K","english":"{1} of {0}","values":["{1}","2"]}`},
 		{New("K", "({0})", New("L", "l")+"!"), "(l!)",
 			`{"kind":"K","english":"({0})","values":[{"parts":[{"kind":"L","english":"l"},"!"]}]}`},
+		{New("K", "${{0}}", "a"), "${a}", `{"kind":"K","english":"${{0}}","values":["a"]}`},
 		{Name("secret").Or("withheld"), "withheld", `"withheld"`},
 		{"cut" + begin + "K" + next, "cut", `"cut"`},
 	} {
@@ -118,7 +119,7 @@ func TestEveryKindIsTranslated(t *testing.T) {
 			delete(translations, kind)
 		}
 		for kind := range translations {
-			if !strings.Contains(string(causes), strconv.Quote(kind)) {
+			if !strings.HasPrefix(kind, "PROBLEM_") && !strings.Contains(string(causes), strconv.Quote(kind)) {
 				t.Errorf("%s.json: %s is not used", language, kind)
 			}
 		}

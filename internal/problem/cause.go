@@ -10,8 +10,10 @@ import (
 
 // A Cause is what several problems have in common, so that one remedy ends them all.
 type Cause struct {
-	// Kind is a value of GraphQL's DoubtCauseKind. Key identifies the cause within its kind, like [Value.Key].
-	Kind, Key string
+	// Kind is a value of GraphQL's DoubtCauseKind.
+	Kind string
+	// Key identifies the cause within its kind, like [Value.Key].
+	Key phrase.Phrase
 	// Remedy is empty if the cause has none of its own.
 	Summary, Remedy phrase.Phrase
 }
@@ -45,13 +47,13 @@ func (v Value) Cause() Cause {
 	c, args := v.findCause()
 	result := Cause{Kind: c.kind, Summary: c.summary.phrase(args), Remedy: c.remedy.phrase(args)}
 	if c.summary.name == "" {
-		result.Key, result.Summary = withoutPlace(v.ShortKey()).String(), withoutPlace(v.text)
+		result.Key, result.Summary = withoutPlace(v.ShortKey()), v.summary()
 		return result
 	}
 	// The key is the summary in its first wording, so that the ID of a cause survives rewording.
 	first := c.summary
 	first.en = keys()[first.keyName()]
-	result.Key = first.phrase(args).String()
+	result.Key = first.phrase(args)
 	return result
 }
 
@@ -72,6 +74,21 @@ func (v Value) findCause() (c *causeEntry, args []Value) {
 		return causeOfVariable(args[0].text)
 	}
 	return c, args
+}
+
+// MainCode returns the code that best describes a problem: that of the first part which has its cause, and which does
+// not merely add context. It is empty if only the text is known.
+func (v Value) MainCode() Code {
+	main, best := v.code, len(causes)
+	for part := range v.parts {
+		if part.code == "" || slices.Contains(contextCodes, part.code) {
+			continue
+		}
+		if rank := slices.Index(causes, table[part.code].cause); rank < best {
+			main, best = part.code, rank
+		}
+	}
+	return main
 }
 
 // Variable returns the name of the variable whose value a problem lacks, or an empty string.

@@ -4,7 +4,7 @@ package problem
 var causes = []*causeEntry{
 	missingPackage, missingValue, missingColumns, sessionSetting, needsManifest, missingFile, columnMismatch,
 	template, runTime, unsupportedFile, unknownTarget, throughRoutines, unknownOrigin, unsupportedCode, syntax,
-	failedJob, other,
+	failedJob, duplicate, changedJob, failingSource, notConnected, incompleteAnswer, other,
 }
 
 var (
@@ -205,6 +205,21 @@ var (
 			ja: "ジョブのエラーを確認してください。実行が完了するとリネージに反映されます。今後実行しないジョブは headwater delete で削除できます。",
 			zh: "请查看作业的错误。运行成功后其血缘才会生效；不再运行的作业可用 headwater delete 删除。",
 		},
+	}
+	duplicate = &causeEntry{
+		kind: "DUPLICATE",
+	}
+	changedJob = &causeEntry{
+		kind: "CHANGED_JOB",
+	}
+	failingSource = &causeEntry{
+		kind: "FAILING_SOURCE",
+	}
+	notConnected = &causeEntry{
+		kind: "NOT_CONNECTED",
+	}
+	incompleteAnswer = &causeEntry{
+		kind: "INCOMPLETE_ANSWER",
 	}
 	other = &causeEntry{
 		kind: "OTHER",

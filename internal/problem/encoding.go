@@ -97,22 +97,3 @@ func Zip(reasons []string, details []Value) (problems []Value) {
 	}
 	return problems
 }
-
-// Facet is the name of a job's facet with the problem whose sentence is in the tag lineage-incomplete.
-const Facet = "headwaterProblem"
-
-// A Tagged is the content of the [Facet].
-type Tagged struct {
-	Reason string `json:"reason"`
-	Detail Value  `json:"detail"`
-}
-
-// OfTag returns the problem for the value of a tag. The job's facet counts only if it was written for that value,
-// since another source or an earlier release may have set the tag.
-func OfTag(value string, facet []byte) Value {
-	var t Tagged
-	if json.Unmarshal(facet, &t) != nil || t.Reason != value {
-		return Text(value)
-	}
-	return t.Detail.Worded(value)
-}

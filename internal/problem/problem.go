@@ -1,10 +1,12 @@
 // Package problem describes what a reader could not analyze as a value: a code with arguments.
 //
-// The table in the files codes*.go gives each [Code] its sentence, its [Cause] and its traits. A reader reports a
-// problem with [Code.New], and adds the place and the extent in an ingest.Problem or an ingest.Unread. Whatever depends
-// on the kind of a problem asks its [Value], so any sentence can be reworded. Only former.go looks at text.
+// The table in the files codes*.go gives each [Code] its sentence, translations, [Cause] and traits.
 //
-// To add a problem, add a line to the table, report it, and run go generate in this directory.
+// A reader reports a problem with [Code.New], and adds the place and the extent in an ingest.Problem or an
+// ingest.Unread. Whatever depends on the kind of a problem asks its [Value], so any sentence can be reworded.
+// Only former.go looks at sentences.
+//
+// To add a problem, add an entry to the table, report it, and run go generate in this directory.
 package problem
 
 import (

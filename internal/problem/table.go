@@ -45,19 +45,21 @@ const (
 type entry struct {
 	// sentence has the verb %s or %q for each argument.
 	sentence string
-	cause    *causeEntry
-	traits   []Trait
+	// ja and zh translate it, with {0}, {1} and so on for the arguments. go generate copies them to the web UI.
+	ja, zh string
+	cause  *causeEntry
+	traits []Trait
 }
 
 func (e *entry) arity() int { return strings.Count(e.sentence, "%") }
 
 var table = map[Code]*entry{}
 
-func define(code Code, c *causeEntry, sentence string, traits ...Trait) Code {
+func define(code Code, c *causeEntry, sentence, ja, zh string, traits ...Trait) Code {
 	if table[code] != nil {
 		panic("problem: " + code + " is defined twice")
 	}
-	table[code] = &entry{sentence, c, traits}
+	table[code] = &entry{sentence, ja, zh, c, traits}
 	return code
 }
 

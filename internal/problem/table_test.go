@@ -73,7 +73,7 @@ func TestGeneratedKeys(t *testing.T) {
 func TestGeneratedTranslations(t *testing.T) {
 	for i, language := range []string{"ja", "zh"} {
 		file := "../../web/page/src/api/phrases/" + language + ".json"
-		text := read(t, file)
+		text := withProblems(t, read(t, file), i)
 		for _, c := range causes {
 			for _, m := range slices.DeleteFunc([]message{c.summary, c.remedy}, isUnset) {
 				translation := []string{m.ja, m.zh}[i]
@@ -90,6 +90,26 @@ func TestGeneratedTranslations(t *testing.T) {
 		}
 		checkFileHas(t, file, text)
 	}
+}
+
+// withProblems replaces the translations of all codes, which are at the end of a file of the web UI.
+func withProblems(t *testing.T, text string, language int) string {
+	text = regexp.MustCompile(`,\n  "PROBLEM_\w+": ".*"|\n}\n$`).ReplaceAllString(text, "")
+	numbered := regexp.MustCompile(`\{\d\}|%[sq]`)
+	for _, code := range slices.Sorted(maps.Keys(table)) {
+		e := table[code]
+		translation := []string{e.ja, e.zh}[language]
+		var want []string
+		for i := range e.arity() {
+			want = append(want, fmt.Sprintf("{%d}", i))
+		}
+		got := slices.Sorted(slices.Values(numbered.FindAllString(translation, -1)))
+		if translation == "" || !slices.Equal(got, want) {
+			t.Errorf("%s needs a translation with the placeholders %v, but has %q", code, want, translation)
+		}
+		text += fmt.Sprintf(",\n  %q: %q", code.phraseKind(), translation)
+	}
+	return text + "\n}\n"
 }
 
 func isUnset(m message) bool { return m.name == "" }
@@ -128,6 +148,9 @@ func TestEveryCodeRenders(t *testing.T) {
 		v := code.New(slices.Repeat([]any{"x"}, e.arity())...)
 		if strings.Contains(v.String(), "%") || !slices.Contains(causes, e.cause) || v.Cause().Key == "" {
 			t.Errorf("%s is %q, with the cause %+v", code, v, v.Cause())
+		}
+		if got := v.phrase().String(); got != v.String() {
+			t.Errorf("the phrase of %s is %q, want %q", code, got, v)
 		}
 	}
 }

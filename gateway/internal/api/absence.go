@@ -6,6 +6,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/internal/doubt"
+	"headwater/internal/problem"
 )
 
 // doubtOfAbsence explains an empty answer about the past if nothing was reported of its root at that time. Names have no history,
@@ -19,12 +20,11 @@ func (s *session) doubtOfAbsence(ctx context.Context, v *sharedView, root *view.
 	known, err := isReported(ctx, v.View, root.ID.Base())
 	switch {
 	case err != nil:
-		return []doubt.Doubt{doubt.New(doubt.Cut, nil, "could not check whether the node existed at that time")}
+		return []doubt.Doubt{doubt.OfProblem(doubt.Cut, nil, problem.ExistenceUnchecked.New())}
 	case known:
 		return nil
 	}
-	d := doubt.New(doubt.FailingSource, []graph.ID{root.ID},
-		"no source reported %s at that time: it did not exist yet, or the server's history does not go back that far", root.Name.Name)
+	d := doubt.OfProblem(doubt.FailingSource, []graph.ID{root.ID}, problem.NotReportedThen.New(root.Name.Name))
 	d.Remedy = "Ask about a later time."
 	return []doubt.Doubt{d}
 }

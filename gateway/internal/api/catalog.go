@@ -21,8 +21,9 @@ type Catalog interface {
 }
 
 var errNoCatalog = &clientError{
-	code:    codeUnavailable,
-	message: "this server has no catalog; send the request to a gateway",
+	code:       codeUnavailable,
+	message:    "this server has no catalog; send the request to a gateway",
+	extensions: map[string]any{"reason": "NO_CATALOG"},
 }
 
 // Catalog implements the GraphQL field Query.catalog.

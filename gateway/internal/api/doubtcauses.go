@@ -67,6 +67,7 @@ func convertPlace(p *doubt.Place) *DoubtPlace {
 	place := &DoubtPlace{
 		StableID: p.ID, Checksum: p.Checksum, Label: p.Label, Reason: p.Reason, Tables: p.Tables,
 		Acceptance: convertAcceptance(p.Accepted), AcceptanceExpired: p.Expired,
+		ReasonPhrase: p.Detail.Worded(p.Reason).Phrase().JSON(), ProblemCode: optional(string(p.Detail.MainCode())),
 	}
 	if p.File.Path != "" {
 		place.File = convertFile(p.File)

@@ -11,7 +11,7 @@ import (
 	"headwater/graph/view"
 	"headwater/graph/walk"
 	"headwater/internal/doubt"
-	"headwater/internal/phrase"
+	"headwater/internal/problem"
 )
 
 // A basis is what an answer rests on, and what it knows to lack.
@@ -21,7 +21,7 @@ type basis struct {
 	complete  bool
 	truncated *Truncation
 	gaps      []view.Gap
-	cut       string
+	cut       problem.Value
 	// usesTags is set if propagated tags have decided which nodes it has.
 	usesTags bool
 	// runsOf has the nodes whose runs it needs.
@@ -55,8 +55,7 @@ func (s *session) doubts(ctx context.Context, v *sharedView, b basis) (list []*D
 	defer cancel()
 	found, err := s.findDoubts(readCtx, v, &b)
 	if errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil {
-		found, err = []doubt.Doubt{doubt.Of(doubt.Cut, nil, phrase.New("NO_TIME",
-			"the check for missing lineage timed out"))}, nil
+		found, err = []doubt.Doubt{doubt.OfProblem(doubt.Cut, nil, problem.CheckTimedOut.New())}, nil
 	}
 	if err != nil {
 		return nil, false, fmt.Errorf("doubts: %w", err)
@@ -67,10 +66,10 @@ func (s *session) doubts(ctx context.Context, v *sharedView, b basis) (list []*D
 }
 
 // cutMessages say why an answer was cut, by the reason of its Truncation.
-var cutMessages = map[string]string{
-	walk.CutLimit:    "the answer was truncated at its limit",
-	walk.CutDeadline: "the answer was truncated at the server's time limit",
-	walk.CutEdges:    "the answer has too many edges and was truncated",
+var cutMessages = map[string]problem.Value{
+	walk.CutLimit:    problem.CutAtLimit.New(),
+	walk.CutDeadline: problem.CutAtDeadline.New(),
+	walk.CutEdges:    problem.CutAtEdges.New(),
 }
 
 // incompleteness returns the doubts for an answer that is not complete. There is at least one.
@@ -80,11 +79,11 @@ func (b *basis) incompleteness() (doubts []doubt.Doubt) {
 	}
 	switch {
 	case b.truncated != nil:
-		doubts = append(doubts, doubt.New(doubt.Cut, nil, "%s", cutMessages[b.truncated.Reason]))
-	case b.cut != "" && !b.complete && len(doubts) == 0:
-		doubts = append(doubts, doubt.New(doubt.Cut, nil, "%s", b.cut))
+		doubts = append(doubts, doubt.OfProblem(doubt.Cut, nil, cutMessages[b.truncated.Reason]))
+	case !b.cut.IsZero() && !b.complete && len(doubts) == 0:
+		doubts = append(doubts, doubt.OfProblem(doubt.Cut, nil, b.cut))
 	case !b.complete && len(doubts) == 0:
-		doubts = append(doubts, doubt.New(doubt.Cut, nil, "the answer was truncated at a limit"))
+		doubts = append(doubts, doubt.OfProblem(doubt.Cut, nil, problem.CutAtSomeLimit.New()))
 	}
 	return doubts
 }

@@ -10,6 +10,7 @@ import (
 	"headwater/graph/view"
 	"headwater/ingest/naming"
 	"headwater/internal/doubt"
+	"headwater/internal/problem"
 )
 
 // One search for duplicates compares at most maxCompared data stores, which it reads comparedPage at a time.
@@ -44,7 +45,7 @@ func (*catalogState) ProbableDuplicates(ctx context.Context, query string, first
 		pair := &ProbableDuplicate{From: newReportedName(d.From), To: newReportedName(d.To), Reason: d.Reason}
 		answer.Pairs = append(answer.Pairs, pair)
 	}
-	answer.Doubts, answer.Certain, err = s.doubts(ctx, v, basis{complete: answer.Complete, gaps: v.gaps, cut: "not all data stores were compared, or not all pairs are listed"})
+	answer.Doubts, answer.Certain, err = s.doubts(ctx, v, basis{complete: answer.Complete, gaps: v.gaps, cut: problem.PairsCut.New()})
 	return answer, err
 }
 

@@ -286,7 +286,8 @@ Every error has a code in ` + "`" + `extensions.code` + "`" + `:
 - TIMEOUT: the request reached the server's time limit, which is 10 seconds by default.
 - OVERLOADED: the server is busy with other large queries. Retry after the number of seconds in the Retry-After header.
 - UNAVAILABLE: a component that the request needs is not responding, or this server does not accept changes. If a change
-  may have been applied anyway, retry it with the ` + "`" + `clientMutationId` + "`" + ` from ` + "`" + `extensions` + "`" + `.
+  may have been applied anyway, retry it with the ` + "`" + `clientMutationId` + "`" + ` from ` + "`" + `extensions` + "`" + `. ` + "`" + `extensions.reason` + "`" + ` is NO_CATALOG
+  if the request must go to a gateway instead.
 - INTERNAL: a server error. The message contains an ID that you can look up in the server log.
 - COMPLEXITY_LIMIT_EXCEEDED: the query is too large or too deep, or its expected response is too large. The message
   names the limit.
@@ -1309,6 +1310,13 @@ type DoubtPlace {
   label: String!
   "What is wrong in this place."
   reason: String!
+  "` + "`" + `reason` + "`" + ` in a translatable form."
+  reasonPhrase: Phrase
+  """
+  The kind of problem, such as ` + "`" + `DYNAMIC_STATEMENT` + "`" + `. Unlike ` + "`" + `reason` + "`" + `, it does not change between releases. Null for a
+  failing source, and for a problem that a producer or an older release reported only as text.
+  """
+  problemCode: String
   "The file, if there is one."
   file: DoubtFile
   "The names of the known data stores that the doubts concern directly."
@@ -3925,7 +3933,7 @@ type Mutation {
     clientMutationId: ID
   ): CatalogChange! @requires(right: EDIT) @filtered
   """
-  Flags an edge as wrong or missing, unless an open flag already says so. Any reader can flag an edge. The lineage does
+  Flags an edge as wrong or missing, unless the same flag is already open. Any reader can flag an edge. The lineage does
   not change until an editor accepts the flag. The ` + "`" + `version` + "`" + ` in the result is the flag's number.
   """
   flagFlow(
@@ -6353,6 +6361,10 @@ func (ec *executionContext) childFields_DoubtPlace(ctx context.Context, field gr
 		return ec.fieldContext_DoubtPlace_label(ctx, field)
 	case "reason":
 		return ec.fieldContext_DoubtPlace_reason(ctx, field)
+	case "reasonPhrase":
+		return ec.fieldContext_DoubtPlace_reasonPhrase(ctx, field)
+	case "problemCode":
+		return ec.fieldContext_DoubtPlace_problemCode(ctx, field)
 	case "file":
 		return ec.fieldContext_DoubtPlace_file(ctx, field)
 	case "tables":
@@ -19939,6 +19951,52 @@ func (ec *executionContext) _DoubtPlace_reason(ctx context.Context, field graphq
 	)
 }
 func (ec *executionContext) fieldContext_DoubtPlace_reason(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("DoubtPlace", field, false, false, "String")
+}
+
+func (ec *executionContext) _DoubtPlace_reasonPhrase(ctx context.Context, field graphql.CollectedField, obj *DoubtPlace) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_DoubtPlace_reasonPhrase(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.ReasonPhrase, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v JSON) graphql.Marshaler {
+			return ec.marshalOPhrase2headwaterᚋgatewayᚋinternalᚋapiᚐJSON(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_DoubtPlace_reasonPhrase(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("DoubtPlace", field, false, false, "Phrase")
+}
+
+func (ec *executionContext) _DoubtPlace_problemCode(ctx context.Context, field graphql.CollectedField, obj *DoubtPlace) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_DoubtPlace_problemCode(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.ProblemCode, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_DoubtPlace_problemCode(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
 	return graphql.NewScalarFieldContext("DoubtPlace", field, false, false, "String")
 }
 
@@ -46939,6 +46997,16 @@ func (ec *executionContext) _DoubtPlace(ctx context.Context, sel ast.SelectionSe
 		case "reason":
 			out.Values[i] = ec._DoubtPlace_reason(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "reasonPhrase":
+			out.Values[i] = ec._DoubtPlace_reasonPhrase(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "problemCode":
+			out.Values[i] = ec._DoubtPlace_problemCode(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
 				out.Invalids++
 			}
 		case "file":

@@ -13,6 +13,7 @@ import (
 	"headwater/gateway/catalog"
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/internal/problem"
 	"headwater/internal/service/inventory"
 )
 
@@ -129,7 +130,7 @@ func (a *runAnalysis) findIncidents(ctx context.Context, all *extent, b *basis) 
 	}
 	a.gaps = slices.Concat(a.gaps, report.Gaps, predicted.Gaps)
 	if report.Cut || predicted.Cut {
-		b.cut = cmp.Or(b.cut, "some upstream nodes were not checked, so an incident may be listed more than once or without its deadline")
+		b.cut = cmp.Or(b.cut, problem.UpstreamUnchecked.New())
 	}
 
 	needs := map[graph.ID][]*deadline.Prediction{}
@@ -170,7 +171,7 @@ func (a *runAnalysis) troubledNodes(ctx context.Context, all *extent, declared h
 		}
 		nodes := listed.Nodes
 		if len(nodes) > room {
-			nodes, b.cut = nodes[:room], fmt.Sprintf("only %d processes and data stores were examined; use rootCause to check a specific one", maxWatched)
+			nodes, b.cut = nodes[:room], problem.WatchedNodesCut.New(maxWatched)
 		}
 		for _, n := range nodes {
 			watched = append(watched, &view.Node{ID: n.ID, Name: n.Name, Aliases: n.Aliases})
@@ -190,7 +191,7 @@ func (a *runAnalysis) troubledNodes(ctx context.Context, all *extent, declared h
 
 	// The earliest problems come first, and are the likeliest causes.
 	if len(problems) > maxTroubled {
-		problems, b.cut = problems[:maxTroubled], fmt.Sprintf("only the first %d of %d problems were examined", maxTroubled, len(problems))
+		problems, b.cut = problems[:maxTroubled], problem.IncidentsCut.New(maxTroubled, len(problems))
 	}
 	troubled := make([]graph.ID, len(problems))
 	for i, p := range problems {

@@ -11,6 +11,7 @@ import (
 	"headwater/graph/view"
 	"headwater/internal/cluster/call"
 	"headwater/internal/doubt"
+	"headwater/internal/problem"
 	"headwater/internal/service/inventory"
 )
 
@@ -103,15 +104,15 @@ const maxInventoryAge = 10 * time.Second
 // coverageOf returns that of a list that was made from an inventory. The list is not complete if b.cut is set.
 func (a *runAnalysis) coverageOf(ctx context.Context, all extent, b basis) (c coverage, err error) {
 	if all.pending {
-		b.own = append(b.own, doubt.New(doubt.Pending, nil, "the names of all nodes are still being read"))
+		b.own = append(b.own, doubt.OfProblem(doubt.Pending, nil, problem.NamesPending.New()))
 		b.complete = true // it is not cut
 		c.Doubts, c.Certain, err = a.doubts(ctx, a.view, b)
 		return c, err
 	}
 	if age := all.age; age > maxInventoryAge {
-		b.own = append(b.own, doubt.New(doubt.Pending, nil, "the names of all nodes were read %s ago, so newer ones may be missing", age.Round(time.Second)))
+		b.own = append(b.own, doubt.OfProblem(doubt.Pending, nil, problem.NamesStale.New(age.Round(time.Second))))
 	}
-	c.Complete, _, c.Gaps = a.completeness(b.cut != "", all.gaps)
+	c.Complete, _, c.Gaps = a.completeness(!b.cut.IsZero(), all.gaps)
 	b.complete, b.gaps = c.Complete, gapValues(c.Gaps)
 	c.Doubts, c.Certain, err = a.doubts(ctx, a.view, b)
 	return c, err

@@ -11,6 +11,7 @@ import (
 	"headwater/graph/view"
 	"headwater/graph/walk"
 	"headwater/ingest/naming"
+	"headwater/internal/problem"
 )
 
 // A lineage implements the GraphQL type Lineage.
@@ -208,7 +209,7 @@ func (q *query) CombinedLineage(ctx context.Context, refs []*NodeRef, direction 
 	}
 	b.complete, b.truncated, b.gaps, b.usesTags = l.Complete, l.Truncated, l.Gaps, walkQuery.Filter.MoreTags != nil
 	if tasksCut {
-		b.cut = "there are too many processes to find all tasks of this one"
+		b.cut = problem.TasksCut.New()
 	}
 	b.OtherRoots = answer.OtherRoots
 	if len(answer.Nodes) <= 1 || len(roots) > 1 {

@@ -409,6 +409,11 @@ type DoubtPlace struct {
 	Label string `json:"label"`
 	// What is wrong in this place.
 	Reason string `json:"reason"`
+	// `reason` in a translatable form.
+	ReasonPhrase JSON `json:"reasonPhrase"`
+	// The kind of problem, such as `DYNAMIC_STATEMENT`. Unlike `reason`, it does not change between releases. Null for a
+	// failing source, and for a problem that a producer or an older release reported only as text.
+	ProblemCode *string `json:"problemCode"`
 	// The file, if there is one.
 	File *DoubtFile `json:"file"`
 	// The names of the known data stores that the doubts concern directly.

@@ -5,6 +5,7 @@ import (
 
 	"headwater/graph/view"
 	"headwater/internal/doubt"
+	"headwater/internal/problem"
 )
 
 // doubtOfStaleTags returns a doubt if an answer shows or uses propagated tags that are older than its view, and have
@@ -14,7 +15,7 @@ func (s *session) doubtOfStaleTags(ctx context.Context, v *sharedView, b *basis)
 		return nil
 	}
 	s.preventCaching(missPending)
-	return []doubt.Doubt{doubt.Unsettled(nil, "tags are still being updated after the latest changes")}
+	return []doubt.Doubt{doubt.Unsettled(nil, problem.TagsPending.New())}
 }
 
 // withPending adds to the error that a node is not found that it may be about to appear, such as a column that is

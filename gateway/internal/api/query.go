@@ -9,6 +9,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/graph/walk"
+	"headwater/internal/problem"
 )
 
 // A query has the resolvers of the fields of Query.
@@ -139,7 +140,7 @@ func (q *query) Paths(ctx context.Context, from, to NodeRef, granularity graph.G
 	if err != nil {
 		return nil, fmt.Errorf("doubts about the paths from %s to %s: %w", walkQuery.From, walkQuery.To, err)
 	}
-	b.complete, b.gaps, b.cut = p.Complete, p.Gaps, "there are more paths than requested, or the search timed out"
+	b.complete, b.gaps, b.cut = p.Complete, p.Gaps, problem.PathsCut.New()
 	p.Doubts, p.Certain, err = s.doubts(ctx, v, b)
 	return p, err
 }

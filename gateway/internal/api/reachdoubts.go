@@ -9,7 +9,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/walk"
 	"headwater/internal/doubt"
-	"headwater/internal/phrase"
+	"headwater/internal/problem"
 )
 
 const (
@@ -26,11 +26,11 @@ func (b *reachBatch) addDoubts(ctx context.Context, searches []*reachSearch, o w
 		lacks := basis{gaps: mergeGaps(b.gaps, s.Gaps)}
 		switch {
 		case s.Cut == walk.CutDeadline:
-			lacks.cut = "the search stopped at the server's time limit"
+			lacks.cut = problem.SearchTimedOut.New()
 		case s.Cut != "" && o.Direction == graph.Downstream: // upstream it only widens the scope of doubts
-			lacks.cut = "the search stopped at its limit"
+			lacks.cut = problem.SearchCut.New()
 		case s.start.tasksCut:
-			lacks.cut = "there are too many processes to find all tasks of this one"
+			lacks.cut = problem.TasksCut.New()
 		case len(lacks.gaps) == 0:
 			// A question about a time before the server's history finds no flows either.
 			if len(s.Visited) <= len(s.start.ids) {
@@ -106,8 +106,7 @@ func (b *reachBatch) findDoubts(
 		found, err = b.session.findDoubts(readCtx, v, &basis{Scope: scope})
 	}
 	if errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil {
-		found = []doubt.Doubt{doubt.Of(doubt.Cut, nil, phrase.New("NO_TIME",
-			"the check for missing lineage timed out"))}
+		found = []doubt.Doubt{doubt.OfProblem(doubt.Cut, nil, problem.CheckTimedOut.New())}
 		err = nil
 		b.session.preventCaching(missIncomplete)
 	}

@@ -14,7 +14,7 @@ import (
 	"headwater/graph/view"
 	"headwater/ingest/naming"
 	"headwater/internal/doubt"
-	"headwater/internal/phrase"
+	"headwater/internal/problem"
 )
 
 // reportShare is the part of its time that a request waits for a report. The rest is for the nodes of its rows.
@@ -69,7 +69,7 @@ func (q *query) Report(ctx context.Context, name string, options []*ReportOption
 		return nil, err
 	case result == nil:
 		r := &Report{Computing: computing}
-		pending := doubt.Of(doubt.Pending, nil, phrase.New("REPORT_PENDING", "the report is still being computed"))
+		pending := doubt.OfProblem(doubt.Pending, nil, problem.ReportPending.New())
 		r.Doubts, r.Certain, err = sessionOf(ctx).doubts(ctx, nil, basis{complete: true, own: []doubt.Doubt{pending}})
 		return r, err
 	case after != nil && result.Version != version:
@@ -114,7 +114,7 @@ func (q *query) Report(ctx context.Context, name string, options []*ReportOption
 	}
 	r.Complete, _, r.Gaps = a.completeness(!page.Complete, result.Gaps)
 	b := basis{Scope: doubt.Scope{Everything: true}, complete: r.Complete, gaps: gapValues(r.Gaps), own: result.Doubts}
-	b.cut = "the report could not check or list everything; see its notes"
+	b.cut = problem.ReportCut.New()
 	if result.Scope != nil {
 		b.Scope = *result.Scope
 	}

@@ -13,7 +13,7 @@ import (
 	"headwater/graph/view"
 	"headwater/ingest/runs"
 	"headwater/internal/doubt"
-	"headwater/internal/phrase"
+	"headwater/internal/problem"
 )
 
 // reports returns the histories of the data stores and processes with some IDs.
@@ -86,8 +86,8 @@ func (q *query) Runs(ctx context.Context, of NodeRef, first int, at *string) (*R
 	h.Complete, _, h.Gaps = a.completeness(false, gaps)
 	b := basis{complete: h.Complete, gaps: gapValues(h.Gaps)}
 	if len(r.History.Runs)+len(r.History.Writes)+len(r.History.Checks) == 0 {
-		b.own = []doubt.Doubt{doubt.Of(doubt.NoRuns, []graph.ID{id}, phrase.New("NO_HISTORY",
-			"no runs, writes or tests are recorded for {0}", root.Name.Name))}
+		b.own = []doubt.Doubt{doubt.OfProblem(doubt.NoRuns, []graph.ID{id},
+			problem.NothingRecorded.New(root.Name.Name))}
 	}
 	h.Doubts, h.Certain, err = a.doubts(ctx, a.view, b)
 	return h, err

@@ -130,7 +130,8 @@ mutation applyFile { applyCatalogFile(file: "") { differences { name } finished 
 query doubtCauses {
 	doubtCauses { totalCount complete certain doubts { ...doubt } gaps { region }
 		causes { cause { id } rank affectedCount openCount
-			places { stableId checksum label reason file { path } tables acceptance { by } acceptanceExpired } } }
+			places { stableId checksum label reason reasonPhrase problemCode
+				file { path } tables acceptance { by } acceptanceExpired } } }
 }
 mutation acceptDoubts { acceptDoubts(doubts: [], reason: "") { version } reopenDoubts(stableIds: []) { version } }
 mutation undo {

@@ -14,7 +14,7 @@ import (
 	"headwater/graph/view"
 	"headwater/ingest/usage"
 	"headwater/internal/doubt"
-	"headwater/internal/phrase"
+	"headwater/internal/problem"
 )
 
 // maxDays is the longest time that a question about usage may cover.
@@ -70,11 +70,11 @@ func (q *query) askUsage(ctx context.Context, question usage.Question, of *NodeR
 	return a, nil
 }
 
-// basis returns what the answer rests on. missing, unless empty, says which log it lacks.
-func (a *usageAnswer) basis(missing string) basis {
+// basis returns what the answer rests on. missing, unless zero, says which log it lacks.
+func (a *usageAnswer) basis(missing problem.Value) basis {
 	b := basis{Scope: doubt.Scope{Logs: true}, complete: a.complete, gaps: gapValues(a.gaps)}
-	if missing != "" {
-		b.own = []doubt.Doubt{doubt.New(doubt.NoLog, nil, "%s", missing)}
+	if !missing.IsZero() {
+		b.own = []doubt.Doubt{doubt.OfProblem(doubt.NoLog, nil, missing)}
 		if a.node != nil {
 			b.own[0].Nodes = []graph.ID{a.node.ID}
 		}
@@ -109,9 +109,9 @@ func (q *query) Usage(ctx context.Context, of NodeRef, days int) (*Usage, error)
 		u.Columns = append(u.Columns, &ColumnUsage{Path: cmp.Or(spelled[column.Path], column.Path), Reads: column.Reads})
 	}
 	slices.SortStableFunc(u.Columns, func(x, y *ColumnUsage) int { return cmp.Compare(y.Reads, x.Reads) })
-	missing := ""
+	var missing problem.Value
 	if !u.Logged {
-		missing = "no query log covers " + a.node.Name.Name + " in this period, so its reads are not known"
+		missing = problem.NoQueryLog.New(a.node.Name.Name)
 	}
 	b := a.basis(missing)
 	ofViews, err := q.doubtOfViews(ctx, question, &a)
@@ -180,14 +180,14 @@ func (q *query) Reads(ctx context.Context, user *string, of *NodeRef, tag, from,
 // basisOfReads returns what an answer about reads rests on: that the data store is logged, and has a tag whose reads are kept.
 func (q *query) basisOfReads(ctx context.Context, a *usageAnswer, question usage.Question, of *NodeRef) (basis, error) {
 	if len(a.Readers) > 0 && of == nil || !wantsDoubts(ctx) {
-		return a.basis(""), nil
+		return a.basis(problem.Value{}), nil
 	}
 	if of == nil {
-		return a.basis("no reads are recorded for this user; Headwater records only reads of tagged tables in connected query logs"), nil
+		return a.basis(problem.NoReadsOfUser.New()), nil
 	}
 	question = usage.Question{Topic: usage.Counts, From: question.From, To: question.To}
 	counts, err := q.askUsage(ctx, question, of)
-	b := a.basis("")
+	b := a.basis(problem.Value{})
 	if err == nil {
 		b.own, err = q.doubtOfViews(ctx, question, &counts)
 	}
@@ -195,11 +195,11 @@ func (q *query) basisOfReads(ctx context.Context, a *usageAnswer, question usage
 		return b, err
 	}
 	if len(counts.Days) == 0 {
-		b = a.basis("no query log covers " + a.node.Name.Name + " in this period, so its reads are not known")
+		b = a.basis(problem.NoQueryLog.New(a.node.Name.Name))
 	}
 	if !a.Tagged {
-		b.own = append(b.own, doubt.Of(doubt.NoTags, []graph.ID{a.node.ID}, phrase.New("NOT_AUDITED",
-			"{0} has no audited tag, so its reads are not kept", a.node.Name.Name)))
+		b.own = append(b.own, doubt.OfProblem(doubt.NoTags, []graph.ID{a.node.ID},
+			problem.NotAudited.New(a.node.Name.Name)))
 	}
 	return b, err
 }
@@ -218,9 +218,9 @@ func (q *query) MaterializedViewUsage(ctx context.Context, days int) (*Materiali
 	for _, v := range a.Views {
 		u.Views = append(u.Views, &ServingView{View: newReportedName(v.Name), Queries: v.Queries, LastChosen: Time(v.Last).text()})
 	}
-	missing := ""
+	var missing problem.Value
 	if len(u.Views) == 0 {
-		missing = "no query log for this period shows a query served by a materialized view"
+		missing = problem.NoServedQueries.New()
 	}
 	u.Doubts, u.Certain, err = sessionOf(ctx).doubts(ctx, nil, a.basis(missing))
 	return u, err
@@ -245,9 +245,9 @@ func (q *query) LineageCheck(ctx context.Context, days int) (*LineageCheck, erro
 		check.Disagreements = append(check.Disagreements,
 			&Disagreement{Kind: kind, From: newReportedName(d.From), To: newReportedName(d.To), Jobs: d.Jobs, Job: d.Job})
 	}
-	missing := ""
+	var missing problem.Value
 	if check.Jobs == 0 {
-		missing = "no HDFS audit log covers this period, so nothing was compared"
+		missing = problem.NoAuditLog.New()
 	}
 	check.Doubts, check.Certain, err = sessionOf(ctx).doubts(ctx, nil, a.basis(missing))
 	return check, err

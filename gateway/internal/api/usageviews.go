@@ -8,6 +8,7 @@ import (
 	"headwater/graph/view"
 	"headwater/ingest/usage"
 	"headwater/internal/doubt"
+	"headwater/internal/problem"
 )
 
 // maxComparedViews is how many views of a table are compared with it, each with one request to the regions.
@@ -31,9 +32,8 @@ func (q *query) doubtOfViews(ctx context.Context, counts usage.Question, table *
 		}
 		for day, count := range through.Days {
 			if own := table.Days[day]; own != nil && count.Reads > own.Partial {
-				const format = "reads through the view %s may be missing: the region with the query log did not know " +
-					"that it reads %s"
-				d := doubt.New(doubt.NoLog, []graph.ID{table.node.ID, n.ID}, format, n.Name.Name, table.node.Name.Name)
+				d := doubt.OfProblem(doubt.NoLog, []graph.ID{table.node.ID, n.ID},
+					problem.ViewReadsMissing.New(n.Name.Name, table.node.Name.Name))
 				d.Remedy = "See the usage of the view. Send a database's catalog and its query log to the same region."
 				return []doubt.Doubt{d}, nil
 			}

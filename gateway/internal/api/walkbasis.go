@@ -10,6 +10,7 @@ import (
 	"headwater/graph/view"
 	"headwater/graph/walk"
 	"headwater/internal/doubt"
+	"headwater/internal/problem"
 )
 
 // basisOfWalk returns what the answer to a walk rests on: the flows of all nodes that are nearer than its depth. It adds a doubt if
@@ -53,7 +54,8 @@ func (s *session) basisOfWalk(ctx context.Context, v view.View, q *walk.LineageQ
 			s.preventCaching(missIncomplete)
 		}
 		if len(beyond) > 0 {
-			b.own = append(b.own, doubt.New(doubt.Depth, beyond, "the lineage goes on %s after %s", side, report.Plural(q.Depth, "hop")))
+			b.own = append(b.own, doubt.OfProblem(doubt.Depth, beyond,
+				problem.DepthReached.New(side, report.Plural(q.Depth, "hop"))))
 		}
 	}
 	return b, nil

@@ -9,6 +9,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/internal/jobs/runuse"
+	"headwater/internal/problem"
 )
 
 // An access is a use with its run.
@@ -169,7 +170,7 @@ func (s *search) producersOf(ctx context.Context, read access, store *view.Node,
 	writers, gaps, err := view.Uses(ctx, s.View, []graph.ID{store.ID}, graph.Upstream)
 	s.Gaps = append(s.Gaps, gaps...)
 	if len(writers) > 0 {
-		s.doubt(store, reportRuns, "the run that wrote the data read from %s has expired or was not reported")
+		s.doubt(store, reportRuns, problem.WritingRunUnknown)
 	}
 	return nil, err
 }
@@ -218,8 +219,7 @@ func (s *search) findConsumers(ctx context.Context, root *Run) error {
 	}
 	for run, store := range excluded {
 		if distances[run] == 0 {
-			s.doubt(store, reportMode,
-				"the next write of %s is assumed to have replaced it, so later readers are left out")
+			s.doubt(store, reportMode, problem.ReplacementAssumed)
 		}
 	}
 	slices.SortStableFunc(s.Answer.Consumers, func(a, b Link) int {

@@ -14,6 +14,7 @@ import (
 	"headwater/internal/identity/dated"
 	"headwater/internal/identity/reported"
 	"headwater/internal/jobs/runuse"
+	"headwater/internal/problem"
 )
 
 // A window caches the runs that overlap a span of time, by job. through is 0 for the present.
@@ -121,7 +122,7 @@ func (s *search) loadRuns(ctx context.Context, w *window, jobs []*view.Node) err
 			continue
 		}
 		if h.Cut {
-			s.doubt(job, "Ask about a later run.", "%s has too many runs, so the oldest were not read")
+			s.doubt(job, "Ask about a later run.", problem.OldRunsSkipped)
 		}
 		for _, stored := range h.Runs {
 			r := &Run{Run: stored, Job: job}
@@ -229,7 +230,7 @@ func (s *search) accesses(ctx context.Context, w *window, store *view.Node, dir 
 	same = append(same, store)
 	for _, job := range jobs {
 		if w.silent[job.ID] && slices.Contains(current[store.ID], job.ID) {
-			s.doubt(job, reportRuns, "%s uses this data, but has no recorded runs")
+			s.doubt(job, reportRuns, problem.UserWithoutRuns)
 		}
 		for _, r := range w.runs[job.ID] {
 			uses := r.Inputs

@@ -17,6 +17,7 @@ import (
 	"headwater/ingest/runs"
 	"headwater/internal/doubt"
 	"headwater/internal/jobs/runuse"
+	"headwater/internal/problem"
 )
 
 // Sources are what the search reads. Reader opens views of the past.
@@ -116,7 +117,7 @@ func Find(ctx context.Context, sources Sources, q Query) (*Answer, error) {
 	s.Answer.Run = root
 	s.doubtUses(root, slices.Concat(root.Inputs, root.Outputs)...)
 	if len(root.Inputs)+len(root.Outputs) == 0 {
-		s.doubt(root.Job, reportDatasets, "neither the run nor the lineage of %s names a data store")
+		s.doubt(root.Job, reportDatasets, problem.RunWithoutStores)
 	}
 	if q.Producers {
 		err = s.findProducers(ctx, root)
@@ -200,9 +201,9 @@ const (
 	reportMode     = "If the job appends, check the later readers too. Have it report its SQL or its partitions."
 )
 
-// doubt adds a doubt about a node, whose name is the only argument of the format.
-func (s *search) doubt(n *view.Node, remedy, format string) {
-	d := doubt.New(doubt.NoRuns, []graph.ID{n.ID}, format, n.Name.Name)
+// doubt adds a doubt about a node, whose name is the only argument of the problem.
+func (s *search) doubt(n *view.Node, remedy string, code problem.Code) {
+	d := doubt.OfProblem(doubt.NoRuns, []graph.ID{n.ID}, code.New(n.Name.Name))
 	d.Remedy = remedy
 	if !slices.ContainsFunc(s.Doubts, func(o doubt.Doubt) bool { return o.Message == d.Message }) {
 		s.Doubts = append(s.Doubts, d)
@@ -212,10 +213,9 @@ func (s *search) doubt(n *view.Node, remedy, format string) {
 // doubtUses adds the doubts about some uses of a run in the answer.
 func (s *search) doubtUses(r *Run, uses ...Use) {
 	if slices.ContainsFunc(uses, func(u Use) bool { return u.Basis == runuse.Job }) {
-		s.doubt(r.Job, reportDatasets,
-			"the inputs and outputs of a run of %s were not recorded, so the job's lineage is used instead")
+		s.doubt(r.Job, reportDatasets, problem.RunStoresUnrecorded)
 	}
 	if r.Uses != nil && r.Uses.Partial {
-		s.doubt(r.Job, reportDatasets, "some inputs or outputs of a run of %s are unknown")
+		s.doubt(r.Job, reportDatasets, problem.RunStoresPartial)
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"headwater/graph"
 	"headwater/internal/doubt"
 	"headwater/internal/mention"
+	"headwater/internal/problem"
 	"headwater/internal/retry"
 )
 
@@ -106,13 +107,14 @@ func (p *lazyPart) addTo(ctx context.Context, k *doubt.Knowledge, region string)
 		return
 	}
 
-	message := "region " + region + " is still looking for " + p.what
+	message := problem.RegionSearching.New(region, p.what)
 	if p.computed < p.unlisted {
-		k.Always = append(k.Always, doubt.New(doubt.Pending, nil, "%s", message))
+		k.Always = append(k.Always, doubt.OfProblem(doubt.Pending, nil, message))
 		return
 	}
 	if p.stale == nil {
-		p.stale = &doubt.Stale{Version: rand.Uint64(), Message: message, Nodes: slices.SortedFunc(maps.Keys(p.changed), graph.ID.Compare)}
+		p.stale = &doubt.Stale{Version: rand.Uint64(), Message: message.String(), Detail: message}
+		p.stale.Nodes = slices.SortedFunc(maps.Keys(p.changed), graph.ID.Compare)
 		for _, node := range p.changed {
 			if node.table != 0 {
 				p.stale.Tables = append(p.stale.Tables, node.table)

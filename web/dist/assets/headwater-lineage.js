@@ -1311,7 +1311,7 @@ fragment Reporters on Node {
         stableId
         checksum
         label
-        reason
+        reason: reasonPhrase
         tables
         file {
           source

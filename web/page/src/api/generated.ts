@@ -805,7 +805,7 @@ export type DoubtCausesQueryVariables = Exact<{
 }>;
 
 
-export type DoubtCausesQuery = { doubtCauses: { totalCount: number, complete: boolean, causes: Array<{ affectedCount: number, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, places: Array<{ stableId: string, checksum: string, label: string, reason: string, tables: Array<string>, acceptanceExpired: boolean, file: { source: string | null } | null, acceptance: { reason: string | null, by: string | null, at: string | null, source: string | null } | null }> }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
+export type DoubtCausesQuery = { doubtCauses: { totalCount: number, complete: boolean, causes: Array<{ affectedCount: number, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, places: Array<{ stableId: string, checksum: string, label: string, tables: Array<string>, acceptanceExpired: boolean, reason: string | null, file: { source: string | null } | null, acceptance: { reason: string | null, by: string | null, at: string | null, source: string | null } | null }> }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type AcceptDoubtsMutationVariables = Exact<{
   doubts: Array<DoubtInput> | DoubtInput;
@@ -2756,7 +2756,7 @@ export const DoubtCausesDocument = new TypedDocumentString(`
         stableId
         checksum
         label
-        reason
+        reason: reasonPhrase
         tables
         file {
           source

@@ -1,0 +1,73 @@
+package problem
+
+// Reasons why two data stores are probably the same.
+var (
+	TwinInstance = define("TWIN_INSTANCE", duplicate,
+		"same host, with an instance and with a port",
+		"同じホストで、インスタンス指定とポート指定の違い",
+		"主机相同，分别使用实例名和端口")
+	TwinPort = define("TWIN_PORT", duplicate,
+		"same host, with another port or other brokers",
+		"同じホストで、ポートまたはブローカーの違い",
+		"主机相同，端口或 broker 不同")
+	TwinDomain = define("TWIN_DOMAIN", duplicate,
+		"same host, with and without its domain",
+		"同じホストで、ドメインの有無の違い",
+		"主机相同，分别带有和不带域名")
+	TwinCase = define("TWIN_CASE", duplicate,
+		"same name in another case",
+		"同じ名前で、大文字と小文字の違い",
+		"名称相同，大小写不同")
+	TwinWithoutDatabase = define("TWIN_WITHOUT_DATABASE", duplicate,
+		"same name without its database",
+		"同じ名前で、データベース名の有無の違い",
+		"名称相同，但不带数据库名")
+	TwinThroughEngine = define("TWIN_THROUGH_ENGINE", duplicate,
+		"same table through a query engine",
+		"クエリエンジン経由の同じテーブル",
+		"通过查询引擎访问的同一张表")
+	TwinWithoutSchema = define("TWIN_WITHOUT_SCHEMA", duplicate,
+		"same name without its schema",
+		"同じ名前で、スキーマ名の有無の違い",
+		"名称相同，但不带 schema")
+	TwinLocator = define("TWIN_LOCATOR", duplicate,
+		"same table under an account's locator and under a name",
+		"同じテーブルで、アカウントロケーターとアカウント名の違い",
+		"同一张表，分别使用账户定位符和账户名")
+	TwinWorkspace = define("TWIN_WORKSPACE", duplicate,
+		"same table of Unity Catalog, with and without its workspace",
+		"Unity Catalog の同じテーブルで、ワークスペースの有無の違い",
+		"同一张 Unity Catalog 表，分别带有和不带工作区")
+	TwinFabric = define("TWIN_FABRIC", duplicate,
+		"same table of one workspace of Fabric",
+		"Fabric の同じワークスペースの同じテーブル",
+		"同一 Fabric 工作区中的同一张表")
+	TwinCosmos = define("TWIN_COSMOS", duplicate,
+		"same container of Cosmos DB in events and in traces",
+		"イベントとトレースに現れる Cosmos DB の同じコンテナー",
+		"事件和链路追踪中的同一个 Cosmos DB 容器")
+	TwinSpanner = define("TWIN_SPANNER", duplicate,
+		"same table of Spanner in events and in traces",
+		"イベントとトレースに現れる Spanner の同じテーブル",
+		"事件和链路追踪中的同一张 Spanner 表")
+	TwinPubSub = define("TWIN_PUB_SUB", duplicate,
+		"same topic or subscription of Pub/Sub in events and in traces",
+		"イベントとトレースに現れる Pub/Sub の同じトピックまたはサブスクリプション",
+		"事件和链路追踪中的同一个 Pub/Sub 主题或订阅")
+	TwinPlaceholder = define("TWIN_PLACEHOLDER", duplicate,
+		"one of the server names is a placeholder from a scan",
+		"一方のサーバー名はスキャン時の仮の名前です",
+		"其中一个服务器名是扫描生成的占位名")
+	TwinAddress = define("TWIN_ADDRESS", duplicate,
+		"one server is identified by IP address and the other by host name",
+		"一方のサーバーは IP アドレス、もう一方はホスト名で指定されています",
+		"一台服务器以 IP 地址标识，另一台以主机名标识")
+	TwinServers = define("TWIN_SERVERS", duplicate,
+		"both servers have the same tables, but jobs write to only one server",
+		"両方のサーバーに同じテーブルがありますが、ジョブは一方にしか書き込みません",
+		"两台服务器有相同的表，但作业只写入其中一台")
+	NamespaceWithoutOwner = define("NAMESPACE_WITHOUT_OWNER", duplicate,
+		"no rule says which region owns it",
+		"所有するリージョンを定めるルールがありません",
+		"没有规则指定它属于哪个区域")
+)
