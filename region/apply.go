@@ -269,7 +269,7 @@ func (n *Node) planBatch(ctx context.Context, w *pendingWrite, entries []log.Ent
 		}
 	}
 	// Damaged rows are reported again below, for each delta.
-	if err := plan.LoadFor(ctx, n.store, w.state, all...); err != nil && !reconcile.IsDamaged(err) {
+	if err := plan.LoadFor(ctx, n.store, w.state, all...); err != nil && !fault.IsDamaged(err) {
 		return b, err
 	}
 	if !w.throttled {

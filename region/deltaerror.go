@@ -8,7 +8,6 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/region/internal/fault"
-	"headwater/region/internal/reconcile"
 	"headwater/region/log"
 )
 
@@ -21,7 +20,7 @@ func (n *Node) plan(ctx context.Context, s *plan.State, d *graph.Delta) (p plan.
 		}
 	}()
 	if err := plan.LoadFor(ctx, n.store, s, d); err != nil {
-		if reconcile.IsDamaged(err) {
+		if fault.IsDamaged(err) {
 			return p, fault.OfDelta(err)
 		}
 		return p, err

@@ -20,7 +20,7 @@ var layout = map[string][]string{
 	// The core, from the data model up to walks. Each part knows those before it.
 	"graph/codec": {},
 	"graph":       {"graph/codec"},
-	"graph/plan":  {"internal/mention", "internal/identity/dated", "internal/jobs/calendar", "graph", "graph/codec", "internal/columntype"},
+	"graph/plan":  {"internal/jobs/variation", "internal/mention", "internal/identity/dated", "internal/jobs/calendar", "graph", "graph/codec", "internal/columntype"},
 	"graph/view":  {"internal/fieldpath", "graph", "graph/plan", "internal/columntype"},
 	"graph/walk":  {"internal/fieldpath", "internal/jobs/jobstate", "graph", "graph/view"},
 
@@ -100,15 +100,15 @@ var layout = map[string][]string{
 	// Query logs, and what is kept beside the graph.
 	"ingest/querylog":  {"ingest", "ingest/sql/syntax", "internal/usertext", "internal/budget"},
 	"ingest/audit":     {"internal/arrival", "internal/cluster/undo", "ingest/internal/namescope", "ingest/internal/pgsession", "ingest/internal/scanned", "graph/plan", "internal/identity/dated", "graph", "graph/view", "ingest", "ingest/derive", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/temporary", "ingest/usage"},
-	"ingest/usage":     {"graph", "graph/codec", "graph/view", "ingest"},
-	"ingest/temporary": {"internal/cluster/undo", "internal/fieldpath", "graph", "graph/codec", "graph/plan", "graph/view", "ingest", "ingest/derive", "ingest/naming", "ingest/task"},
+	"ingest/usage":     {"internal/sidestore", "ingest/redact", "graph", "graph/codec", "graph/view", "ingest"},
+	"ingest/temporary": {"internal/sidestore", "ingest/redact", "internal/cluster/undo", "internal/fieldpath", "graph", "graph/codec", "graph/plan", "graph/view", "ingest", "ingest/derive", "ingest/naming", "ingest/task"},
 
 	// What a change of SQL affects.
 	"impact":            {"ingest/sql", "ingest/sql/syntax", "internal/columntype"},
 	"impact/repository": {"internal/accept", "internal/doubt", "internal/identity/dbttarget", "impact", "ingest", "internal/mention", "ingest/dbt", "ingest/scan", "ingest/sql", "ingest/sql/syntax", "internal/usertext"},
 
 	// The history of runs, and what follows from it.
-	"ingest/runs":       {"internal/jobs/skipped", "graph", "graph/codec", "ingest", "internal/mention", "internal/jobs/runuse"},
+	"ingest/runs":       {"internal/sidestore", "ingest/redact", "internal/jobs/skipped", "graph", "graph/codec", "ingest", "internal/mention", "internal/jobs/runuse"},
 	"analysis/health":   {"internal/phrase", "internal/jobs/jobstate", "graph", "graph/view", "ingest", "ingest/runs", "internal/jobs/runuse"},
 	"analysis/upstream": {"graph", "graph/view"},
 	"analysis/change":   {"internal/phrase", "internal/columntype", "internal/mention", "graph", "graph/plan", "graph/view", "ingest/derive", "ingest/sql", "ingest/sql/syntax", "ingest/task"},
@@ -189,10 +189,10 @@ var layout = map[string][]string{
 
 	// A region.
 	"region":                    {"graph", "graph/plan", "graph/view", "ingest", "ingest/declared", "ingest/naming", "ingest/redact", "internal/arrival", "internal/bounds", "internal/cluster/call", "internal/cluster/shared", "internal/cluster/touched", "internal/cluster/undo", "internal/doubt", "internal/identity/dated", "internal/retry", "internal/service/scrub", "region/bus", "region/internal/derivation", "region/internal/fault", "region/internal/forget", "region/internal/index", "region/internal/journal", "region/internal/kepttags", "region/internal/leads", "region/internal/learning", "region/internal/namer", "region/internal/reconcile", "region/internal/retract", "region/log"},
-	"region/internal/reconcile": {"graph", "graph/plan", "graph/view", "ingest/declared", "internal/cluster/shared", "internal/doubt", "internal/identity/dated", "internal/identity/reported", "internal/jobs", "internal/jobs/calendar", "internal/jobs/skipped", "internal/retry", "region/internal/activity", "region/internal/index", "region/internal/variants", "region/lifetime", "region/log"},
+	"region/internal/reconcile": {"graph", "graph/plan", "graph/view", "ingest/declared", "internal/cluster/shared", "internal/doubt", "internal/identity/dated", "internal/identity/reported", "internal/jobs", "internal/jobs/calendar", "internal/jobs/skipped", "internal/jobs/variation", "internal/retry", "region/internal/activity", "region/internal/fault", "region/internal/index", "region/internal/variants", "region/lifetime", "region/log"},
 	"region/lifetime":           {"graph", "graph/plan", "graph/view"},
 	"internal/jobs":             {"internal/bounds", "internal/mention", "ingest/application", "internal/jobs/skipped", "graph", "graph/plan", "ingest/derive", "ingest/querylog", "internal/jobs/calendar", "internal/sqlshape"},
-	"region/internal/variants":  {"graph", "graph/plan", "internal/jobs/calendar"},
+	"region/internal/variants":  {"internal/jobs/variation", "graph", "graph/plan", "internal/jobs/calendar"},
 	"region/internal/activity":  {"graph", "graph/plan", "internal/jobs/calendar"},
 	"internal/jobs/jobstate":    {"graph", "graph/plan", "graph/view"},
 	"internal/testkit/simyear":  {},
@@ -212,17 +212,19 @@ var layout = map[string][]string{
 	"region/rpc/internal/protogen": {},
 
 	// The parts of a region and of a gateway. None imports the package that connects them.
-	"region/internal/fault":      {"graph"},
+	"region/internal/fault":      {"graph", "graph/plan"},
 	"region/internal/namer":      {"graph", "graph/plan", "graph/view", "ingest", "ingest/naming", "ingest/redact", "internal/bounds", "internal/cluster/remote", "internal/identity/dated", "internal/identity/environment", "internal/identity/wildcard", "region/internal/index", "region/internal/reconcile", "region/log"},
 	"region/internal/derivation": {"graph", "graph/plan", "graph/view", "ingest/naming", "ingest/redact", "internal/columntype", "internal/doubt", "internal/identity/dated", "region/internal/fault", "region/internal/namer", "region/internal/reconcile", "region/log"},
 	"region/internal/learning":   {"graph", "graph/plan", "graph/view", "ingest", "internal/cluster/call", "internal/cluster/shared", "internal/columntype", "region/internal/derivation", "region/internal/namer", "region/internal/reconcile", "region/log"},
 	"region/internal/kepttags":   {"graph", "graph/plan", "internal/identity/dated"},
-	"region/internal/forget":     {"graph", "graph/plan", "graph/view", "internal/identity/dated", "region/internal/derivation", "region/internal/fault", "region/internal/namer", "region/internal/reconcile", "region/log"},
+	"region/internal/forget":     {"graph", "graph/plan", "graph/view", "internal/identity/dated", "region/internal/derivation", "region/internal/fault", "region/internal/namer", "region/log"},
 	"region/internal/retract":    {"graph", "graph/plan", "graph/view", "ingest", "ingest/naming", "ingest/redact", "ingest/runs", "internal/arrival", "internal/cluster/undo", "internal/identity/dated", "internal/identity/wildcard", "internal/jobs/calendar", "internal/jobs/jobstate", "region/internal/derivation", "region/internal/forget", "region/internal/journal", "region/internal/namer", "region/internal/reconcile", "region/lifetime", "region/log"},
 	"gateway/internal/sharing":   {"gateway/border", "gateway/catalog", "gateway/internal/crossaliases", "gateway/internal/crossjobs", "gateway/internal/fanout", "graph", "graph/view", "ingest/naming", "internal/cluster/call", "internal/cluster/shared", "internal/cluster/tracelink", "internal/columntype", "internal/doubt", "internal/identity/dated", "internal/retry", "region/bus"},
 	"gateway/internal/fanout":    {"gateway/federation", "graph/view"},
 	"region/internal/index":      {"graph", "graph/plan", "graph/view", "region/log"},
-	"region/internal/leads":      {"graph", "graph/plan", "graph/view", "ingest/naming", "ingest/redact", "internal/accept", "internal/doubt", "internal/mention", "internal/retry", "region/internal/derivation", "region/internal/fault", "region/internal/index", "region/internal/reconcile", "region/internal/variants"},
+	"region/internal/leads":      {"graph", "graph/plan", "graph/view", "ingest/naming", "ingest/redact", "internal/accept", "internal/doubt", "internal/mention", "internal/problem", "internal/retry", "region/internal/derivation", "region/internal/fault", "region/internal/index", "region/internal/variants"},
+	"internal/sidestore":         {"graph", "graph/codec", "ingest", "ingest/redact", "internal/cluster/undo"},
+	"internal/jobs/variation":    {"graph"},
 	// The check of raft's messages.
 	"gateway/catalog/internal/gate": {},
 
@@ -289,7 +291,7 @@ var layout = map[string][]string{
 	"internal/dev/clientgen": {},
 
 	// Programs, and what they share.
-	"server":                        {"internal/service/inventory", "internal/jobs/runuse", "*"},
+	"server":                        {"internal/sidestore", "ingest/runs", "internal/service/inventory", "internal/jobs/runuse", "*"},
 	"server/internal/platformtest":  {},
 	"demo":                          {"*"},
 	"demo/shop":                     {"ingest/sql", "ingest/sql/syntax", "internal/spantext"},

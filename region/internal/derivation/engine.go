@@ -17,7 +17,6 @@ import (
 	"headwater/graph/view"
 	"headwater/region/internal/fault"
 	"headwater/region/internal/namer"
-	"headwater/region/internal/reconcile"
 	"headwater/region/log"
 )
 
@@ -191,7 +190,7 @@ func (x *Engine) PlanTask(ctx context.Context, s *plan.State, d *graph.Delta, pl
 		return x.scheduleUsers(ctx, d.Node, d.Time)
 	}
 	err := x.planRetract(ctx, s, d, planned)
-	if reconcile.IsDamaged(err) {
+	if fault.IsDamaged(err) {
 		return fault.OfDelta(err)
 	}
 	return err

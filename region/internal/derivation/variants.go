@@ -8,7 +8,6 @@ import (
 	"headwater/graph/plan"
 	"headwater/graph/view"
 	"headwater/region/internal/fault"
-	"headwater/region/internal/reconcile"
 )
 
 // The history of a job with variants is derived in many steps, and few variants change from one step to the next. This
@@ -154,7 +153,7 @@ func (x *Engine) scheduleJob(ctx context.Context, v view.View, job graph.ID, fro
 		}
 		return nil
 	})
-	if reconcile.IsDamaged(err) {
+	if fault.IsDamaged(err) {
 		return fault.OfDelta(err)
 	}
 	return err

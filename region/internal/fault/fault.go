@@ -7,6 +7,7 @@ import (
 	"runtime/debug"
 
 	"headwater/graph"
+	"headwater/graph/plan"
 )
 
 // A deltaError is an error of one delta, not of the store.
@@ -27,4 +28,10 @@ func IsOfDelta(err error) bool {
 func LogPanic(logger *slog.Logger, what string, d *graph.Delta, v any) {
 	logger.Error(what+" panicked", "subject", d.Subject.String(), "origin", d.Origin,
 		"panic", v, "stack", string(debug.Stack()))
+}
+
+// IsDamaged reports whether an error is due to damaged data rather than a failing store.
+func IsDamaged(err error) bool {
+	var missing *plan.MissingPartError
+	return errors.Is(err, graph.ErrFormat) || errors.As(err, &missing)
 }

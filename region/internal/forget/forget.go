@@ -12,7 +12,6 @@ import (
 	"headwater/internal/identity/dated"
 	"headwater/region/internal/fault"
 	"headwater/region/internal/namer"
-	"headwater/region/internal/reconcile"
 	"headwater/region/log"
 )
 
@@ -104,7 +103,7 @@ func (f *Forgetter) expired(ctx context.Context, store removingStore, ids []grap
 	}
 	x.Unused = slices.DeleteFunc(x.Unused, func(id graph.ID) bool {
 		found, failed := f.remainsOf(ctx, v, id, horizon)
-		if !errors.Is(failed, view.ErrNoHistory) && !reconcile.IsDamaged(failed) {
+		if !errors.Is(failed, view.ErrNoHistory) && !fault.IsDamaged(failed) {
 			err = errors.Join(err, failed)
 		}
 		remains = append(remains, found...)

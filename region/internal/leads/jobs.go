@@ -14,7 +14,7 @@ import (
 	"headwater/internal/mention"
 	"headwater/internal/problem"
 	"headwater/region/internal/derivation"
-	"headwater/region/internal/reconcile"
+	"headwater/region/internal/fault"
 )
 
 // findDoubtfulJobs returns the leads of all jobs, and how many processes it has looked at.
@@ -77,7 +77,7 @@ func (l *Finder) examineDoubtful(ctx context.Context, v view.View, ids []graph.I
 // omitted flows.
 func (l *Finder) leadsOfJob(ctx context.Context, v view.View, id graph.ID) (_ []doubt.Lead, failed error) {
 	succeeded := func(err error) bool {
-		if !reconcile.IsDamaged(err) {
+		if !fault.IsDamaged(err) {
 			failed = errors.Join(failed, err)
 		}
 		return err == nil

@@ -9,7 +9,7 @@ import (
 	"headwater/graph/view"
 	"headwater/ingest/naming"
 	"headwater/internal/doubt"
-	"headwater/region/internal/reconcile"
+	"headwater/region/internal/fault"
 )
 
 // findTwins returns the leads for the data stores that are probably there twice, and how many it has compared.
@@ -100,7 +100,7 @@ func (l *Finder) setCompared(c *comparedNames) {
 // isInCatalog reports whether the catalog of a database lists a data store.
 func isInCatalog(ctx context.Context, v view.View, id graph.ID) (bool, error) {
 	contributions, err := view.StoredContributions(ctx, v, id)
-	if reconcile.IsDamaged(err) {
+	if fault.IsDamaged(err) {
 		return false, nil
 	}
 	for _, stored := range contributions {

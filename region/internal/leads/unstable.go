@@ -7,7 +7,7 @@ import (
 	"headwater/graph/view"
 	"headwater/internal/doubt"
 	"headwater/internal/problem"
-	"headwater/region/internal/reconcile"
+	"headwater/region/internal/fault"
 )
 
 // leadsOfUnstable returns a lead for each job about which conclusions keep undoing each other, with the data stores of
@@ -15,7 +15,7 @@ import (
 func (l *Finder) leadsOfUnstable(ctx context.Context, v view.View) (leads []doubt.Lead, _ error) {
 	for _, job := range l.Unstable() {
 		lead := doubt.Lead{Kind: doubt.PartlyUnderstood, Job: job}.Because(problem.NamesInCycle.New())
-		if err := addAllStores(ctx, v, &lead); err != nil && !reconcile.IsDamaged(err) {
+		if err := addAllStores(ctx, v, &lead); err != nil && !fault.IsDamaged(err) {
 			return nil, err
 		}
 		if len(lead.Reads)+len(lead.Writes) > 0 {

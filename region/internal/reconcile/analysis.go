@@ -6,6 +6,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
+	"headwater/region/internal/fault"
 	"headwater/region/internal/index"
 )
 
@@ -120,12 +121,12 @@ func (r *Reconciler) analysisTasks(
 	err = r.read(ctx, func(v view.View) error {
 		for _, subject := range subjects {
 			all, err := view.StoredContributions(ctx, v, subject)
-			if err != nil && !IsDamaged(err) {
+			if err != nil && !fault.IsDamaged(err) {
 				return err
 			}
 			for _, c := range all {
 				since, err := r.options.Analyzer.Since(c, all)
-				if err != nil && !IsDamaged(err) {
+				if err != nil && !fault.IsDamaged(err) {
 					return err
 				}
 				if since != 0 {

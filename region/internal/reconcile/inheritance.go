@@ -8,6 +8,7 @@ import (
 	"headwater/graph/plan"
 	"headwater/graph/view"
 	"headwater/internal/identity/reported"
+	"headwater/region/internal/fault"
 )
 
 // The owners, descriptions and tags that editors have declared for a job are copied to its successor. A copy has the
@@ -30,7 +31,7 @@ func (g *jobGraph) inheritance(process graph.ID) (deltas []graph.Delta) {
 		hasDeclarations = hasDeclarations || isDeclaration && r.DeletedAt() == 0
 		hasReports = hasReports || !isDeclaration && len(r.Runs) > 0
 		return nil
-	}); !IsDamaged(err) {
+	}); !fault.IsDamaged(err) {
 		g.fail(err)
 	}
 	if !hasDeclarations {
@@ -92,7 +93,7 @@ func (g *jobGraph) successor(process graph.ID) graph.Name {
 		return graph.Name{}
 	}
 	next, err := reported.Current(g.ctx, g.view, g.store, job)
-	if !IsDamaged(err) {
+	if !fault.IsDamaged(err) {
 		g.fail(err)
 	}
 	if name := g.storedNames(next)[next]; next != job.ID && name.Region == job.Name.Region {
@@ -111,7 +112,7 @@ func (g *jobGraph) job(process graph.ID) (job *view.Node) {
 	if _, err := g.view.Nodes(g.ctx, []graph.ID{process}, view.WantUncached, func(n view.Node) error {
 		job = &n
 		return nil
-	}); !IsDamaged(err) {
+	}); !fault.IsDamaged(err) {
 		g.fail(err)
 	}
 	return job

@@ -11,6 +11,7 @@ import (
 	"headwater/graph/plan"
 	"headwater/graph/view"
 	"headwater/internal/jobs"
+	"headwater/region/internal/fault"
 )
 
 // The reasons to examine whether processes are one job; see package jobs.
@@ -160,7 +161,7 @@ type jobGraph struct {
 
 // fail records an error of the store. Damaged data count as missing instead, since trying again would not help.
 func (g *jobGraph) fail(err error) {
-	if err != nil && !IsDamaged(err) {
+	if err != nil && !fault.IsDamaged(err) {
 		g.err = cmp.Or(g.err, err)
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"headwater/graph/plan"
 	"headwater/graph/view"
 	"headwater/internal/identity/dated"
+	"headwater/region/internal/fault"
 	"headwater/region/lifetime"
 )
 
@@ -200,7 +201,7 @@ func (l *lifetimes) examine(ctx context.Context, b *batch) error {
 
 func (x *examination) names(ctx context.Context, names []item) error {
 	for _, it := range names {
-		if err := x.name(ctx, it.id, it.reason); err != nil && !errors.Is(err, view.ErrNoHistory) && !IsDamaged(err) {
+		if err := x.name(ctx, it.id, it.reason); err != nil && !errors.Is(err, view.ErrNoHistory) && !fault.IsDamaged(err) {
 			return err
 		}
 	}
@@ -285,7 +286,7 @@ func (l *lifetimes) namesOf(ctx context.Context, v view.View, it item) (names []
 	// The names that it has stopped using, or only drops, have no flows. Most jobs have always done the same.
 	if hasChanged && it.reason != sameNames {
 		changes, _, err := asReported(ctx, v, process)
-		if err != nil && !IsDamaged(err) {
+		if err != nil && !fault.IsDamaged(err) {
 			return nil, err
 		}
 		for i := range changes {

@@ -12,6 +12,7 @@ import (
 	"headwater/graph/plan"
 	"headwater/graph/view"
 	"headwater/internal/doubt"
+	"headwater/region/internal/fault"
 )
 
 const (
@@ -98,7 +99,7 @@ func (r *Reconciler) find(ctx context.Context, q doubt.PendingQuery) (found doub
 			if c.stage.matters != nil {
 				matters, err = c.stage.matters(ctx, v, c.item)
 			}
-			if err != nil && !IsDamaged(err) {
+			if err != nil && !fault.IsDamaged(err) {
 				return err
 			}
 			if matters {

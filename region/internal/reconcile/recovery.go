@@ -9,6 +9,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
+	"headwater/region/internal/fault"
 )
 
 // readBytes is how much of the log is read at a time.
@@ -29,7 +30,7 @@ func (r *Reconciler) recover(ctx context.Context, b *batch) error {
 		err := r.read(ctx, func(v view.View) error {
 			for _, subject := range chunk {
 				changes, refreshes, err := asReported(ctx, v, subject)
-				if err != nil && !IsDamaged(err) {
+				if err != nil && !fault.IsDamaged(err) {
 					return err
 				}
 				for _, s := range r.stages {
@@ -160,10 +161,4 @@ func appendAliases(edits []plan.AliasEdit, subject graph.ID, c *graph.Content) [
 		}
 	}
 	return edits
-}
-
-// IsDamaged reports whether an error is due to damaged data rather than a failing store.
-func IsDamaged(err error) bool {
-	var missing *plan.MissingPartError
-	return errors.Is(err, graph.ErrFormat) || errors.As(err, &missing)
 }

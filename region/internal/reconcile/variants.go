@@ -9,6 +9,7 @@ import (
 	"headwater/graph/plan"
 	"headwater/graph/view"
 	"headwater/internal/jobs/variation"
+	"headwater/region/internal/fault"
 	"headwater/region/internal/variants"
 )
 
@@ -85,7 +86,7 @@ func (r *Reconciler) variantsOf(ctx context.Context, b *batch) (deltas []graph.D
 		g, yield := r.newJobGraph(ctx, v), r.pace()
 		for _, job := range g.varyingJobs(b.items...) {
 			concluded, err := r.concludeVariants(g, job)
-			if IsDamaged(err) {
+			if fault.IsDamaged(err) {
 				r.options.Logger.Warn("the variants of a job with a damaged report were not examined", "err", err)
 			} else if err != nil {
 				return err
