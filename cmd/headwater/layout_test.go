@@ -134,7 +134,7 @@ var layout = map[string][]string{
 	"analysis/heat":              {"internal/keysort", "analysis/report", "graph", "graph/snapshot", "graph/view"},
 	"analysis/cost":              {"internal/parallel", "internal/keysort", "internal/phrase", "analysis/dag", "analysis/report", "graph/snapshot", "internal/doubt"},
 	"analysis/layers":            {"internal/parallel", "internal/keysort", "analysis/dag", "analysis/report", "graph", "graph/snapshot", "ingest/sql", "internal/identity/wildcard"},
-	"gateway/reports":            {"internal/parallel", "internal/keysort", "internal/noderows", "internal/cluster/touched", "gateway/border", "gateway/internal/derived", "internal/phrase", "internal/jobs/jobstate", "gateway/feed", "internal/cachefile", "gateway/internal/drift", "gateway/core", "analysis/quality", "graph/plan", "ingest/runs", "ingest/task", "region", "region/cdc", "analysis/tags", "gateway/tagging", "analysis/cost", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/script", "gateway/catalog", "graph", "graph/snapshot", "graph/view", "ingest/application", "ingest/derive", "ingest/usage", "internal/doubt"},
+	"gateway/reports":            {"analysis/cost", "analysis/health", "analysis/heat", "analysis/layers", "analysis/quality", "analysis/report", "analysis/script", "analysis/tags", "gateway/border", "gateway/catalog", "gateway/core", "gateway/feed", "gateway/internal/derived", "gateway/internal/drift", "gateway/tagging", "graph", "graph/plan", "graph/snapshot", "graph/view", "ingest/application", "ingest/derive", "ingest/runs", "ingest/task", "ingest/usage", "internal/cachefile", "internal/cluster/touched", "internal/doubt", "internal/jobs/jobstate", "internal/keysort", "internal/noderows", "internal/parallel", "internal/problem", "region", "region/cdc"},
 	"gateway/internal/drift":     {"analysis/script", "ingest/sql", "analysis/report", "graph", "graph/plan", "graph/snapshot", "ingest/naming", "internal/columntype", "internal/sqlshape"},
 	// The budget for caches, which any package may import.
 	"internal/memory": {},
@@ -206,7 +206,7 @@ var layout = map[string][]string{
 	"region/forward":            {"graph", "graph/pebble", "graph/plan", "graph/view", "ingest/openlineage", "ingest/redact", "region/bus", "internal/retry"},
 	"region/standby":            {"graph", "region/log", "region/term", "internal/retry"},
 	"region/term":               {},
-	"region/rpc":                {"graph/codec", "ingest/runs", "analysis/health", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/usage", "region/rpc/internal/regionpb", "internal/doubt", "internal/cluster/call"},
+	"region/rpc":                {"analysis/health", "graph", "graph/codec", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/runs", "ingest/usage", "internal/cluster/call", "internal/doubt", "internal/problem"},
 	// The messages of region/rpc, and what generates them.
 	"region/rpc/internal/regionpb": {},
 	"region/rpc/internal/protogen": {},

@@ -20,7 +20,7 @@ import (
 	"headwater/ingest/usage"
 	"headwater/internal/doubt"
 	"headwater/internal/parallel"
-	"headwater/internal/phrase"
+	"headwater/internal/problem"
 )
 
 var costReport = Definition{
@@ -99,8 +99,7 @@ func doubtUnused(r *report.Report, s *snapshot.Snapshot, demand *report.Demand) 
 		r.Scope.Readers = append(r.Scope.Readers, id)
 	}
 	if unlogged > 0 {
-		r.Doubts = append(r.Doubts, doubt.Of(doubt.NoLog, nil, phrase.New("ROWS_UNLOGGED",
-			"no query log covers {0} of the listed items, so people may still be querying them", unlogged)))
+		r.Doubts = append(r.Doubts, doubt.OfProblem(doubt.NoLog, nil, problem.RowsUnlogged.New(unlogged)))
 	}
 }
 

@@ -8,7 +8,7 @@ import (
 	"headwater/analysis/report"
 	"headwater/graph/snapshot"
 	"headwater/internal/doubt"
-	"headwater/internal/phrase"
+	"headwater/internal/problem"
 )
 
 var heatReport = Definition{
@@ -32,8 +32,7 @@ var heatReport = Definition{
 		}
 		r := h.Report()
 		if len(demand.Reads)+len(demand.Calls) == 0 {
-			r.Doubts = []doubt.Doubt{doubt.Of(doubt.NoLog, nil, phrase.New("NO_READS",
-				"no reads or calls are known, so heat is based on lineage alone"))}
+			r.Doubts = []doubt.Doubt{doubt.OfProblem(doubt.NoLog, nil, problem.NoReads.New())}
 		}
 		return r, nil
 	},

@@ -8,7 +8,7 @@ import (
 	"headwater/gateway/catalog"
 	"headwater/graph/view"
 	"headwater/internal/doubt"
-	"headwater/internal/phrase"
+	"headwater/internal/problem"
 )
 
 var securityReport = Definition{
@@ -47,12 +47,11 @@ func UnusedTags(state *catalog.State, x *tags.Index, name string) (doubts []doub
 	}
 	for d := range state.TagDefinitions() {
 		if defined = true; !used[d.Name] && (name == "" || name == d.Name) {
-			doubts = append(doubts, doubt.Of(doubt.NoTags, nil, phrase.New("TAG_UNUSED",
-				"the tag {0} is defined, but no node has it", d.Name)))
+			doubts = append(doubts, doubt.OfProblem(doubt.NoTags, nil, problem.TagUnused.New(d.Name)))
 		}
 	}
 	if !defined && len(used) == 0 {
-		doubts = append(doubts, doubt.Of(doubt.NoTags, nil, phrase.New("NO_TAGS", "no tag is defined")))
+		doubts = append(doubts, doubt.OfProblem(doubt.NoTags, nil, problem.NoTags.New()))
 	}
 	return doubts
 }

@@ -14,6 +14,10 @@ var (
 		"region %s is missing: %s",
 		"リージョン {0} が欠けています: {1}",
 		"缺少区域 {0}：{1}")
+	RegionTooOld = define("REGION_TOO_OLD", incompleteAnswer,
+		"region %s runs a release that does not report what it could not analyze",
+		"リージョン {0} のリリースは、解析できなかった内容を報告しません",
+		"区域 {0} 运行的版本不会报告未能分析的内容")
 	ScanPending = define("SCAN_PENDING", incompleteAnswer,
 		"a scan is being stored, so some of its results may still be missing",
 		"スキャンを保存中で、一部しか反映されていない可能性があります",
@@ -142,6 +146,22 @@ var (
 		"no reads are recorded for this user; Headwater records only reads of tagged tables in connected query logs",
 		"このユーザーの読み取りの記録はありません。記録されるのは、接続済みクエリログにあるタグ付きテーブルの読み取りだけです",
 		"没有此用户的读取记录；Headwater 只记录已接入的查询日志中对带标签表的读取")
+	RowsUnlogged = define("ROWS_UNLOGGED", notConnected,
+		"no query log covers %d of the listed items, so people may still be querying them",
+		"{0} 行はクエリログの対象外のため、実際には読まれている可能性があります",
+		"有 {0} 行未被查询日志覆盖，可能仍有人读取")
+	NoReads = define("NO_READS", notConnected,
+		"no reads or calls are known, so heat is based on lineage alone",
+		"読み取りや呼び出しの記録がないため、ヒートはリネージのみに基づきます",
+		"没有读取或调用记录，热度仅依据血缘")
+	TagUnused = define("TAG_UNUSED", notConnected,
+		"the tag %s is defined, but no node has it",
+		"タグ {0} は定義済みですが、どこにも付いていません",
+		"标签 {0} 已定义，但没有节点使用")
+	NoTags = define("NO_TAGS", notConnected,
+		"no tag is defined",
+		"タグが定義されていません",
+		"尚未定义标签")
 	NoServedQueries = define("NO_SERVED_QUERIES", notConnected,
 		"no query log for this period shows a query served by a materialized view",
 		"この期間のクエリログに、マテリアライズドビューで処理されたクエリはありません",

@@ -9,6 +9,7 @@ import (
 	"connectrpc.com/connect"
 
 	"headwater/internal/doubt"
+	"headwater/internal/problem"
 	pb "headwater/region/rpc/internal/regionpb"
 )
 
@@ -37,7 +38,7 @@ func (c *Client) Doubts(ctx context.Context, last *doubt.Knowledge) (k *doubt.Kn
 }
 
 func tooOld(region string) doubt.Doubt {
-	d := doubt.New(doubt.Pending, nil, "region %s is of a release that does not say what it has not understood", region)
+	d := doubt.OfProblem(doubt.Pending, nil, problem.RegionTooOld.New(region))
 	d.Remedy = "Upgrade the region."
 	return d
 }

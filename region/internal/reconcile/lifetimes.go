@@ -201,7 +201,8 @@ func (l *lifetimes) examine(ctx context.Context, b *batch) error {
 
 func (x *examination) names(ctx context.Context, names []item) error {
 	for _, it := range names {
-		if err := x.name(ctx, it.id, it.reason); err != nil && !errors.Is(err, view.ErrNoHistory) && !fault.IsDamaged(err) {
+		err := x.name(ctx, it.id, it.reason)
+		if err != nil && !errors.Is(err, view.ErrNoHistory) && !fault.IsDamaged(err) {
 			return err
 		}
 	}
