@@ -206,7 +206,7 @@ var layout = map[string][]string{
 	"region/forward":            {"graph", "graph/pebble", "graph/plan", "graph/view", "ingest/openlineage", "ingest/redact", "region/bus", "internal/retry"},
 	"region/standby":            {"graph", "region/log", "region/term", "internal/retry"},
 	"region/term":               {},
-	"region/rpc":                {"analysis/health", "graph", "graph/codec", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/runs", "ingest/usage", "internal/cluster/call", "internal/doubt", "internal/problem"},
+	"region/rpc":                {"region/rpc/internal/regionpb", "analysis/health", "graph", "graph/codec", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/runs", "ingest/usage", "internal/cluster/call", "internal/doubt", "internal/problem"},
 	// The messages of region/rpc, and what generates them.
 	"region/rpc/internal/regionpb": {},
 	"region/rpc/internal/protogen": {},
