@@ -17,25 +17,28 @@ import (
 // here, and for a store that keeps a secret or never expires.
 func (s *Region) sideStores() sidestore.Set {
 	return sidestore.Set{
-		// A retraction edits these three in the same writes as the graph, or needs them for its preview.
+		// The journal of who sent what, the history of runs, and the last listing of each source. They need no Retract,
+		// because package retract edits them itself, in step with the graph.
 		{Prefix: "sent/", Expire: s.expireArrivals, Redact: region.RedactArrivals},
 		{Prefix: "run/", Expire: s.history.Expire, Redact: runs.Redact},
 		{Prefix: sourcesPrefix, Redact: sidestore.RedactJSON},
 
-		// These are what decoders remember between messages. The decoder of query logs ignores what has been retracted
-		// (package arrival), and also expires the usage that it has counted. No retraction may erase who has read what.
+		// The writes to temporary tables, and the tables and split messages from Atlas hooks.
 		{Prefix: "temporary/", Expire: temporary.Expire, Retract: temporary.Retracted, Redact: temporary.Redact},
 		{Prefix: "atlas/", Expire: atlas.Expire, Retract: atlas.Retracted, Redact: sidestore.RedactJSON},
+
+		// The sessions and reads from query logs. One Expire covers both. After a retraction, the decoder ignores the
+		// retracted queries (package arrival), while usage stays as the record of who has read what.
 		{Prefix: "audit/", Expire: s.queries.Expire, Redact: sidestore.RedactJSON},
 		{Prefix: "usage/", Redact: usage.Redact},
 
-		// These have marks on IDs, and what gateways have sent and keep up to date.
-		{Prefix: "contested/"},
-		{Prefix: "delegated/"},
-		{Prefix: "learned/"},
-		{Prefix: "series/"},
-		{Prefix: "uncounted/"},
-		{Prefix: restrictionKey},
+		// These hold no free text from producers, and the code that writes them also maintains them.
+		{Prefix: "contested/"},   // names that the reconciler has marked in lifetimes.go
+		{Prefix: "delegated/"},   // jobs that the lead gateway judges
+		{Prefix: "learned/"},     // schemas and aliases from other regions
+		{Prefix: "series/"},      // dated tables that other regions have grouped
+		{Prefix: "uncounted/"},   // dated names that only a bound token has reported
+		{Prefix: restrictionKey}, // whether access policies apply
 	}
 }
 

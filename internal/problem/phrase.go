@@ -11,6 +11,7 @@ import (
 // another release, stays plain text.
 func (v Value) Phrase() phrase.Phrase { return v.phrase().Or(v.text) }
 
+// phrase builds the phrase from the table. Callers use it only if its English equals the reported text.
 func (v Value) phrase() phrase.Phrase {
 	if v.code == "" {
 		return phrase.Text(v.text)
@@ -41,7 +42,8 @@ func (v Value) summary() phrase.Phrase {
 	return v.unplaced().phrase().Or(withoutPlace(v.text).String())
 }
 
-// unplaced does to the parts of a problem what withoutPlace does to its text.
+// unplaced removes line numbers and file names from a problem, so that equal problems share one summary. For example,
+// "line 3: the schema of t is not known" becomes "the schema of t is not known".
 func (v Value) unplaced() Value {
 	args := unpack(v.args)
 	switch v.code {
@@ -50,7 +52,7 @@ func (v Value) unplaced() Value {
 	case AtLine:
 		return args[1].unplaced()
 	case FileToUnknownClient:
-		args[0] = Text("SQL")
+		args[0] = Text("SQL") // in place of the name of the file
 	}
 	for i := range args {
 		args[i] = args[i].unplaced()

@@ -10,6 +10,8 @@ import (
 // planRetract plans a task graph.Retract, and derives the lineage of the SQL again from its time on.
 func (x *Engine) planRetract(ctx context.Context, s *plan.State, d *graph.Delta, planned func(plan.Planned)) error {
 	again := &graph.Delta{Task: graph.Rederive, Subject: d.Subject, Origin: d.Origin, Time: d.Time}
+
+	// retract removes runs from a record. The readers of schemas that change as a result are derived again too.
 	retract := func(k graph.Key, r *graph.Retraction) error {
 		p, err := plan.Retract(ctx, x.Store, s, k, r)
 		if err != nil || p.Change == nil {
@@ -32,6 +34,7 @@ func (x *Engine) planRetract(ctx context.Context, s *plan.State, d *graph.Delta,
 	if derived := s.Contribution(key); derived != nil {
 		var stale graph.Retraction
 		for _, run := range derived.Record.Runs {
+			// A run that shows from the task's time on may rest on a lost report. A retirement is not derived from any.
 			if isGone || !run.Retires() && max(run.Start, run.Since) >= d.Time {
 				stale.Runs = append(stale.Runs, run.Key())
 			}

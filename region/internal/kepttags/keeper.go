@@ -1,5 +1,5 @@
-// Package kepttags keeps the tags that would go with a report although no producer has withdrawn them, so that no
-// access policy stops applying.
+// Package kepttags preserves tags that would be lost when a report is replaced, although no producer has withdrawn
+// them. For example, after a column tagged pii is dropped, its copies still hold the data and must stay restricted.
 package kepttags
 
 import (
@@ -9,16 +9,16 @@ import (
 	"headwater/graph/plan"
 )
 
-// A Keeper plans contributions with such tags.
+// A Keeper stores such tags in contributions of the region, which outlive the report.
 type Keeper struct {
 	Store plan.Loader
 	// Plan loads what a delta needs, and plans it.
 	Plan func(context.Context, *plan.State, *graph.Delta) (plan.Planned, error)
-	// Jobs is set if tables also keep the tags of a job that has left them behind.
+	// Jobs is region.Options.Jobs. With it, a table also keeps a job's tags after the job has stopped writing it.
 	Jobs bool
 }
 
-// Keep calls planned with the contributions that are needed after the change of a delta.
+// Keep finds the tags that a delta's change removes, and calls planned with the contributions that preserve them.
 func (k *Keeper) Keep(
 	ctx context.Context, s *plan.State, d *graph.Delta, c *plan.Change, planned func(plan.Planned),
 ) error {
