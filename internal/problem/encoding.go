@@ -2,6 +2,12 @@ package problem
 
 import "encoding/json"
 
+// Structs such as ingest.Problem keep a problem in two fields, because earlier releases know only the first:
+//
+//	"reason": "the schema of t is not known", "detail": {"code": "SCHEMA_UNKNOWN", "args": ["t"]}
+//
+// For the same reason, a released list of sentences has a second list of details beside it.
+
 // Limits of an encoded problem. Beyond them, only the sentence beside it counts.
 const maxEncoded, maxDepth = 16 << 10, 16
 

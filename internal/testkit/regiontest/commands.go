@@ -17,7 +17,8 @@ import (
 	"headwater/region"
 )
 
-// do carries out a command, and returns what it prints before the graph.
+// do carries out a command, and returns what it prints before the graph. The package comment lists the commands, and
+// region/internal/retract/testdata/cases is an example.
 func (s *story) do(d *datadriven.TestData) (printed string) {
 	ctx, sender := s.t.Context(), "producer"
 	d.MaybeScanArgs(s.t, "from", &sender)
@@ -45,7 +46,7 @@ func (s *story) do(d *datadriven.TestData) (printed string) {
 		}
 	case "learn":
 		s.learn(d)
-	case "show":
+	case "show": // every command prints the graph
 	default:
 		d.Fatalf(s.t, "unknown command %q", d.Cmd)
 	}

@@ -52,6 +52,8 @@ type Engine struct {
 	// Learned corrects the columns that a node had at a time, and until when, by what other regions know.
 	Learned func(node graph.ID, at int64, columns []string, until int64) ([]string, int64, error)
 
+	// These have the jobs that depend on a table without a flow from it: because no such table is known yet (waiting),
+	// or because the table was left out of the derived lineage (pruned).
 	waiting waitingJobs
 	pruned  prunedUses
 
@@ -76,7 +78,7 @@ type Engine struct {
 
 	// scheduled are tasks to be appended to the log before the batch is written.
 	scheduled []scheduledTask
-	// cause is that of the entry which is being planned; see package reconcile.
+	// cause is the offset of the event from which the current entry follows; see package reconcile.
 	cause uint64
 
 	// The remaining fields cache what has been read from the store.

@@ -14,7 +14,8 @@ import (
 	"headwater/region/log"
 )
 
-// A Forgetter is that of one region.
+// A Forgetter works in two steps, both in forget.go. Once a day, the region calls Once, which finds candidates and
+// appends tasks for them. When the planner reaches these tasks, PlanEntry checks the candidates again and removes them.
 type Forgetter struct {
 	Store      view.Store
 	Log        *log.Log

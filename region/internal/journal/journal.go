@@ -104,7 +104,7 @@ func codePage(c *codec.Coder, p *page) {
 	})
 }
 
-// A Journal is that of one region. It is safe for concurrent use.
+// A Journal records who has sent each report to a region, and when. It is safe for concurrent use.
 type Journal struct {
 	began int64
 	keeps func(origin string) bool

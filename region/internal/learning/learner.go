@@ -1,5 +1,8 @@
 // Package learning stores what a region learns from the others through the gateways: schemas, aliases, series, and
 // whether tables exist. Package shared describes the calls.
+//
+// For example, a job here runs SELECT * on a table of another region. The lead gateway reads the table's columns there,
+// and calls shared.Learn here. The learner stores them, and has the lineage of the job derived again.
 package learning
 
 import (
@@ -74,7 +77,7 @@ func (x *Learner) Handle(s *call.Server) {
 // Offset returns the offset of the last log entry that stores something from another region.
 func (x *Learner) Offset() uint64 { return x.offset.Load() }
 
-// NoteLatest records that the latest entry is such an entry.
+// NoteLatest moves Offset to the end of the log, after other code has appended something from another region.
 func (x *Learner) NoteLatest() { x.offset.Store(x.Sink.Receipt().Offset) }
 
 // ConcludeJobs implements shared.ConcludeJobs.
@@ -98,7 +101,7 @@ func (x *Learner) appendLearned(ctx context.Context, d log.Delivery) error {
 	return x.append(ctx, d)
 }
 
-// append appends a delivery as a follow-up.
+// append writes a delivery through the reconciler, so that the region is not settled until it has been processed.
 func (x *Learner) append(ctx context.Context, d log.Delivery) error {
 	if err := x.Sink.CanAppend(); err != nil {
 		return err

@@ -40,7 +40,9 @@ type Options struct {
 	RulesChanged func(cause uint64)
 }
 
-// A Namer is that of one region. It is safe for concurrent use.
+// A Namer rewrites or aliases the names in events. For example, sales_20260103 becomes a partition of sales_{date}
+// once enough dates have been reported, and a naming rule can make hive.sales an alias of sales.
+// It is safe for concurrent use.
 type Namer struct {
 	Options
 	ruledNames sync.Map // IDs of the names that naming rules have been applied to
@@ -53,7 +55,7 @@ type Namer struct {
 // Open returns a namer that knows the stored names.
 func Open(ctx context.Context, o Options) (*Namer, error) {
 	n := &Namer{Options: o}
-	n.given = index.NewTable(o.Indexes, "rule aliases", 1, func(r *plan.Record) (bool, bool) {
+	n.given = index.NewTable(o.Indexes, "rule aliases", 1, func(r *plan.Record) (hasAlias, isRuled bool) {
 		return r.DeletedAt() == 0, r.Origin == graph.RuleOrigin
 	})
 	if err := n.loadRules(); err != nil {
@@ -65,7 +67,7 @@ func Open(ctx context.Context, o Options) (*Namer, error) {
 	return n, nil
 }
 
-// IsDated reports whether a name has a date that it may lose.
+// IsDated reports whether a name contains a date, and the settings allow grouping it into a series.
 func (n *Namer) IsDated(name graph.Name) bool {
 	_, _, ok := n.splitDated(name)
 	return ok
@@ -80,7 +82,8 @@ func (n *Namer) HasConfiguredAlias(name graph.Name) bool {
 	return slices.ContainsFunc(n.Rules.Aliases, isFrom)
 }
 
-// Within calls build, during which NoteDated counts only the names that a client may change. Calls must not overlap.
+// Within runs build on behalf of a client whose token is bound to some data stores. Meanwhile, only dated names among
+// these count toward forming a series, so that the client cannot group the tables of others. Calls must not overlap.
 func (n *Namer) Within(writable graph.StoreSet, build func()) {
 	n.series.writable.Store(&writable)
 	defer n.series.writable.Store(nil)

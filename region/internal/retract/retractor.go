@@ -16,7 +16,7 @@ import (
 	"headwater/region/log"
 )
 
-// A Retractor is that of one region. It has no state of its own.
+// A Retractor carries out the retractions, retirements and previews of a region. It has no state of its own.
 type Retractor struct {
 	Region  string
 	Store   view.Store
