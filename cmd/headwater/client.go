@@ -60,16 +60,16 @@ func (c client) warn(message string) {
 	}
 }
 
-// explainError returns an error of the server as a command reports it.
+// explainError returns an error of the server as a command reports it. It keeps its code.
 func explainError(e *apiclient.Error) error {
-	message := e.Message
+	explained := *e
 	if x := e.Extensions; x.Problem != "" {
-		message = listChoices(x.Problem, x.Candidates, x.CandidateCount)
+		explained.Message = listChoices(x.Problem, x.Candidates, x.CandidateCount)
 	}
 	if e.Extensions.Code == apiclient.NotFound {
-		return fmt.Errorf("%w: %s", errNotFound, message)
+		return fmt.Errorf("%w: %w", errNotFound, &explained)
 	}
-	return errors.New(message)
+	return &explained
 }
 
 // postGraphQL sends the body of a request, and returns that of the response.

@@ -40,7 +40,7 @@ func TestBackupAndRecoveryWithoutAQuorum(t *testing.T) {
 	wantParts(t, output(t, survivor.url, "admin filter list"), "scratch", "may be out of date")
 	wantParts(t, output(t, c.gateways[1].url, "policy list"), "has not received the catalog")
 	wantParts(t, output(t, survivor.url, "doctor"), "gateway g2 has no vote")
-	if said := output(t, c.region.url, "doctor"); strings.Contains(said, "not checked") {
+	if said := output(t, c.region.url, "doctor"); strings.Contains(said, "not check") {
 		t.Errorf("doctor at a region: %s", said)
 	}
 
