@@ -147,7 +147,7 @@ var (
 		"このユーザーの読み取りの記録はありません。記録されるのは、接続済みクエリログにあるタグ付きテーブルの読み取りだけです",
 		"没有此用户的读取记录；Headwater 只记录已接入的查询日志中对带标签表的读取")
 	RowsUnlogged = define("ROWS_UNLOGGED", notConnected,
-		"no query log covers %d of the listed items, so people may still be querying them",
+		"no query log covers %s of the listed items, so people may still be querying them",
 		"{0} 行はクエリログの対象外のため、実際には読まれている可能性があります",
 		"有 {0} 行未被查询日志覆盖，可能仍有人读取")
 	NoReads = define("NO_READS", notConnected,
