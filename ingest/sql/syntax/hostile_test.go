@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"runtime"
 	"strings"
+	"sync"
 	"testing"
 )
 
@@ -148,6 +149,7 @@ func TestHostileTextMemory(t *testing.T) {
 	for name, text := range hostile {
 		for _, d := range []string{"ansi", "mysql", "clickhouse"} {
 			s := text(80_000)
+			pool = sync.Pool{New: pool.New} // the worst case, which would otherwise depend on the garbage collector
 			runtime.ReadMemStats(&before)
 			Parse(s, Lookup(d))
 			runtime.ReadMemStats(&after)

@@ -2,6 +2,7 @@ package syntax
 
 import (
 	"cmp"
+	"slices"
 	"sync"
 
 	"headwater/internal/budget"
@@ -30,6 +31,7 @@ func Parse(text string, d *Dialect) *Script {
 	l.tally = tally{total: new(int)}
 	l.lex()
 	p := parser{text: text, d: d, toks: l.toks, tokens: l.tally.total}
+	s.Statements = slices.Grow(s.Statements, l.countSemicolons())
 	for {
 		if err := cmp.Or(budget.SQLTokens.Check(*p.tokens), budget.SQLStatements.Check(len(s.Statements))); err != nil {
 			return s.refused(problem.TextOverLimit.New(err))
@@ -56,6 +58,16 @@ func Parse(text string, d *Dialect) *Script {
 func (s *Script) refused(reason problem.Value) *Script {
 	s.Statements = []*Statement{{Body: &Other{}, Warnings: []Warning{Warning{Error: true}.Because(reason)}}}
 	return s
+}
+
+// countSemicolons estimates the number of statements.
+func (l *lexer) countSemicolons() (n int) {
+	for i := range l.toks {
+		if l.toks[i].kind == tSemi {
+			n++
+		}
+	}
+	return n
 }
 
 // release returns a lexer to the pool.
