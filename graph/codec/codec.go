@@ -243,7 +243,7 @@ func List[T any](c *Coder, s *[]T, minSize int, each func(*Coder, *T)) {
 		return
 	}
 	// Elements may be many times larger in memory than in the input, so memory grows as they are read.
-	const initial = 64
+	const initial = 256
 	list := make([]T, 0, min(n, initial))
 	for range n {
 		var v T

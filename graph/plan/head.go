@@ -3,8 +3,6 @@ package plan
 import (
 	"slices"
 	"sort"
-
-	"headwater/internal/jobs/calendar"
 )
 
 // The record of a job whose runs all differ has thousands of them. It is therefore cut in two: the older runs go to an
@@ -69,9 +67,8 @@ func (r *Record) fromCut(segs []Segment) []Segment {
 // nextCut returns the index of the newest run at which the record can be cut, or 0 if that would gain too little.
 func (r *Record) nextCut() int {
 	first, last := r.copies()+cutRuns, len(r.Runs)-headRuns
-	if last >= first && r.hasSpans() { // thinVariants needs all runs of the days that it has not finished
-		day := calendar.DayOf(r.Runs[max(len(r.Runs)-detailedRuns-1, 0)].Start)
-		last = r.firstFrom(day.Start()) - 1
+	if last >= first && r.hasSpans() {
+		last = r.firstFrom(r.firstDayToThin(last).Start()) - 1
 	}
 	if last < first {
 		return 0

@@ -46,3 +46,21 @@ func (r *Record) thinVariants(kept []bool) {
 		afterVariant = isVariant
 	}
 }
+
+// firstDayToThin returns the first day whose runs thinVariants may still need, but at most the day of the run at an
+// index. A past day on which all runs differ has nothing to thin.
+func (r *Record) firstDayToThin(limit int) calendar.Day {
+	day := calendar.DayOf(r.Runs[max(len(r.Runs)-detailedRuns-1, 0)].Start)
+	seenOn := map[uint64]calendar.Day{}
+	for i := r.firstFrom(day.Start()); i <= limit; i++ {
+		run := &r.Runs[i]
+		day = calendar.DayOf(run.Start)
+		if run.effective() {
+			if seenOn[run.ContentHash] == day {
+				break
+			}
+			seenOn[run.ContentHash] = day
+		}
+	}
+	return day
+}

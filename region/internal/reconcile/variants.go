@@ -96,7 +96,8 @@ func (r *Reconciler) variantsOf(ctx context.Context, b *batch) (deltas []graph.D
 				gainsMany := func(r *plan.Record) bool {
 					return r.Key() == d.Key() && len(d.Variation.Variants) >= len(r.Variants())+manyVariants
 				}
-				isCostly = isCostly || d.Variation != nil && slices.ContainsFunc(g.records(job), gainsMany)
+				hasMany := d.Variation != nil && len(d.Variation.Variants) >= manyVariants
+				isCostly = isCostly || hasMany && slices.ContainsFunc(g.records(job), gainsMany)
 			}
 			yield(ctx)
 		}
