@@ -76,7 +76,7 @@ func (c *Contribution) At(at int64) (Version, error) {
 	if err != nil {
 		return version, err
 	}
-	s := SegmentAt(segs, at)
+	s := SegmentAt(segs, c.Record.afterRevisions(at))
 	if at == Forever {
 		s = Current(segs)
 	}

@@ -30,6 +30,21 @@ func (c *Contribution) knownAt(at int64) *Contribution {
 	return &known
 }
 
+// afterRevisions returns the start of the last revision of a derived run that starts exactly at a time, and otherwise
+// that time. A view of the moment at which a job ran must not show a draft of its lineage.
+func (r *Record) afterRevisions(at int64) int64 {
+	if _, isDerived := graph.SourceOrigin(r.Origin); !isDerived {
+		return at
+	}
+	for i := r.firstFrom(at); i+1 < len(r.Runs); i++ {
+		if r.Runs[i].Start != at || r.Runs[i+1].Start != at+1 {
+			break
+		}
+		at++
+	}
+	return at
+}
+
 // keepRevised adds to the runs that are kept each revision since horizon, with the runs beside it: views of earlier times show these.
 func (r *Record) keepRevised(kept []bool, horizon int64) {
 	for i := range r.Runs {

@@ -57,7 +57,7 @@ func Run(t *testing.T, path string) {
 		printed := s.do(d)
 		var at view.At
 		if d.HasArg("at") {
-			at.AsOf = s.hourArg(d, "at").Add(time.Minute)
+			at.AsOf = s.hourArg(d, "at")
 		}
 		return printed + s.describe(at, d.HasArg("columns"))
 	})
