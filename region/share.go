@@ -9,7 +9,8 @@ import (
 	"headwater/internal/cluster/touched"
 )
 
-// Share makes a server answer the methods with which regions learn from each other.
+// Share registers the calls that gateways make to pass schemas, aliases and jobs between regions, and to ask whether
+// this region has finished processing them.
 func (n *Node) Share(s *call.Server) {
 	n.learner.Handle(s)
 	touched.Method.Handle(s, n.Touched)

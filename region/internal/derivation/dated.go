@@ -7,14 +7,17 @@ import (
 	"headwater/internal/identity/dated"
 )
 
-// deriveFolded is Deriver.Content with series in place of their dated names.
+// deriveFolded analyzes SQL like Deriver.Content, but treats dated tables such as log_20260301 and log_20260302 as the
+// one table (a series) into which the region has grouped them. It also returns the table names that were not found.
 func (x *Engine) deriveFolded(subject graph.Name, c *graph.Content, columns func(graph.Name) ([]string, bool),
 	find func([]string) (graph.Name, bool)) (*graph.Content, [][]string) {
 	if !x.Names.FoldDates || !dated.InSQL(c.SQL) {
 		return x.Deriver.Content(subject, c, columns, find)
 	}
-	whole := x.Names.CachedSeriesOf()
-	columnsOfSeries := func(name graph.Name) ([]string, bool) { return columns(whole(name)) }
+
+	// The analyzer asks about a dated table, and gets the columns or the name of its series.
+	seriesOf := x.Names.CachedSeriesOf()
+	columnsOfSeries := func(name graph.Name) ([]string, bool) { return columns(seriesOf(name)) }
 	findSeries := func(table []string) (graph.Name, bool) {
 		pattern := make([]string, len(table))
 		for i := range table {
@@ -29,7 +32,9 @@ func (x *Engine) deriveFolded(subject graph.Name, c *graph.Content, columns func
 	if derived == nil {
 		return nil, unresolved
 	}
-	folded := dated.Fold(graph.Delta{Content: *derived}, whole).Content
+
+	// Replace the dated names that remain in the result.
+	folded := dated.Fold(graph.Delta{Content: *derived}, seriesOf).Content
 	if len(folded.Reads)+len(folded.Writes) == 0 {
 		return nil, unresolved
 	}

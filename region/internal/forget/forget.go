@@ -127,7 +127,7 @@ func (f *Forgetter) remainsOf(
 
 	// A retracted name takes the alias with it that a rule has given it, even if the table stays.
 	isOnlyRuled := len(own) == 1 && own[0].Record.Origin == graph.RuleOrigin
-	if horizon <= namer.RuleTime && isOnlyRuled && !f.Names.HasConfiguredAlias(own[0].Record.Subject) {
+	if isRetraction(horizon) && isOnlyRuled && !f.Names.HasConfiguredAlias(own[0].Record.Subject) {
 		return own, nil
 	}
 
@@ -203,7 +203,7 @@ func (f *Forgetter) PlanEntry(ctx context.Context, s *plan.State, tasks []graph.
 		return x, err
 	}
 
-	x.KeepPaths = tasks[0].Time <= namer.RuleTime // the names have not aged: they have just been retracted
+	x.KeepPaths = isRetraction(tasks[0].Time)
 
 	// These leave no deletion behind, which would outrank the alias that a rule gives the name if it returns.
 	erased := map[graph.Key]bool{}
@@ -250,3 +250,6 @@ func (f *Forgetter) forgetNames(ctx context.Context, names []graph.Name, planned
 	}
 	return errors.Join(err, v.Close())
 }
+
+// isRetraction reports whether the time of a task means that its names were retracted, and have not aged.
+func isRetraction(horizon int64) bool { return horizon <= namer.RuleTime }

@@ -16,8 +16,8 @@ type Request struct {
 	done   atomic.Bool
 }
 
-// Request has the next scan call visit with every record. Nothing is read until somebody waits, so all requests that
-// are made at the start share one scan.
+// Request registers visit, which the next scan calls with every record. Nothing is read until somebody waits, so all
+// requests that are made at the start share one scan.
 //
 // A record is never older than the last batch that was applied. It may lack its archived runs, and must not be kept.
 // After a scan has failed, it may come again. visit must not use the runner.

@@ -15,6 +15,9 @@ import (
 	"headwater/internal/problem"
 )
 
+// Examining every job for each answer would be too slow, so the Finder keeps an index of candidates: the jobs that may
+// have a lead. This file updates, rebuilds, saves and loads that index.
+
 // Apply implements index.Index. It notes which leads a batch may change.
 func (l *Finder) Apply(b *plan.Batch) {
 	l.mu.Lock()
@@ -23,23 +26,24 @@ func (l *Finder) Apply(b *plan.Batch) {
 	l.noteTwins(b)
 }
 
+// noteJobs marks the jobs of a batch that are or become candidates, so that they are examined again.
 func (l *Finder) noteJobs(b *plan.Batch) {
 	var stale []graph.ID
 	for i := range b.Changes {
-		if c := &b.Changes[i]; l.isTagged(c.Key.Subject) || l.addsDoubt(c) {
-			l.tagged[c.Key.Subject] = true
+		if c := &b.Changes[i]; l.isCandidate(c.Key.Subject) || l.addsDoubt(c) {
+			l.candidates[c.Key.Subject] = true
 			stale = append(append(stale, c.Key.Subject), c.Nodes()...)
 		}
 	}
 	for i := range b.Refreshes {
 		if r := &b.Refreshes[i]; l.omitted.note(r) || l.runsAddDoubt(r.Key.Subject, r.Record) || l.revisesLead(r) {
-			l.tagged[r.Key.Subject] = true
+			l.candidates[r.Key.Subject] = true
 			stale = append(stale, r.Key.Subject)
 		}
 	}
 	for _, o := range b.Expired.Observed {
-		if l.isTagged(o.Node) {
-			l.tagged[o.Node] = true
+		if l.isCandidate(o.Node) {
+			l.candidates[o.Node] = true
 			stale = append(stale, o.Node)
 		}
 	}
@@ -51,17 +55,17 @@ var facetsOfLeads = [][]byte{[]byte(`"` + problem.Facet + `"`), []byte(`"` + men
 
 // revisesLead reports whether a job with a lead may have reported one of these facets.
 func (l *Finder) revisesLead(r *plan.Refresh) bool {
-	return l.isTagged(r.Key.Subject) && slices.ContainsFunc(r.Observed, func(o graph.Observation) bool {
+	return l.isCandidate(r.Key.Subject) && slices.ContainsFunc(r.Observed, func(o graph.Observation) bool {
 		return slices.ContainsFunc(facetsOfLeads, func(key []byte) bool { return bytes.Contains(o.Facets, key) })
 	})
 }
 
-func (l *Finder) isTagged(id graph.ID) bool {
-	_, known := l.tagged[id]
+func (l *Finder) isCandidate(id graph.ID) bool {
+	_, known := l.candidates[id]
 	return known
 }
 
-// addsDoubt reports whether a change is that of a job with a doubtful tag or an unknown table.
+// addsDoubt reports whether a change belongs to a job with a doubtful tag or an unknown table.
 func (l *Finder) addsDoubt(c *plan.Change) bool {
 	if c.Key.Subject.Kind() != graph.ProcessKind {
 		return false
@@ -70,12 +74,12 @@ func (l *Finder) addsDoubt(c *plan.Change) bool {
 	return slices.ContainsFunc(c.Facts, hasTag) || l.UnknownTables(c.Key.Subject) != nil
 }
 
-// runsAddDoubt reports whether a record is that of a job whose runs call for another look at it.
+// runsAddDoubt reports whether a job's runs make it a candidate: all have failed, or some variants may be missing.
 func (l *Finder) runsAddDoubt(subject graph.ID, r *plan.Record) bool {
 	if r == nil || subject.Kind() != graph.ProcessKind {
 		return false
 	}
-	return r.HasOnlyFailed() || !l.isTagged(subject) && hasDoubtfulVariants(r)
+	return r.HasOnlyFailed() || !l.isCandidate(subject) && hasDoubtfulVariants(r)
 }
 
 // noteTwins notes the changes of which data stores there are, of who uses them, and of the namespaces of jobs.
@@ -113,14 +117,14 @@ func (l *Finder) Rebuild(key graph.Key, r *plan.Record) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.runsAddDoubt(key.Subject, r) {
-		l.tagged[key.Subject] = true
+		l.candidates[key.Subject] = true
 	} else if key.Subject.Kind() == graph.ProcessKind {
 		l.unchecked = append(l.unchecked, key.Subject)
 	}
 }
 
-// findTagged completes tagged after a crash or an upgrade.
-func (l *Finder) findTagged(ctx context.Context) error {
+// findCandidates checks the facts of the jobs that a rebuild has left unchecked, after a crash or an upgrade.
+func (l *Finder) findCandidates(ctx context.Context) error {
 	if err := l.built.Wait(ctx); err != nil {
 		return err
 	}
@@ -152,13 +156,13 @@ func (l *Finder) findTagged(ctx context.Context) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for _, id := range found {
-		l.tagged[id] = true
+		l.candidates[id] = true
 	}
 	l.unchecked = nil
 	return nil
 }
 
-// savedJobs is the saved form of Finder.tagged and Finder.unchecked.
+// savedJobs is the saved form of Finder.candidates and Finder.unchecked.
 type savedJobs struct {
 	Tagged    []string `json:"tagged,omitempty"`
 	Unchecked []string `json:"unchecked,omitempty"`
@@ -168,7 +172,7 @@ type savedJobs struct {
 func (l *Finder) Save() ([]byte, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return json.Marshal(savedJobs{formatIDs(slices.Collect(maps.Keys(l.tagged))), formatIDs(l.unchecked)})
+	return json.Marshal(savedJobs{formatIDs(slices.Collect(maps.Keys(l.candidates))), formatIDs(l.unchecked)})
 }
 
 // Load implements index.Index.
@@ -181,7 +185,7 @@ func (l *Finder) Load(state []byte) error {
 		return err
 	}
 	for _, id := range tagged {
-		l.tagged[id] = true
+		l.candidates[id] = true
 	}
 	l.unchecked = unchecked
 	return nil

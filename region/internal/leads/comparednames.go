@@ -10,8 +10,9 @@ import (
 	"headwater/internal/mention"
 )
 
-// comparedNames is what findTwins has learned about all names. It tells which changes can't give another result, so
-// that most new tables need no search. A nil comparedNames knows nothing.
+// comparedNames summarizes the last search for twins (one table under two names), so that most changes need no new
+// search. Twins share the last word of their names: a new table dw.refunds can have no twin unless another name ends
+// in refunds. The admit methods add such harmless names to the summary. A nil comparedNames admits nothing.
 type comparedNames struct {
 	// unique has the ID.Prefix of the data stores whose names were like no other, and words the last words of all
 	// names. Both are sorted.
@@ -22,7 +23,8 @@ type comparedNames struct {
 	laterWords map[mention.Word]bool
 	// aliases has, by ID.Prefix, some names that resolve to another one and whose last word no other name has.
 	aliases map[uint64]graph.Name
-	// paired has the namespaces of server pairs, which depend on the number of tables.
+	// paired has the namespaces that share so many tables with another that both may be one server. Any new table
+	// there can change that.
 	paired map[string]bool
 	// pairedTables has the tables that the servers of a pair have in common.
 	pairedTables map[graph.ID]bool

@@ -38,27 +38,29 @@ type Options struct {
 // A Finder has the leads of one region. It is safe for concurrent use.
 type Finder struct {
 	Options
+	// jobs has the leads about jobs, and twins the leads about tables with two names.
 	jobs, twins *lazyPart
 	// schemas is computed along with twins.
 	schemas atomic.Pointer[doubt.Part]
-	built   *index.Request
+	// built is done once candidates and unchecked cover all stored jobs.
+	built *index.Request
 
 	mu sync.Mutex // guards the fields below
-	// tagged has the processes that may have a lead, each with whether it has changed since it was examined.
-	tagged map[graph.ID]bool
-	// unchecked has the stored processes whose facts must show whether they belong in tagged.
+	// candidates has the processes that may have a lead, each with whether it has changed since it was examined.
+	candidates map[graph.ID]bool
+	// unchecked has the stored processes whose facts must show whether they belong in candidates.
 	unchecked []graph.ID
 	// compared is nil while twins are being found.
 	compared *comparedNames
 	omitted  omittedFlows
 
-	// examined belongs to the computation of jobs.
+	// examined caches the leads of each candidate. Only findDoubtfulJobs uses it, so it needs no lock.
 	examined map[graph.ID][]doubt.Lead
 }
 
 // New returns a finder, which works while Run does.
 func New(o Options) *Finder {
-	l := &Finder{Options: o, tagged: map[graph.ID]bool{}, examined: map[graph.ID][]doubt.Lead{}}
+	l := &Finder{Options: o, candidates: map[graph.ID]bool{}, examined: map[graph.ID][]doubt.Lead{}}
 	l.jobs = newLazyPart("the jobs that were not understood", l.findDoubtfulJobs)
 	l.twins = newLazyPart("tables with two names", l.findTwins)
 	l.omitted = omittedFlows{byJob: map[graph.ID][][2][]graph.ID{}, changes: 1}
@@ -97,7 +99,7 @@ func (l *Finder) Await(ctx context.Context) error {
 func (l *Finder) Recheck(job graph.ID) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.tagged[job] = true
+	l.candidates[job] = true
 	l.jobs.invalidate([]graph.ID{job}, nil)
 }
 

@@ -19,13 +19,13 @@ import (
 
 // findDoubtfulJobs returns the leads of all jobs, and how many processes it has looked at.
 func (l *Finder) findDoubtfulJobs(ctx context.Context) (all []doubt.Lead, work int, err error) {
-	if err := l.findTagged(ctx); err != nil {
+	if err := l.findCandidates(ctx); err != nil {
 		return nil, 0, err
 	}
 	l.mu.Lock()
 	var changed []graph.ID
-	for id, hasChanged := range l.tagged {
-		if l.tagged[id] = false; hasChanged {
+	for id, hasChanged := range l.candidates {
+		if l.candidates[id] = false; hasChanged {
 			changed = append(changed, id)
 		}
 	}
@@ -40,9 +40,9 @@ func (l *Finder) findDoubtfulJobs(ctx context.Context) (all []doubt.Lead, work i
 	l.mu.Lock()
 	for _, id := range changed {
 		if _, doubtful := l.examined[id]; err != nil {
-			l.tagged[id] = true
-		} else if !doubtful && !l.tagged[id] && l.omitted.byJob[id] == nil {
-			delete(l.tagged, id)
+			l.candidates[id] = true
+		} else if !doubtful && !l.candidates[id] && l.omitted.byJob[id] == nil {
+			delete(l.candidates, id)
 		}
 	}
 	l.mu.Unlock()

@@ -10,14 +10,18 @@ import (
 	"headwater/region/log"
 )
 
-// learnSeries implements shared.LearnSeries.
+// A series is one table that stands for many dated ones, such as log_20260301 and log_20260302. Regions that use the
+// same tables must agree on their series, or lineage would break between them.
+
+// learnSeries records series that another region has found. It implements shared.LearnSeries.
 func (x *Learner) learnSeries(ctx context.Context, names []graph.ID) (bool, error) {
 	x.learning.Lock()
 	defer x.learning.Unlock()
 	return true, x.Names.LearnSeries(names, func(d log.Delivery) error { return x.append(ctx, d) })
 }
 
-// storeDates implements shared.StoreDates.
+// storeDates makes each dated name an alias of its series, unless it is an alias already. It implements
+// shared.StoreDates.
 func (x *Learner) storeDates(ctx context.Context, names []graph.Name) (bool, error) {
 	x.learning.Lock()
 	defer x.learning.Unlock()

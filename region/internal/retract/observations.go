@@ -7,6 +7,9 @@ import (
 	"headwater/graph/plan"
 )
 
+// Facets and partitions, together called observations, are stored apart from the runs that reported them. A retraction
+// therefore removes them in a step of its own, and only if no later report has replaced them.
+
 // An observedKey identifies a facet or a partition.
 type observedKey struct {
 	node    graph.ID
