@@ -249,7 +249,7 @@ func (t *Tracker) Doubts(now time.Time) *doubt.Knowledge {
 	}
 	for name, kind := range t.pulled {
 		if t.sources[name] == nil {
-			source := newDoubtedSource(name, kind, "has not been read yet")
+			source := newDoubtedSource(name, kind, problem.SourceNew.New())
 			source.IsNew = true
 			k.Sources = append(k.Sources, source)
 		}
@@ -262,12 +262,13 @@ func (t *Tracker) Doubts(now time.Time) *doubt.Knowledge {
 		if status.Error == "" && now.Sub(status.LastSuccess) <= patience {
 			continue
 		}
-		last := "was last read in full on " + status.LastSuccess.Format("2006-01-02 at 15:04 UTC")
+		last := problem.SourceLastRead.New(
+			status.LastSuccess.Format(time.DateOnly), status.LastSuccess.Format("15:04 UTC"))
 		if status.LastSuccess.IsZero() {
-			last = "has never been read in full"
+			last = problem.SourceNeverRead.New()
 		}
 		if status.Error != "" {
-			last = "is failing and " + last
+			last = problem.SourceFailing.New(last)
 		}
 		source := newDoubtedSource(name, status.Kind, last)
 		source.Error, source.Platforms = status.Error, s.Platforms
@@ -283,8 +284,8 @@ func (t *Tracker) Doubts(now time.Time) *doubt.Knowledge {
 	return k
 }
 
-func newDoubtedSource(name, kind, problem string) doubt.Source {
+func newDoubtedSource(name, kind string, state problem.Value) doubt.Source {
 	isLog := kind == AuditLog || kind == LogFiles
 	hasDashboards := kind == tool.Superset || kind == tool.Metabase || kind == tool.Grafana
-	return doubt.Source{Name: name, Problem: problem, Log: isLog, OnlyReaders: hasDashboards}
+	return doubt.Source{Name: name, Problem: state.String(), Detail: state, Log: isLog, OnlyReaders: hasDashboards}
 }

@@ -47,9 +47,8 @@ func (f *finder) describeBorders(hits []twinHit) (doubts []Doubt) {
 		}
 		slices.Sort(tables)
 		slices.Sort(regions)
-		d := New(Twin, graph.SortedSet(nodes), "regions %s each report lineage for %s in %s, "+
-			"but no namespace rule links them",
-			enumerate(slices.Compact(regions)), enumerate(slices.Compact(tables)), namespace)
+		d := OfProblem(Twin, graph.SortedSet(nodes), problem.TablesUnlinked.New(
+			enumerate(slices.Compact(regions)), enumerate(slices.Compact(tables)), namespace))
 
 		// The region further upstream is the likelier owner.
 		owner := hits[0].across[0].Region
@@ -69,9 +68,7 @@ func (f *finder) describeAllBorders() (doubts []Doubt) {
 		if remote.IsAllowedIn(namespace) {
 			continue // traces may have connected its topics
 		}
-		d := New(Twin, nil, "regions %s each report %s, "+
-			"but no namespace rule says whether these are the same data stores",
-			enumerate(slices.Clone(regions)), namespace)
+		d := OfProblem(Twin, nil, problem.NamespaceUnlinked.New(enumerate(slices.Clone(regions)), namespace))
 		d.Origin, d.Cause = f.withAcceptance(originOfBorder(namespace), ""), causeOfBorder(namespace)
 		d.setRemedy(d.Cause.Remedy)
 		if f.withheld {
@@ -87,9 +84,10 @@ func originOfBorder(namespace string) Origin {
 }
 
 func causeOfBorder(namespace string) Cause {
-	return newCause(causeKinds[Twin], phrase.Text("several regions report tables in "+namespace),
-		phrase.Text("Set the region that owns it (headwater doctor suggests one), or replace the region with --apart: "+
-			"headwater admin namespace set "+shellWords(namespace)+" REGION"))
+	c := causeOfProblem(Twin, problem.NamespaceInRegions.New(namespace))
+	c.Remedy = phrase.Text("Set the region that owns it (headwater doctor suggests one), " +
+		"or replace the region with --apart: headwater admin namespace set " + shellWords(namespace) + " REGION")
+	return c
 }
 
 func borderRemedy(namespace, owner string) string {

@@ -52,12 +52,12 @@ func causeOfProblem(kind Kind, why problem.Value) Cause {
 
 // causeOfTwins returns the cause of the duplicates that are alike for one reason.
 func causeOfTwins(why problem.Value) Cause {
-	summary := func(reason phrase.Phrase) phrase.Phrase {
-		return phrase.New("DUPLICATES", "some tables seem to be recorded under two names: {0}", reason)
-	}
+	const firstWording = "some tables seem to be recorded under two names: {0}" // stored IDs depend on it
+	key := phrase.New("DUPLICATES", firstWording, phrase.Text(why.Key()))
+	summary := phrase.New("DUPLICATES", "some tables seem to be recorded under two names: {0}", why.Phrase())
 	remedy := phrase.New("MERGE_DUPLICATES", "If they are the same table, merge them with headwater admin alias set, "+
 		"or set namespace and schema in .headwater.yml.")
-	return newCause(causeKinds[Twin], summary(phrase.Text(why.Key())), remedy).worded(summary(why.Phrase()))
+	return newCause(causeKinds[Twin], key, remedy).worded(summary)
 }
 
 // rootCause returns the cause behind one of a lead's reasons.

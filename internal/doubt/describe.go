@@ -219,12 +219,14 @@ func (f *finder) describeSources() (doubts []Doubt) {
 }
 
 func (s *Source) describe(withheld bool) Doubt {
-	d := New(FailingSource, nil, "the source %s %s", s.Name, s.Problem)
+	state := s.Detail.Worded(s.Problem)
+	why := problem.SourceState.New(s.Name, state)
+	d := OfProblem(FailingSource, nil, why)
 	if s.IsNew {
 		d.setRemedy(waitRemedy)
 	}
-	d.Cause = newCause(causeKinds[FailingSource], d.MessagePhrase, d.RemedyPhrase)
-	d.Origin = Origin{ID: newID("source", s.Name), Label: s.Name, Reason: s.Problem}
+	d.Cause = newCause(causeKinds[FailingSource], phrase.Text(why.Key()), d.RemedyPhrase).worded(d.MessagePhrase)
+	d.Origin = Origin{ID: newID("source", s.Name), Label: s.Name}.because(state)
 	if s.Error != "" && !withheld {
 		d.Message, d.Origin.Reason = d.Message+": "+s.Error, s.Error
 	}

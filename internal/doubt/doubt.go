@@ -10,7 +10,6 @@
 package doubt
 
 import (
-	"fmt"
 	"strconv"
 
 	"headwater/graph"
@@ -118,11 +117,6 @@ func OfProblem(kind Kind, nodes []graph.ID, why problem.Value) Doubt {
 	d := Of(kind, nodes, why.Phrase())
 	_, d.Detail = why.Split()
 	return d
-}
-
-// New is like Of for a message that is not translated.
-func New(kind Kind, nodes []graph.ID, format string, args ...any) Doubt {
-	return Of(kind, nodes, phrase.Text(fmt.Sprintf(format, args...)))
 }
 
 func (d *Doubt) setMessage(p phrase.Phrase) { d.Message, d.MessagePhrase = p.String(), p }

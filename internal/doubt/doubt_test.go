@@ -1,6 +1,7 @@
 package doubt
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -8,6 +9,7 @@ import (
 	"headwater/graph"
 	"headwater/ingest"
 	"headwater/internal/mention"
+	"headwater/internal/phrase"
 )
 
 func program(path, text string) Lead {
@@ -15,9 +17,9 @@ func program(path, text string) Lead {
 }
 
 func TestSortedCountsWhatItLeavesOut(t *testing.T) {
-	doubts := []Doubt{New(Depth, nil, "deep"), New(Gap, nil, "gap"), New(Gap, nil, "gap")}
+	doubts := []Doubt{Of(Depth, nil, "deep"), Of(Gap, nil, "gap"), Of(Gap, nil, "gap")}
 	for i := range MaxOfKind + 7 {
-		doubts = append(doubts, New(Unread, nil, "file %d", i))
+		doubts = append(doubts, Of(Unread, nil, phrase.Text(fmt.Sprint("file ", i))))
 	}
 	got := Sorted(doubts)
 	if len(got) != MaxOfKind+3 || got[0].Kind != Gap || got[MaxOfKind+1].Message != "7 more doubts of this kind are not listed" {

@@ -233,6 +233,8 @@ type Source struct {
 	Name string
 	// Problem is the rest of a sentence about it, without Error, which may have any name in it.
 	Problem, Error string
+	// Detail has the code and the arguments of Problem, unless an earlier release has sent it.
+	Detail problem.Value `json:",omitzero"`
 	// Platforms are those of the data stores that it has reported, such as postgres. If it is empty, any may be concerned.
 	Platforms []string
 	// Databases, unless empty, are the only ones that are concerned, in lower case.

@@ -30,11 +30,26 @@ func TestWordingChangesNeitherOrderNorCausesOfTwins(t *testing.T) {
 }
 
 func TestDoubtsWithoutALeadKeepTheIDsOfTheirFirstWording(t *testing.T) {
-	want := Sorted([]Doubt{New(Gap, nil, "region eu is missing: down")})[0]
+	want := Sorted([]Doubt{Of(Gap, nil, "region eu is missing: down")})[0]
 	problem.Scramble()
 	defer problem.Scramble()
 	got := Sorted([]Doubt{OfProblem(Gap, nil, problem.RegionMissing.New("eu", "down"))})[0]
 	if got.Message == want.Message || got.Origin.ID != want.Origin.ID || got.Cause.ID != want.Cause.ID {
 		t.Errorf("got %+v, want other words and the IDs of %+v", got, want)
+	}
+}
+
+func TestSourcesAndBordersKeepTheCausesOfTheirFirstWording(t *testing.T) {
+	problem.Scramble()
+	defer problem.Scramble()
+	state := problem.SourceFailing.New(problem.SourceNeverRead.New())
+	const former = "is failing and has never been read in full"
+	for _, s := range []Source{{Name: "db", Problem: state.String(), Detail: state}, {Name: "db", Problem: former}} {
+		if got := s.describe(false).Cause; got.ID != newCause(got.Kind, "the source db "+former, "").ID {
+			t.Errorf("%q has another cause: %+v", s.Problem, got)
+		}
+	}
+	if got := causeOfBorder("s3://b"); got.ID != newCause(got.Kind, "several regions report tables in s3://b", "").ID {
+		t.Errorf("a border has another cause: %+v", got)
 	}
 }

@@ -37,4 +37,6 @@ var (
 )
 
 // contextCodes say nothing about the kind of a problem.
-var contextCodes = []Code{About, Both, And, AndMore, AtLine, AtFileLine, Failed, Wrapped, LoggedQueryPartial}
+var contextCodes = []Code{
+	About, Both, And, AndMore, AtLine, AtFileLine, Failed, Wrapped, LoggedQueryPartial, SourceState,
+}

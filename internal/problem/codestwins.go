@@ -71,3 +71,19 @@ var (
 		"所有するリージョンを定めるルールがありません",
 		"没有规则指定它属于哪个区域")
 )
+
+// Namespaces that several regions report.
+var (
+	NamespaceInRegions = define("NAMESPACE_IN_REGIONS", duplicate,
+		"several regions report tables in %s",
+		"複数のリージョンが {0} のテーブルを報告しています",
+		"多个区域报告了 {0} 中的表")
+	TablesUnlinked = define("TABLES_UNLINKED", duplicate,
+		"regions %s each report lineage for %s in %s, but no namespace rule links them",
+		"リージョン {0} がそれぞれ {2} の {1} のリネージを報告していますが、結び付ける名前空間ルールがありません",
+		"区域 {0} 各自报告了 {2} 中 {1} 的血缘，但没有命名空间规则将其关联")
+	NamespaceUnlinked = define("NAMESPACE_UNLINKED", duplicate,
+		"regions %s each report %s, but no namespace rule says whether these are the same data stores",
+		"リージョン {0} がそれぞれ {1} を報告していますが、同じデータストアかどうかを示す名前空間ルールがありません",
+		"区域 {0} 各自报告了 {1}，但没有命名空间规则说明它们是否为相同的数据存储")
+)
