@@ -11,6 +11,8 @@ import (
 	"headwater/internal/identity/dated"
 )
 
+// This file has the calls that guard against bad input: a preview before it is stored, and a retraction afterwards.
+
 // Preview returns what events would change, and changes nothing. s is a state that is discarded afterwards, and name
 // takes the place of Options.Name, which learns from what it sees. isListing is set for the events of a scan.
 func (n *Node) Preview(ctx context.Context, s ingest.State, events [][]graph.Delta,
@@ -19,7 +21,8 @@ func (n *Node) Preview(ctx context.Context, s ingest.State, events [][]graph.Del
 		return diff, err
 	}
 
-	// These are the steps of prepare, without those that remember names.
+	// Rewrite the events as Append would, but remember nothing: remove secrets, bypass temporary tables (Splicer),
+	// group dated tables, and mark the outputs whose lineage will come from SQL (MarkCovered).
 	for e, deltas := range events {
 		for i := range deltas {
 			deltas[i] = naming.Delta(redact.Delta(deltas[i]))
@@ -50,12 +53,13 @@ func (n *Node) Retract(ctx context.Context, q undo.Retraction, sources undo.Sour
 	return n.retractor.Retract(ctx, q, sources, apply)
 }
 
-// RetractShared implements undo.RetractShared. Gateways share a drop or a write again if it still holds.
+// RetractShared removes the drops and writes with certain event times that the region has learned from other regions.
+// Gateways share them again if they still hold.
 func (n *Node) RetractShared(ctx context.Context, times []int64) (offset uint64, _ error) {
 	return n.retractor.RetractShared(ctx, times)
 }
 
-// RetractWrites implements undo.RetractWrites.
+// RetractWrites is RetractShared for certain tables.
 func (n *Node) RetractWrites(ctx context.Context, writes []undo.Writes) (offset uint64, _ error) {
 	return n.retractor.RetractWrites(ctx, writes)
 }
