@@ -11,20 +11,21 @@ import (
 	"testing"
 
 	"headwater/ingest"
+	"headwater/internal/testkit/dbtest"
 )
 
 func TestMariaDB(t *testing.T) {
-	s, db := startMariaDB(t)
-	execute(t, db, readFile(t, "testdata/mariadb.sql"),
+	s, db := dbtest.StartMariaDB(t)
+	dbtest.Execute(t, db, readFile(t, "testdata/mariadb.sql"),
 		"CREATE USER reader IDENTIFIED BY '"+password+"'", "GRANT SELECT, SHOW VIEW, TRIGGER, EVENT ON *.* TO reader",
 		"CREATE USER guest IDENTIFIED BY '"+password+"'", "GRANT SELECT, EXECUTE ON mart.* TO guest")
-	address := "127.0.0.1:" + s.port
+	address := "127.0.0.1:" + s.Port
 	server, tunnel := "mariadb://reader:"+escaped+"@"+address, Options{Namespace: "mysql://db"}
 	listing := scan(t, server, tunnel)
 
 	t.Run("reads_all_databases", func(t *testing.T) { golden(t, "mariadb", listing) })
 	t.Run("equal_catalogs_give_equal_bytes", func(t *testing.T) {
-		execute(t, db, "INSERT INTO shop.customers (name) VALUES ('Ann')")
+		dbtest.Execute(t, db, "INSERT INTO shop.customers (name) VALUES ('Ann')")
 		t.Setenv("MYSQL_PWD", password)
 		if !reflect.DeepEqual(scan(t, "mysql://reader@"+address, tunnel), listing) {
 			t.Error("the listings differ")
@@ -46,9 +47,9 @@ func TestMariaDB(t *testing.T) {
 		}
 	})
 	t.Run("hidden_routines_and_damaged_tables_are_unread", func(t *testing.T) {
-		execute(t, db, "CREATE DATABASE yard", "CREATE TABLE yard.good (id int)", "CREATE TABLE yard.bad (id int)", "FLUSH TABLES",
+		dbtest.Execute(t, db, "CREATE DATABASE yard", "CREATE TABLE yard.good (id int)", "CREATE TABLE yard.bad (id int)", "FLUSH TABLES",
 			"CREATE USER clerk IDENTIFIED BY '"+password+"'", "GRANT SELECT ON yard.* TO clerk")
-		if err := os.WriteFile(filepath.Join(s.dir, "data", "yard", "bad.frm"), []byte("garbage"), 0o600); err != nil {
+		if err := os.WriteFile(filepath.Join(s.Dir, "data", "yard", "bad.frm"), []byte("garbage"), 0o600); err != nil {
 			t.Fatal(err)
 		}
 		l := scan(t, "mysql://clerk:"+escaped+"@"+address+"/yard", tunnel)
@@ -58,13 +59,13 @@ func TestMariaDB(t *testing.T) {
 	})
 	// MySQL 8 has these names only among the columns. MariaDB also puts them into the definition.
 	t.Run("views_list_their_columns", func(t *testing.T) {
-		execute(t, db, "CREATE DATABASE named", "CREATE VIEW named.v (a, b) AS SELECT 1, 2")
+		dbtest.Execute(t, db, "CREATE DATABASE named", "CREATE VIEW named.v (a, b) AS SELECT 1, 2")
 		if c := decode(t, scan(t, server+"/named", tunnel)); len(c.tasks) != 1 || !strings.Contains(c.tasks[0].SQL, "(`a`, `b`) AS") {
 			t.Errorf("got %v", c.tasks)
 		}
 	})
 	t.Run("invisible_columns_are_not_in_the_schema", func(t *testing.T) {
-		execute(t, db, "CREATE DATABASE partly", "CREATE TABLE partly.t (unseen int INVISIBLE, shown int)")
+		dbtest.Execute(t, db, "CREATE DATABASE partly", "CREATE TABLE partly.t (unseen int INVISIBLE, shown int)")
 		got := string(scan(t, server+"/partly", tunnel).Items[0].Body)
 		if !strings.Contains(got, "shown") || strings.Contains(got, "unseen") {
 			t.Error(got)
@@ -89,9 +90,9 @@ func TestMariaDBSample(t *testing.T) {
 	if file == "" {
 		t.Skip("HEADWATER_MYSQL_SCHEMA is not set")
 	}
-	s, db := startMariaDB(t)
-	execute(t, db, readFile(t, file))
-	t.Log(describe(t, scan(t, "mysql://root@127.0.0.1:"+s.port, Options{})))
+	s, db := dbtest.StartMariaDB(t)
+	dbtest.Execute(t, db, readFile(t, file))
+	t.Log(describe(t, scan(t, "mysql://root@127.0.0.1:"+s.Port, Options{})))
 }
 
 func TestWithoutOwnCatalog(t *testing.T) {

@@ -15,21 +15,22 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest"
+	"headwater/internal/testkit/dbtest"
 )
 
 func TestPostgres(t *testing.T) {
-	s := startPostgres(t)
-	execute(t, s.postgres("postgres"), "CREATE DATABASE shop", "CREATE USER reader PASSWORD '"+password+"'")
-	shop := s.postgres("shop")
-	execute(t, shop, readFile(t, "testdata/postgres.sql"))
-	address := "127.0.0.1:" + s.port
+	s := dbtest.StartPostgres(t)
+	dbtest.Execute(t, s.Postgres("postgres"), "CREATE DATABASE shop", "CREATE USER reader PASSWORD '"+password+"'")
+	shop := s.Postgres("shop")
+	dbtest.Execute(t, shop, readFile(t, "testdata/postgres.sql"))
+	address := "127.0.0.1:" + s.Port
 	server, tunnel := "postgres://reader:"+escaped+"@"+address, Options{Namespace: "postgresql://DB"}
 	listing := scan(t, server+"/shop", tunnel)
 
 	t.Run("user_without_privileges_reads_all", func(t *testing.T) { golden(t, "postgres", listing) })
 	t.Run("sources_of_views_equal_view_column_usage", func(t *testing.T) { compareViews(t, shop, listing) })
 	t.Run("equal_catalogs_give_equal_bytes", func(t *testing.T) {
-		execute(t, shop, "COMMENT ON TABLE customers IS 'People who buy'", "ALTER TABLE customers SET (fillfactor = 90)", "ANALYZE")
+		dbtest.Execute(t, shop, "COMMENT ON TABLE customers IS 'People who buy'", "ALTER TABLE customers SET (fillfactor = 90)", "ANALYZE")
 		if !reflect.DeepEqual(scan(t, server+"/shop", tunnel), listing) {
 			t.Error("the listings differ")
 		}
@@ -56,7 +57,7 @@ func TestPostgres(t *testing.T) {
 		}
 	})
 	t.Run("search_paths", func(t *testing.T) {
-		execute(t, shop, "CREATE USER ann", "ALTER ROLE ann SET search_path = public",
+		dbtest.Execute(t, shop, "CREATE USER ann", "ALTER ROLE ann SET search_path = public",
 			`ALTER ROLE ann IN DATABASE shop SET search_path = "$user", gone, "Sales", mart`)
 		want := []ingest.SearchPath{
 			{Namespace: "postgres://db:5432", Database: "shop", Role: "ann", Schemas: []string{"$user", "Sales", "mart"}},
@@ -70,7 +71,7 @@ func TestPostgres(t *testing.T) {
 		wantError(t, server+"/shoe", `database "shoe" does not exist`)
 	})
 	t.Run("closed_database_makes_listing_partial", func(t *testing.T) {
-		execute(t, shop, "CREATE DATABASE closed", "REVOKE CONNECT ON DATABASE closed FROM PUBLIC")
+		dbtest.Execute(t, shop, "CREATE DATABASE closed", "REVOKE CONNECT ON DATABASE closed FROM PUBLIC")
 		l := scan(t, server, tunnel)
 		if !l.Partial || !reflect.DeepEqual(l.Items, listing.Items) || !strings.Contains(l.Problems[0].String(), "closed: ") {
 			t.Errorf("partial %v, %d items, problems %v", l.Partial, len(l.Items), l.Problems)
@@ -96,10 +97,10 @@ func TestPostgresSample(t *testing.T) {
 	if file == "" {
 		t.Skip("HEADWATER_POSTGRES_SCHEMA is not set")
 	}
-	s := startPostgres(t)
-	db := s.postgres("postgres")
-	execute(t, db, readFile(t, file))
-	listing := scan(t, "postgres://postgres@/postgres?host="+s.dir+"&port="+s.port, Options{})
+	s := dbtest.StartPostgres(t)
+	db := s.Postgres("postgres")
+	dbtest.Execute(t, db, readFile(t, file))
+	listing := scan(t, "postgres://postgres@/postgres?host="+s.Dir+"&port="+s.Port, Options{})
 	t.Log(describe(t, listing))
 	compareViews(t, db, listing)
 }

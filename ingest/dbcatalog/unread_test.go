@@ -10,6 +10,7 @@ import (
 
 	"headwater/ingest"
 	"headwater/internal/mention"
+	"headwater/internal/testkit/dbtest"
 )
 
 // mayUse returns the unread parts that may read a column, given as table#column, or write a table.
@@ -29,9 +30,9 @@ func mayUse(l ingest.Listing, name string) (parts []string) {
 }
 
 func TestPostgresUsesWithoutLineage(t *testing.T) {
-	s := startPostgres(t)
-	db := s.postgres("postgres")
-	execute(t, db, `
+	s := dbtest.StartPostgres(t)
+	db := s.Postgres("postgres")
+	dbtest.Execute(t, db, `
 		CREATE TABLE fares (id int, fare int, note text);
 		CREATE FUNCTION fare_of(i int) RETURNS int LANGUAGE sql AS $$ SELECT fare FROM fares WHERE id = i $$;
 		CREATE FUNCTION doubled(i int) RETURNS int LANGUAGE plpgsql AS $$ BEGIN RETURN 2 * fare_of(i); END $$;
@@ -68,7 +69,7 @@ func TestPostgresUsesWithoutLineage(t *testing.T) {
 	_, err = tx.Exec("LOCK TABLE locks")
 	check(t, err)
 
-	l := scan(t, "postgres://postgres@/postgres?host="+s.dir+"&port="+s.port, Options{})
+	l := scan(t, "postgres://postgres@/postgres?host="+s.Dir+"&port="+s.Port, Options{})
 	for name, want := range map[string]string{
 		"fares#fare": "priced", "fares#note": "", "priced": "priced", "piers#id": "listed", "listed": "listed", "plain": "",
 		"boats#name": "rule logged on table boats", "boat_log": "rule logged on table boats", "boats#seats": "",

@@ -1,6 +1,7 @@
 //go:build unix
 
-package dbcatalog
+// Package dbtest runs real database servers for tests.
+package dbtest
 
 import (
 	"database/sql"
@@ -14,26 +15,27 @@ import (
 	"testing"
 	"time"
 
+	_ "github.com/go-sql-driver/mysql"
 	_ "github.com/jackc/pgx/v5/stdlib"
 
 	"headwater/internal/testkit/freeport"
 	"headwater/internal/testkit/longtest"
 )
 
-// A server is a database server of a test, on loopback.
-type server struct {
+// A Server is a database server of a test, on loopback.
+type Server struct {
 	t         *testing.T
-	dir, port string
+	Dir, Port string
 	// account runs its programs. They refuse to run as root.
 	account *syscall.Credential
 }
 
-func newServer(t *testing.T) *server {
-	dir, err := os.MkdirTemp("", "dbcatalog") // other users cannot enter t.TempDir
+func newServer(t *testing.T) *Server {
+	dir, err := os.MkdirTemp("", "dbtest") // other users cannot enter t.TempDir
 	check(t, err)
 	t.Cleanup(func() { os.RemoveAll(dir) })
-	s := &server{t: t, dir: dir}
-	_, s.port, _ = net.SplitHostPort(freeport.Address(t))
+	s := &Server{t: t, Dir: dir}
+	_, s.Port, _ = net.SplitHostPort(freeport.Address(t))
 	if os.Geteuid() == 0 {
 		nobody, err := user.Lookup("nobody")
 		check(t, err)
@@ -61,22 +63,22 @@ func program(t *testing.T, name, debianPackage string) string {
 	return path
 }
 
-func (s *server) command(path string, args ...string) *exec.Cmd {
+func (s *Server) command(path string, args ...string) *exec.Cmd {
 	cmd := exec.Command(path, args...)
-	cmd.Dir, cmd.SysProcAttr = s.dir, &syscall.SysProcAttr{Credential: s.account}
-	cmd.Env = append(os.Environ(), "TMPDIR="+s.dir)
+	cmd.Dir, cmd.SysProcAttr = s.Dir, &syscall.SysProcAttr{Credential: s.account}
+	cmd.Env = append(os.Environ(), "TMPDIR="+s.Dir)
 	return cmd
 }
 
-func (s *server) run(path string, args ...string) {
+func (s *Server) run(path string, args ...string) {
 	if out, err := s.command(path, args...).CombinedOutput(); err != nil {
 		s.t.Fatalf("%s: %v\n%s", path, err, out)
 	}
 }
 
 // start runs the server until the test ends, and waits until db answers.
-func (s *server) start(db *sql.DB, stop syscall.Signal, path string, args ...string) {
-	log, err := os.Create(filepath.Join(s.dir, "log"))
+func (s *Server) start(db *sql.DB, stop syscall.Signal, path string, args ...string) {
+	log, err := os.Create(filepath.Join(s.Dir, "log"))
 	check(s.t, err)
 	defer log.Close()
 	cmd := s.command(path, args...)
@@ -93,47 +95,57 @@ func (s *server) start(db *sql.DB, stop syscall.Signal, path string, args ...str
 		case <-ended:
 		case <-deadline:
 		}
-		s.t.Fatalf("%s did not start:\n%s", path, readFile(s.t, log.Name()))
+		text, _ := os.ReadFile(log.Name())
+		s.t.Fatalf("%s did not start:\n%s", path, text)
 	}
 }
 
-func (s *server) open(driver, source string) *sql.DB {
+func (s *Server) open(driver, source string) *sql.DB {
 	db, err := sql.Open(driver, source)
 	check(s.t, err)
 	s.t.Cleanup(func() { db.Close() })
 	return db
 }
 
-// startPostgres starts PostgreSQL. Connections by TCP need a password.
-func startPostgres(t *testing.T) *server {
+// StartPostgres starts PostgreSQL. Connections by TCP need a password.
+func StartPostgres(t *testing.T, flags ...string) *Server {
 	initdb, postgres := program(t, "initdb", "postgresql"), program(t, "postgres", "postgresql")
 	s := newServer(t)
 	s.run(initdb, "-D", "data", "-U", "postgres", "-E", "UTF8", "--locale=C", "--no-sync", "--auth-local=trust", "--auth-host=scram-sha-256")
-	s.start(s.postgres("postgres"), syscall.SIGINT, postgres, "-D", "data", "-F", "-k", s.dir, "-h", "127.0.0.1", "-p", s.port)
+	flags = append(flags, "-D", "data", "-F", "-k", s.Dir, "-h", "127.0.0.1", "-p", s.Port)
+	s.start(s.Postgres("postgres"), syscall.SIGINT, postgres, flags...)
 	return s
 }
 
-// postgres connects to a database as the superuser.
-func (s *server) postgres(database string) *sql.DB {
-	return s.open("pgx", "user=postgres host="+s.dir+" port="+s.port+" dbname="+database)
+// Postgres connects to a database as the superuser.
+func (s *Server) Postgres(database string) *sql.DB {
+	return s.open("pgx", "user=postgres host="+s.Dir+" port="+s.Port+" dbname="+database)
 }
 
-// startMariaDB starts MariaDB, and connects as root.
-func startMariaDB(t *testing.T) (*server, *sql.DB) {
+// StartMariaDB starts MariaDB, and connects as root.
+func StartMariaDB(t *testing.T) (*Server, *sql.DB) {
 	install, mariadbd := program(t, "mariadb-install-db", "mariadb-server"), program(t, "mariadbd", "mariadb-server")
 	s := newServer(t)
-	data, socket := "--datadir="+filepath.Join(s.dir, "data"), filepath.Join(s.dir, "socket")
+	data, socket := "--datadir="+filepath.Join(s.Dir, "data"), filepath.Join(s.Dir, "socket")
 	s.run(install, "--no-defaults", data, "--auth-root-authentication-method=normal", "--skip-test-db", "--innodb-log-file-size=4M")
 	db := s.open("mysql", "root@unix("+socket+")/?multiStatements=true")
-	s.start(db, syscall.SIGTERM, mariadbd, "--no-defaults", data, "--socket="+socket, "--bind-address=127.0.0.1", "--port="+s.port,
+	s.start(db, syscall.SIGTERM, mariadbd, "--no-defaults", data, "--socket="+socket, "--bind-address=127.0.0.1", "--port="+s.Port,
 		"--skip-name-resolve", "--innodb-log-file-size=4M", "--character-set-server=utf8mb4")
 	return s, db
 }
 
-func execute(t *testing.T, db *sql.DB, statements ...string) {
+// Execute runs statements that must succeed.
+func Execute(t *testing.T, db *sql.DB, statements ...string) {
 	t.Helper()
 	for _, s := range statements {
 		_, err := db.Exec(s)
 		check(t, err)
+	}
+}
+
+func check(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
 	}
 }
