@@ -1,0 +1,169 @@
+//go:build unix
+
+package enginetest
+
+import (
+	_ "embed"
+	"fmt"
+	"math/rand/v2"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+//go:embed testdata/statements.txt
+var statementFile string
+
+// A statement is a line of statements.txt, before or after its placeholders are filled in.
+type statement struct{ kind, text, keeping string }
+
+// statementsOf returns the statements of an engine that have one of some kinds.
+func statementsOf(dialect string, kinds []string) (all []statement) {
+	for line := range strings.Lines(statementFile) {
+		fields := strings.Split(strings.TrimSpace(line), " | ")
+		if line[0] == '#' || len(fields) < 3 || !strings.Contains(fields[1], dialect) {
+			continue
+		}
+		s := statement{strings.TrimSpace(fields[0]), fields[2], fields[len(fields)-1]}
+		if kinds[0] == "all" || slices.Contains(kinds, s.kind) {
+			all = append(all, s)
+		}
+	}
+	return all
+}
+
+// A script is a sequence of statements that an engine has accepted.
+type script struct {
+	seed uint64
+	// prefix starts all its names, so that many scripts can share a server without looking like duplicates.
+	prefix     string
+	statements []statement
+	// arrived has the markers in each column at the end. allowed also has those that were overwritten.
+	arrived, allowed map[column][]string
+}
+
+var (
+	sourceTables  = []string{"orders", "users"}
+	sourceColumns = []string{"amount", "label", "city"}
+	// The last schema does not exist at first.
+	schemaNames = []string{"work", "mart", "next"}
+	tableNames  = strings.Fields("ash birch cedar elm fir hazel larch maple oak pine rowan teak willow yew")
+	columnNames = []string{"amount", "label", "city", "total", "note"}
+	placeholder = regexp.MustCompile(`\{\w+\}`)
+)
+
+func newScript(seed uint64) *script {
+	// Digits in a name could be taken for a date or a shard.
+	letters := strings.Map(func(digit rune) rune { return digit - '0' + 'a' }, fmt.Sprint(seed))
+	return &script{seed: seed, prefix: "s" + letters + "x"}
+}
+
+func (s *script) rawSchema() string { return s.prefix + "raw" }
+
+func (s *script) texts() (texts []string) {
+	for _, st := range s.statements {
+		texts = append(texts, st.text)
+	}
+	return texts
+}
+
+// A generator proposes statements. It has no model of SQL: the engine says which tables exist and what is valid.
+type generator struct {
+	*script
+	rnd    *rand.Rand
+	tables []table
+	// wasRead has the bare names of the tables that must not be written again. Lineage has no order in time, so a value
+	// that arrived after a read would seem to reach the reader.
+	wasRead map[string]bool
+}
+
+// generate draws 5 to 30 statements. Only scripts with odd seeds use the session, so the others can be split anywhere.
+func generate(e *engine, seed uint64, choices []statement) *script {
+	g := generator{script: newScript(seed), rnd: rand.New(rand.NewPCG(seed, 0)), wasRead: map[string]bool{}}
+	c := e.begin(g.script)
+	defer c.end()
+	g.tables = c.tables()
+	for length, tries := 5+g.rnd.IntN(25), 0; len(g.statements) < length; tries++ {
+		if tries == 5000 {
+			e.t.Fatalf("seed %d: the engine accepts too few statements", seed)
+		}
+		st := pick(g.rnd, choices)
+		if st.kind == "session" && seed%2 == 0 {
+			continue
+		}
+		if st, read, ok := g.fill(st); ok && c.try(st.text) {
+			g.statements, g.tables = append(g.statements, st), c.tables()
+			for _, name := range read {
+				g.wasRead[name] = true
+			}
+		}
+	}
+	if c.inTransaction {
+		g.statements = append(g.statements, statement{"session", "COMMIT", "COMMIT"})
+	}
+	return g.script
+}
+
+// pick returns a random element, or the zero value of an empty list.
+func pick[T any](rnd *rand.Rand, list []T) (v T) {
+	if len(list) > 0 {
+		v = list[rnd.IntN(len(list))]
+	}
+	return v
+}
+
+func (g *generator) pickTable(fits func(table) bool) table {
+	return pick(g.rnd, slices.DeleteFunc(slices.Clone(g.tables), func(t table) bool { return !fits(t) }))
+}
+
+// fill replaces the placeholders of a statement, and returns the names that count as read once it has run.
+func (g *generator) fill(st statement) (_ statement, read []string, ok bool) {
+	has := func(name string) bool { return strings.Contains(st.text, name) }
+	target := g.pickTable(func(t table) bool {
+		isWritable := !g.wasRead[t.name] && t.isView == has("VIEW")
+		if t.rows == 0 && has("{full}") {
+			return false
+		}
+		return t.schema != g.rawSchema() && (has("{old}") || isWritable)
+	})
+	const maxRows = 20 // joins multiply them
+	isInput := func(t table) bool { return t.rows > 0 && t.rows <= maxRows && t.name != target.name }
+	in, in2 := g.pickTable(isInput), g.pickTable(isInput)
+	schema, bare := g.prefix+pick(g.rnd, schemaNames), g.prefix+pick(g.rnd, tableNames)
+	values := map[string]string{
+		"{in}": g.spell(in), "{a}": pick(g.rnd, in.columns), "{b}": pick(g.rnd, in.columns),
+		"{in2}": g.spell(in2), "{c}": pick(g.rnd, in2.columns),
+		"{out}": g.spell(target), "{full}": g.spell(target), "{old}": g.spell(target),
+		"{x}": pick(g.rnd, target.columns), "{y}": pick(g.rnd, target.columns), "{col}": pick(g.rnd, columnNames),
+		"{new}": schema + "." + bare, "{bare}": bare,
+		"{schema}": schema, "{schema2}": g.prefix + pick(g.rnd, schemaNames), "{raw}": g.rawSchema(),
+	}
+
+	if has("{in}") {
+		read = append(read, in.name)
+	}
+	if has("{in2}") {
+		read = append(read, in2.name)
+	}
+	if st.kind == "rename" && g.wasRead[target.name] {
+		read = append(read, bare)
+	}
+
+	// The statement is of no use if no table fits one of its placeholders.
+	ok = true
+	valueOf := func(name string) string {
+		ok = ok && values[name] != ""
+		return values[name]
+	}
+	st.text = placeholder.ReplaceAllStringFunc(st.text, valueOf)
+	st.keeping = placeholder.ReplaceAllStringFunc(st.keeping, valueOf)
+	return st, read, ok
+}
+
+// spell names a table, often without its schema if the session finds it that way.
+func (g *generator) spell(t table) string {
+	if t.isVisible && g.rnd.IntN(2) == 0 {
+		return t.name
+	}
+	return t.String()
+}

@@ -1,0 +1,137 @@
+//go:build unix
+
+// Package enginetest lets real databases judge the lineage of generated scripts.
+//
+// Each source column holds a distinct marker. After the engine has run a script, the markers in a column are the
+// sources that its lineage must have, whichever way the script reaches Headwater. A source whose values were removed by
+// UPDATE, DELETE or TRUNCATE may be listed or not. A source of a dropped or replaced namesake must not be listed.
+//
+// Without flags, the test checks the kinds of statements in exactKinds. To measure all kinds, run:
+//
+//	go test ./cmd/headwater/internal/enginetest -v -timeout 0 -scripts 200 -kinds all
+package enginetest
+
+import (
+	"flag"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+
+	"headwater/internal/testkit/servertest"
+)
+
+// exactKinds are the kinds in statements.txt whose lineage meets the targets on every route.
+const exactKinds = "copy"
+
+var (
+	scriptCount = flag.Int("scripts", 2, "how many scripts each engine runs")
+	firstSeed   = flag.Uint64("seed", 1, "the seed of the first script")
+	kinds       = flag.String("kinds", exactKinds, "the kinds of statements, separated by commas, or all")
+	program     = flag.String("program", "", "the binary to judge, instead of this source")
+)
+
+func TestMain(m *testing.M) { servertest.Main(m) }
+
+func TestPostgres(t *testing.T) { judge(t, startPostgres(t)) }
+
+func TestMariaDB(t *testing.T) { judge(t, startMariaDB(t)) }
+
+func judge(t *testing.T, e *engine) {
+	choices := statementsOf(e.dialect, strings.Split(*kinds, ","))
+	var scripts []*script
+	for i := range uint64(*scriptCount) {
+		s := generate(e, *firstSeed+i, choices)
+		e.run(s)
+		scripts = append(scripts, s)
+	}
+	for _, r := range routes {
+		for _, pace := range []string{"whole", "singly"} {
+			t.Run(r.name+"/"+pace, func(t *testing.T) {
+				p := startProduct(t, e, scripts)
+				for _, pieces := range r.rounds(scripts, pace == "singly") {
+					r.send(p, pieces)
+				}
+				p.score(scripts)
+			})
+		}
+	}
+}
+
+// score asks for the sources of every column, and shows the shortest script with an answer that misses the targets.
+func (p *product) score(scripts []*script) {
+	var answers, exact, doubted, silent int
+	var example string
+	byName := func(a, b column) int { return strings.Compare(a.String(), b.String()) }
+	for _, s := range scripts {
+		for _, c := range slices.SortedFunc(maps.Keys(s.arrived), byName) {
+			sources, doubts := p.sourcesOf(c)
+			isComplete := isSubset(s.arrived[c], sources)
+			isExact := isComplete && isSubset(sources, s.allowed[c])
+			answers++
+			if isExact {
+				exact++
+			}
+			if len(doubts) > 0 {
+				doubted++
+			} else if !isComplete {
+				silent++
+			}
+			if isExact && len(doubts) == 0 {
+				continue
+			}
+			text := fmt.Sprintf("seed %d: %s holds %v, but has the sources %v and the doubts %q\n%s",
+				s.seed, c, s.arrived[c], sources, doubts, strings.Join(s.texts(), ";\n"))
+			if text = strings.ReplaceAll(text, s.prefix, ""); example == "" || len(text) < len(example) {
+				example = text
+			}
+		}
+	}
+	percent := func(n int) float64 { return 100 * float64(n) / float64(max(answers, 1)) }
+	p.t.Logf("%d answers: %.1f%% exact, %.1f%% with a doubt, %d lack a source without a doubt",
+		answers, percent(exact), percent(doubted), silent)
+	if silent > 0 || percent(exact) < 98 || percent(doubted) > 5 {
+		p.t.Error(example)
+	}
+}
+
+func isSubset(some, all []string) bool {
+	return !slices.ContainsFunc(some, func(s string) bool { return !slices.Contains(all, s) })
+}
+
+// sourcesOf returns the markers of the source columns in the lineage of a column. An edge from a whole source table
+// stands for all its columns.
+func (p *product) sourcesOf(c column) (markers, doubts []string) {
+	const query = `query ($of: NodeRef!) {
+		lineage(of: $of, direction: UPSTREAM, granularity: COLUMN, depth: 40,
+			dependencies: [IDENTITY, TRANSFORMATION, AGGREGATION]) {
+		nodes { node { name ... on Column { path } } } doubts { message } } }`
+	var answer struct {
+		Lineage struct {
+			Nodes  []struct{ Node struct{ Name, Path string } }
+			Doubts []struct{ Message string }
+		}
+	}
+	of := object{"namespace": p.namespace, "name": p.qualified(c.table), "column": c.name}
+	if code := servertest.Ask(p.t, p.url, query, object{"of": of}, &answer); code != "" && code != "NOT_FOUND" {
+		p.t.Fatalf("%s: %s", c, code)
+	}
+	for _, n := range answer.Lineage.Nodes {
+		name := strings.TrimPrefix(n.Node.Name, p.qualified(""))
+		if !slices.ContainsFunc(sourceTables, func(source string) bool { return strings.HasSuffix(name, source) }) {
+			continue
+		}
+		columns := sourceColumns
+		if n.Node.Path != "" {
+			columns = []string{n.Node.Path}
+		}
+		for _, path := range columns {
+			markers = append(markers, column{name, path}.String())
+		}
+	}
+	for _, d := range answer.Lineage.Doubts {
+		doubts = append(doubts, d.Message)
+	}
+	return markers, doubts
+}
