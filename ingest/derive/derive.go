@@ -48,7 +48,7 @@ func (d *Deriver) Content(subject graph.Name, c *graph.Content, columns Columns,
 	if derived = names.Content(a, c); a.TimedOut {
 		return derived, nil
 	}
-	return derived, names.Unresolved()
+	return withUnparsedTag(derived, c, a), names.Unresolved()
 }
 
 // Content returns what follows from the analysis that [Deriver.Analyze] has returned for a content together with x, or nil.

@@ -6,6 +6,10 @@ var (
 		"all of its runs have failed, so it has no lineage",
 		"すべての実行が失敗しているため、リネージがありません",
 		"所有运行均失败，因此没有血缘")
+	JobSQLUnparsed = define("JOB_SQL_UNPARSED", syntax,
+		"line %s of its SQL could not be parsed",
+		"SQL の {0} 行目を解析できませんでした",
+		"无法解析其 SQL 的第 {0} 行")
 	ManyColumnsUnresolved = define("MANY_COLUMNS_UNRESOLVED", missingColumns,
 		"the sources of many columns are not known",
 		"多くのカラムのソースが不明です",

@@ -30,7 +30,7 @@ func ofKey(value string) Value {
 	if value == keys()[string(TemporaryWriteUnknown)] {
 		return TemporaryWriteUnknown.New()
 	}
-	for _, c := range []Code{HiveTableOmitted, FlinkStoreOmitted} {
+	for _, c := range []Code{HiveTableOmitted, FlinkStoreOmitted, JobSQLUnparsed} {
 		if arg, ok := c.argumentIn(value); ok {
 			return c.New(arg)
 		}

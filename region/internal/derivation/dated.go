@@ -35,7 +35,7 @@ func (x *Engine) deriveFolded(subject graph.Name, c *graph.Content, columns func
 
 	// Replace the dated names that remain in the result.
 	folded := dated.Fold(graph.Delta{Content: *derived}, seriesOf).Content
-	if len(folded.Reads)+len(folded.Writes) == 0 {
+	if len(folded.Reads)+len(folded.Writes)+len(folded.Facts.Tags) == 0 {
 		return nil, unresolved
 	}
 	return &folded, unresolved
