@@ -63,3 +63,15 @@ func (s *scope) isHierarchyColumn(name string) bool {
 	}
 	return slices.Contains([]string{"LEVEL", "CONNECT_BY_ISLEAF", "CONNECT_BY_ISCYCLE"}, strings.ToUpper(name))
 }
+
+// hasStoredColumn reports whether the schema of a table in scope lists a column.
+func (s *scope) hasStoredColumn(r *resolver, name string) bool {
+	for ; s != nil; s = s.parent {
+		for _, b := range s.tables {
+			if b.rel.table >= 0 && r.findColumn(b.rel, name) >= 0 {
+				return true
+			}
+		}
+	}
+	return false
+}

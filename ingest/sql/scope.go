@@ -243,7 +243,7 @@ func (r *resolver) resolveName(ref *syntax.Ref, part syntax.Ident, s *scope, in 
 			if v := r.findVariable(name); v != nil {
 				return resolution{v.col, 1, true}
 			}
-			if !part.Quoted && (r.isPseudoColumn(name) || at.isHierarchyColumn(name)) {
+			if !part.Quoted && (r.isPseudoColumn(name) && !at.parent.hasStoredColumn(r, name) || at.isHierarchyColumn(name)) {
 				return resolution{-1, 1, true}
 			}
 		}

@@ -305,12 +305,14 @@ func (p *parser) alterRename(act *AlterAction) {
 		p.next()
 		p.take("IF", "EXISTS")
 		p.renameColumn(act)
+	case p.identAhead(0) && p.isAhead(1, "TO"):
+		p.renameColumn(act)
 	case p.is("INDEX") || p.is("KEY") || p.is("CONSTRAINT") || p.is("PARTITION") || p.is("ROLLUP") ||
 		p.is("SUBPARTITION"):
 		p.skipAction()
 	case p.takeOne("TO", "AS") || p.eat('='):
 		act.Verb, act.To = "RENAME", p.tableName()
-	case p.identAhead(0) && (p.isAhead(1, "TO") || p.atAhead(1, '.')):
+	case p.identAhead(0) && p.atAhead(1, '.'):
 		p.renameColumn(act)
 	default:
 		act.Verb, act.To = "RENAME", p.tableName()

@@ -27,6 +27,11 @@ func wordSet(text string) map[string]bool {
 // alterAdd parses what ADD adds: columns, partitions or something that holds no
 // data.
 func (p *parser) alterAdd(act *AlterAction) {
+	if p.addsColumn() {
+		act.Verb = "ADD COLUMN"
+		p.columnDefs(act)
+		return
+	}
 	switch p.word() {
 	case "PARTITION", "TEMPORARY", "RANGE", "IF":
 		if p.is("IF") && !p.isAhead(3, "PARTITION") {
@@ -53,9 +58,6 @@ func (p *parser) alterAdd(act *AlterAction) {
 	case "CONSTRAINT", "PRIMARY", "UNIQUE", "FOREIGN", "INDEX", "KEY", "CHECK", "FULLTEXT", "SPATIAL", "ROLLUP",
 		"PROJECTION", "SUPPLEMENTAL", "ROW", "SEARCH", "TAG", "FILES", "STATISTICS", "WATERMARK", "PERIOD",
 		"DISTRIBUTION", "SUBPARTITION", "EQUALITY", "OVERFLOW", "LOGGING", "VOLUME", "VALUE":
-		if p.is("KEY") && typeWord(p.wordAhead(1)) {
-			break
-		}
 		p.skipAction()
 		return
 	}
@@ -100,6 +102,12 @@ func (p *parser) columnPlace() {
 // alterDrop parses what DROP removes: columns, partitions or something that
 // holds no data.
 func (p *parser) alterDrop(act *AlterAction) {
+	if p.identAhead(0) && p.dropsColumn() && !p.d.TSQLSyntax {
+		n := p.name()
+		act.Verb, act.Columns = "DROP COLUMN", []ColumnDef{{Span: n.Span, Name: n}}
+		p.take("CASCADE")
+		return
+	}
 	if p.take("PERIOD", "FOR") {
 		p.name()
 		return
@@ -133,10 +141,8 @@ func (p *parser) alterDrop(act *AlterAction) {
 	case "CONSTRAINT", "PRIMARY", "UNIQUE", "FOREIGN", "INDEX", "KEY", "CHECK", "ROLLUP", "PROJECTION",
 		"SUPPLEMENTAL", "ROW", "DETACHED", "SUBPARTITION", "TAG", "BRANCH", "WATERMARK", "DISTRIBUTION", "DEFAULT",
 		"STATISTICS", "OVERFLOW", "PART", "FEATURE", "NOT", "STORAGE", "UNUSED":
-		if !p.atAhead(1, ',') && !p.atEnd() && p.ahead(1).kind != tEnd && p.ahead(1).kind != tSemi {
-			p.skipAction()
-			return
-		}
+		p.skipAction()
+		return
 	}
 	act.Verb = "DROP COLUMN"
 	p.takeOne("COLUMN", "COLUMNS")

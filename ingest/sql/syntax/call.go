@@ -102,7 +102,7 @@ func (p *parser) arguments(c *Call) {
 		p.expectCloser(open, ')')
 		return
 	}
-	if !p.is("ORDER") {
+	if !p.seq("ORDER", "BY") {
 		p.list(func() { p.argument(c) })
 	}
 	for !p.failed && !p.at(')') && p.argumentTail(c) {
@@ -131,20 +131,12 @@ func (p *parser) argument(c *Call) {
 		}
 		c.Names = append(c.Names, name)
 	}
-	if p.is("NAME") && p.identAhead(1) || p.is("EVALNAME") || p.is("MODEL") && p.identAhead(1) ||
-		p.is("KEY") && (p.ahead(1).kind == tString || p.identAhead(1) && p.isAhead(2, "VALUE")) {
-		p.next() // XMLELEMENT's, ML_PREDICT's, JSON_OBJECT's
+	if p.argumentKeyword(c) {
+		return
 	}
 	if p.is("ON") && len(c.Args) == 0 && c.Table == nil && c.Query == nil && (p.identAhead(1) || p.atAhead(1, '(')) {
 		p.partitionedArgument(c)
 		return
-	}
-	if (p.is("CONTENT") || p.is("DOCUMENT") || p.is("BULK")) &&
-		(p.identAhead(1) || p.ahead(1).kind == tString) && len(c.Args) == 0 && takesLeadingWord(c.Func) {
-		p.next() // XMLSERIALIZE's, OPENROWSET's
-	}
-	if p.is("VARIADIC") && !p.atAhead(1, ',') && !p.atAhead(1, ')') && !p.atAhead(1, '.') {
-		p.next()
 	}
 	if p.is("TABLE") && c.Table == nil && p.tableArgument(c) {
 		if name != "" {

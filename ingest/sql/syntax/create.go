@@ -335,7 +335,7 @@ func (p *parser) createTable(start int32, h createModifiers) Body {
 // dynamic tables.
 func (p *parser) createView(start int32, h createModifiers) Body {
 	v := &CreateView{Materialized: h.materialized, Temporary: h.temporary, Replace: h.replace, Dynamic: h.dynamic}
-	if p.take("TABLE") || p.take("VIEW") {
+	if p.operandAhead(1) && p.takeOne("TABLE", "VIEW") {
 		v.Dynamic = true
 	}
 	v.IfNotExists = p.ifNotExists()

@@ -1,6 +1,9 @@
 package syntax
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // Fold is what a dialect does to the case of unquoted identifiers.
 type Fold uint8
@@ -106,6 +109,11 @@ func prepare(ds []*Dialect) []*Dialect {
 		d.classes = append([]class(nil), vocabulary.classes...)
 		for _, w := range strings.Fields(d.Reserved) {
 			d.classes[vocabulary.find(w)] |= notAliasWord
+		}
+		for w, names := range unreservedIn {
+			if slices.Contains(strings.Fields(names), d.Name) {
+				d.classes[vocabulary.find(w)] |= unreservedWord
+			}
 		}
 		if d.TSQLSyntax {
 			for _, w := range strings.Fields("BREAK CONTINUE GOTO THROW RAISERROR WAITFOR DBCC RECONFIGURE") {

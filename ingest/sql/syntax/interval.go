@@ -40,9 +40,12 @@ func (p *parser) interval() Expr {
 		return nil // a function named interval
 	}
 	switch {
-	case n.kind == tString, n.kind == tNumber, n.kind == tVar, n.ch == '(', n.ch == '-', n.ch == '+',
-		n.ch == '?', n.ch == ':':
-	case n.kind == tWord && p.d.classes[n.word]&(notExprWord|notAliasWord|infixWord) == 0, n.kind == tQuoted:
+	case n.kind == tString, n.kind == tNumber, n.kind == tVar, n.kind == tQuoted, n.ch == '(', n.ch == '?',
+		n.ch == ':' && !p.colonEnds:
+	case n.ch == '-', n.ch == '+', n.kind == tWord && !p.hasClassAhead(1, notExprWord|notAliasWord|infixWord):
+		if !p.intervalUnitFollows() {
+			return nil
+		}
 	case n.kind == tWord && p.ahead(2).ch == '(' && p.ahead(2).closer != 0 && intervalUnit(wordAtIndex(p, int(p.ahead(2).closer)+1)) &&
 		(p.isAhead(1, "MOD") || p.isAhead(1, "DIV") || p.isAhead(1, "LEFT") || p.isAhead(1, "RIGHT")): // a keyword as a function
 	case p.isAhead(1, "CASE"):

@@ -171,7 +171,7 @@ func (p *parser) joinCondition(j *Join) {
 		p.inParens(func() { p.conjoin(&j.On, p.expr()) })
 	}
 	switch {
-	case p.is("ON") && !p.isAhead(1, "CONFLICT") && !p.isAhead(1, "DUPLICATE"):
+	case p.is("ON") && !p.upsertAhead():
 		p.next()
 		p.conjoin(&j.On, p.expr())
 	case p.is("USING") && !p.isAhead(1, "SAMPLE"):
@@ -185,6 +185,14 @@ func (p *parser) joinCondition(j *Join) {
 			p.step(2)
 		}
 	}
+}
+
+// upsertAhead reports whether the ON here starts ON CONFLICT or ON DUPLICATE KEY, and not a condition.
+func (p *parser) upsertAhead() bool {
+	if p.isAhead(1, "CONFLICT") {
+		return p.atAhead(2, '(') || p.isAhead(2, "ON") || p.isAhead(2, "DO")
+	}
+	return p.isAhead(1, "DUPLICATE") && p.isAhead(2, "KEY")
 }
 
 // arrayJoin parses the items of ClickHouse's ARRAY JOIN.

@@ -24,7 +24,7 @@ func (p *parser) keywordExpr() Expr {
 		}
 		return nil
 	case "NEXTVAL", "PREVVAL":
-		if p.isAhead(1, "FOR") {
+		if p.isAhead(1, "FOR") && !p.d.PostgresSyntax {
 			p.step(2)
 			n := p.name()
 			return &Call{Span: p.spanFrom(start), Func: w, Name: n}
@@ -86,7 +86,7 @@ func (p *parser) keywordExpr() Expr {
 			q := p.parenQuery()
 			return &Subquery{Span: p.spanFrom(start), Kind: "ARRAY", Query: q}
 		}
-		if w == "MULTISET" && next.ch == '[' {
+		if w == "MULTISET" && next.ch == '[' && !p.d.PostgresSyntax {
 			p.next()
 			return p.mapOrArray(start, "ARRAY")
 		}
@@ -168,11 +168,12 @@ func (p *parser) typedLiteral(w string, next *token) Expr {
 	switch {
 	case w == "DOUBLE" && p.isAhead(1, "PRECISION"):
 		n = 2
-	case (w == "TIMESTAMP" || w == "TIME") && p.isAhead(2, "TIME") && p.isAhead(3, "ZONE"):
-		n = 4
 	case next.ch == '(' && next.closer != 0 && p.ahead(2).kind == tNumber && int(next.closer) == p.i+3:
 		// TIMESTAMP(3) '…'
 		n = 4
+	}
+	if (p.isAhead(n, "WITH") || p.isAhead(n, "WITHOUT")) && p.isAhead(n+2, "ZONE") {
+		n += 3
 	}
 	s := p.ahead(n)
 	if s.kind != tString || p.text[s.start] == '"' && !p.d.DoubleQuotedStrings {
@@ -236,7 +237,7 @@ func nameFields(x Expr, t *Type) {
 
 // typedConstructor parses STRUCT<a INT>(…), ARRAY<INT>[…].
 func (p *parser) typedConstructor(w string) Expr {
-	i, start := p.i, p.pos()
+	i, start, warnings := p.i, p.pos(), len(p.warnings)
 	// This is not dataType, which would take the [] or [1] that follows for a part of the type.
 	t := &Type{Name: w}
 	p.next()
@@ -251,6 +252,9 @@ func (p *parser) typedConstructor(w string) Expr {
 		x := p.row(start, w)
 		nameFields(x, t)
 		return x
+	}
+	if !p.failed { // It is a comparison with a column.
+		p.warnings = p.warnings[:warnings]
 	}
 	p.i = i
 	return nil

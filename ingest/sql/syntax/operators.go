@@ -123,7 +123,7 @@ func (p *parser) infix() (name string, prec, width int) {
 		}
 		return p.infixBytes(p.textOf(t))
 	case tWord:
-		if p.d.classes[t.word]&infixWord != 0 {
+		if p.d.classes[t.word]&infixWord != 0 && !p.isItemLabel() {
 			return p.infixWord(vocabulary.words[t.word])
 		}
 	}
@@ -284,9 +284,8 @@ func (p *parser) prefix() Expr {
 					p.next()
 					return p.unary(start, "NOT", precNot)
 				}
-			case "PRIOR", "CONNECT_BY_ROOT", "BINARY", "RUNNING", "FINAL", "UNIQUE", "DISTINCT", "ELEMENT":
-				if n := p.ahead(1); n.kind == tWord && p.d.classes[n.word]&(notExprWord|notAliasWord|infixWord) == 0 ||
-					n.kind == tQuoted || n.kind == tString || n.kind == tNumber || n.kind == tVar {
+			case "PRIOR", "CONNECT_BY_ROOT", "BINARY", "RUNNING", "FINAL", "UNIQUE", "DISTINCT":
+				if p.isPrefixOperator() {
 					w := p.word()
 					p.next()
 					return p.unary(start, w, precPower)

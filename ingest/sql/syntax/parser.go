@@ -35,6 +35,9 @@ type parser struct {
 	returned   []Name            // the variables of RETURNING … INTO
 	constants  map[string]string // the strings in variables of Snowflake, by $name in lower case
 	warnings   []Warning
+	// hasHierarchy caches isHierarchical for the statement that ends at the token with index hierarchyEnd.
+	hierarchyEnd int
+	hasHierarchy bool
 	// remote is set within OPENQUERY. Another one there is not parsed, since each level tries several dialects.
 	remote bool
 	// references collects the tables that foreign keys refer to.

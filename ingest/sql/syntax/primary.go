@@ -30,7 +30,7 @@ func (p *parser) primary() Expr {
 				return x
 			}
 		}
-		if c&notExprWord != 0 && !(p.atAhead(1, '.') && p.ahead(2).start == p.ahead(1).end) && !p.callable() && !p.isColumnAfterAll() {
+		if c&notExprWord != 0 && !(p.atAhead(1, '.') && p.ahead(2).start == p.ahead(1).end) && !p.callable() && !p.isUnreservedName() {
 			break
 		}
 		// Any type can have literals in these dialects, where a string is never an alias.
@@ -48,11 +48,6 @@ func (p *parser) primary() Expr {
 	return p.missingExpr()
 }
 
-// isColumnAfterAll reports whether the word here is ORDER or GROUP as a column, which ClickHouse allows.
-func (p *parser) isColumnAfterAll() bool {
-	return p.d.Name == "clickhouse" && (p.is("ORDER") || p.is("GROUP")) && !p.isAhead(1, "BY")
-}
-
 // callable reports whether the word here, although reserved, is the name of a
 // function.
 func (p *parser) callable() bool {
@@ -60,8 +55,10 @@ func (p *parser) callable() bool {
 		return false
 	}
 	switch p.word() {
-	case "LEFT", "RIGHT", "LIKE", "USING", "IN":
-		return p.word() != "IN" && p.word() != "USING"
+	case "LEFT", "RIGHT", "LIKE":
+		return true
+	case "AND", "OR", "IN":
+		return p.d.ClickHouseSyntax
 	}
 	return false
 }
@@ -155,7 +152,7 @@ func (p *parser) stringLiteral() *Literal {
 // nameExpr parses a name: a column, or a function if a parenthesis follows.
 func (p *parser) nameExpr() Expr {
 	start := p.pos()
-	if p.is("APPROXIMATE") && p.ahead(1).kind == tWord && p.atAhead(2, '(') { // Redshift's
+	if p.is("APPROXIMATE") && p.operandAhead(1) && p.atAhead(2, '(') { // Redshift's
 		p.next()
 	}
 	if p.is("NEW") && p.ahead(1).kind == tWord && (p.atAhead(2, '(') || p.atAhead(2, '.')) &&

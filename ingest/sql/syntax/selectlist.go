@@ -37,8 +37,8 @@ func (p *parser) selectList(s *Select) {
 func (p *parser) selectModifiers(s *Select) {
 	for {
 		switch {
-		case p.is("DISTINCT") && !p.atAhead(1, ','), p.is("DISTINCTROW"),
-			p.is("UNIQUE") && p.identAhead(1) && !p.isAhead(1, "FROM"):
+		case p.is("DISTINCT") && !p.atAhead(1, ','), p.is("DISTINCTROW") && p.d.MySQLSyntax,
+			p.is("UNIQUE") && p.identAhead(1) && !p.hasClassAhead(1, notExprWord):
 			p.next()
 			s.Distinct = true
 			if p.is("ON") && p.atAhead(1, '(') {
@@ -120,7 +120,7 @@ func (p *parser) itemAlias(x *SelectItem) {
 		}
 		return
 	}
-	if p.bareAlias() || p.tok().kind == tString {
+	if p.bareAlias() || p.tok().kind == tString || p.isItemLabel() {
 		x.Alias = p.ident()
 	}
 }

@@ -185,13 +185,13 @@ func (p *parser) constraint() bool {
 		if n.ch == ',' || n.ch == ')' ||
 			!(n.ch == '(' || p.isAhead(1, "IF") || p.isAhead(1, "KEY") || p.isAhead(1, "INDEX") || p.atAhead(2, '(') ||
 				p.isAhead(2, "USING") || p.isAhead(2, "TYPE") || p.isAhead(2, "ON") || p.is("FULLTEXT")) ||
-			typeWord(p.wordAhead(1)) {
+			p.typeFollows() {
 			if !(p.is("INDEX") && (p.isAhead(3, "TYPE"))) {
 				return false
 			}
 		}
 	case "PROJECTION":
-		if !p.identAhead(1) || !p.atAhead(2, '(') {
+		if !p.identAhead(1) || !p.atAhead(2, '(') || p.ahead(3).kind == tNumber {
 			return false
 		}
 		p.step(2)

@@ -56,7 +56,6 @@ func (p *parser) windowBody(w *Window) {
 // orderItems parses the keys after ORDER BY.
 func (p *parser) orderItems() []OrderItem {
 	var items []OrderItem
-	p.take("SIBLINGS")
 	p.list(func() { items = append(items, p.orderItem()) })
 	return items
 }
