@@ -117,7 +117,8 @@ func (r *resolver) walkArgs(x *syntax.Call, name string, s *scope, role, inner K
 	if (evaluator{r, s, in, to}).walkNestedCall(x, name, role, inner) {
 		return
 	}
-	if x.Star && x.Over == nil && !countingFunctions[name] { // HASH(*) takes the whole row
+	// HASH(*) and COUNT(DISTINCT *) take the whole row. In PostgreSQL, f(*) is an aggregate without arguments.
+	if x.Star && (x.Distinct || x.Over == nil && !countingFunctions[name] && r.rules.name != "postgres") {
 		r.walkStar(&syntax.Star{Span: x.Span}, s, inner, to)
 	}
 	switch name {

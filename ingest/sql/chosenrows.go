@@ -44,7 +44,7 @@ func (s *selectList) openRowFields(r *resolver, rows []*relation, condition int3
 	}
 	seen := map[string]bool{}
 	for _, row := range named {
-		for _, o := range r.expandTable(&binding{rel: row}, nil, &syntax.Star{Span: item.Range()}, nil) {
+		for _, o := range r.expandTable(&binding{rel: row}, &syntax.Star{Span: item.Range()}, nil) {
 			if !seen[lower(o.name)] {
 				seen[lower(o.name)], fields = true, append(fields, o)
 			}

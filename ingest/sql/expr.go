@@ -84,10 +84,29 @@ func (r *resolver) walkExpr(e syntax.Expr, s *scope, role Kind, in selectClause,
 			}
 			r.walkStar(x, s, role, to)
 		case *syntax.Variable:
+			if ref := r.absoluteOperand(x, s, in); ref != nil {
+				r.walkRef(ref, s, transformedRole(role), in, to)
+				return
+			}
 			r.walkVariable(x, role, to)
 		}
 		return
 	}
+}
+
+// absoluteOperand returns the column a if @a is PostgreSQL's absolute value, and otherwise nil. Drivers write
+// parameters the same way, as in WHERE id = @id, so this applies only to known columns in a select list.
+func (r *resolver) absoluteOperand(x *syntax.Variable, s *scope, in selectClause) *syntax.Ref {
+	name, ok := strings.CutPrefix(x.Name, "@")
+	isItem := in == inItems && s != nil && s.sel != nil
+	if !ok || !isItem || !r.analysis.Script.Dialect.PostgresSyntax {
+		return nil
+	}
+	if !r.anyHasColumn(s.tables, name) {
+		return nil
+	}
+	at := syntax.Span{Start: x.Start + 1, End: x.End}
+	return &syntax.Ref{Name: syntax.Name{Span: at, Parts: []syntax.Ident{{Span: at, Text: name}}}}
 }
 
 // operandsOf returns the operands of a chain of one operator, in the order in which walkExpr visits them.

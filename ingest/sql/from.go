@@ -294,9 +294,18 @@ func (f *fromBuilder) bindParen(x *syntax.Paren) int32 {
 		return node
 	}
 	// A join with an alias becomes one relation.
-	part := &scope{parent: f.scope.parent, tables: f.scope.tables[start:], merged: f.scope.merged}
+	part := &scope{parent: f.scope.parent, tables: f.scope.tables[start:]}
+	var outside []mergedColumn
+	for _, m := range f.scope.merged {
+		if m.from < start {
+			outside = append(outside, m)
+			continue
+		}
+		m.from, m.to = m.from-start, m.to-start
+		part.merged = append(part.merged, m)
+	}
 	rel := f.r.scopeRelation(part, node, x)
 	f.scope.tables = f.scope.tables[:start:start]
-	f.scope.merged = nil
+	f.scope.merged = outside
 	return f.bindRelation(rel, x.Alias, nil)
 }

@@ -166,7 +166,7 @@ func (f *fromBuilder) bindGenerated(
 	case len(names) > 0:
 		list = r.aliasedColumns(call, c, list, names)
 	case len(declared) > 0:
-		list = r.declaredColumns(declared, c)
+		list = f.declaredColumns(declared, c)
 	case slices.Contains(generatedNames[name], "col"): // it may explode a map
 		entry := r.wholeColumn(c)
 		hidden = []outputColumn{{name: "key", col: entry}, {name: "value", col: entry}}
@@ -189,7 +189,11 @@ func (f *fromBuilder) bindGenerated(
 	if !isComplete {
 		rel.openSources = [][]openSource{{{generator: c + 1}}}
 	}
-	f.scope.tables = append(f.scope.tables, binding{alias: alias.Name.Text, rel: rel})
+	b := binding{alias: alias.Name.Text, rel: rel}
+	if b.alias == "" && r.analysis.Script.Dialect.PostgresSyntax { // The table has the name of the function.
+		b.name = &call.Name
+	}
+	f.scope.tables = append(f.scope.tables, b)
 	f.node = node
 	return node
 }
@@ -245,7 +249,8 @@ func (f *fromBuilder) argumentColumns(call *syntax.Call, node int32, n int) (lis
 }
 
 // declaredColumns returns the columns that JSON_TABLE, OPENJSON … WITH and similar clauses take from a row c.
-func (r *resolver) declaredColumns(columns []syntax.ColumnDef, c int32) (list []outputColumn) {
+func (f *fromBuilder) declaredColumns(columns []syntax.ColumnDef, c int32) (list []outputColumn) {
+	r := f.r
 	for _, d := range columns {
 		v := r.nestedIn(c)
 		for _, path := range d.Paths {
@@ -256,7 +261,16 @@ func (r *resolver) declaredColumns(columns []syntax.ColumnDef, c int32) (list []
 			if d.Paths == nil {
 				v = r.fieldAt(v, name)
 			}
-			list = append(list, outputColumn{name: name, col: r.withValue(c, v)})
+			col := r.withValue(c, v)
+			if d.As != nil { // a computed path or default
+				acc := r.acquire()
+				r.addColumn(col, Transformation, acc)
+				r.walkExpr(d.As, f.scope, Transformation, inFrom, acc)
+				r.addInputs(r.columns[c].node, acc.subqueries)
+				col = r.computedColumn(acc, column{node: r.columns[c].node, item: r.columns[c].item})
+				r.release(acc)
+			}
+			list = append(list, outputColumn{name: name, col: col})
 		}
 	}
 	return list

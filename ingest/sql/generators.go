@@ -175,7 +175,7 @@ func (f *fromBuilder) bindGenerator(
 	if call.Table != nil && queryArg(call) != nil && strings.EqualFold(call.Func, "VECTOR_SEARCH") {
 		return f.bindVectorSearch(call, alias)
 	}
-	if call.Table != nil {
+	if call.Table != nil || call.Query != nil && r.rules.name == "hive" {
 		// The function takes a table, and returns its columns among others.
 		return f.bindTableArgument(call, alias)
 	}
@@ -266,7 +266,7 @@ func (f *fromBuilder) bindArrayJoin(x *syntax.ArrayJoin) int32 {
 		}
 		rel.names, rel.cols = append(rel.names, name), append(rel.cols, c)
 		// The element hides the array of the same name.
-		f.scope.merged = append(f.scope.merged, mergedColumn{name, c})
+		f.scope.merged = append(f.scope.merged, mergedColumn{name: name, col: c, to: len(f.scope.tables)})
 	}
 	rel.hiddenCols = len(rel.names)
 	f.node = node

@@ -19,7 +19,11 @@ func (f *fromBuilder) addGroupBy(sel *selectList) {
 		for _, k := range x.GroupBy.Keys {
 			f.addKey(k, sel, GroupBy, inGroup)
 		}
-		if x.GroupBy.All {
+		// Spark prefers a column of that name to the keyword ALL.
+		if x.GroupBy.All && r.rules.name == "spark" && r.anyHasColumn(sel.scope.tables, "all") {
+			name := syntax.Name{Span: x.GroupBy.Span, Parts: []syntax.Ident{{Span: x.GroupBy.Span, Text: "all"}}}
+			f.addKey(&syntax.Ref{Name: name}, sel, GroupBy, inGroup)
+		} else if x.GroupBy.All {
 			for i := range x.Items {
 				if c := sel.itemColumn(r, i); c >= 0 && r.columns[c].flags&hasAggregate == 0 {
 					r.addColumn(c, GroupBy, f.acc)
@@ -70,6 +74,8 @@ func (f *fromBuilder) addSort(sel *selectList, order []syntax.OrderItem, list []
 	node := r.newNode(OpSort, "", at)
 	r.addInput(node, f.node)
 	f.node = node
+	sel.sorted = list
+	defer func(of *selectList) { of.sorted = nil }(sel)
 	if x.Transform != nil {
 		// Refer to the output columns of the script, not to its inputs.
 		rel := r.newRelation(list, f.node)

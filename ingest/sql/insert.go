@@ -156,7 +156,7 @@ func (r *resolver) markUnnamed(t *Target, x *syntax.Insert, w *tableWrite) {
 			out.Unnamed = i > r.firstStar(w.rel) && lacks
 		} else if item, ok := out.Item.(*syntax.SelectItem); ok && item.Alias.Text == "" && len(item.Aliases) == 0 && !out.Star {
 			name, own := r.impliedName(item.Expr, i)
-			out.Unnamed = !own && name == out.Name
+			out.Unnamed = !own && (name == out.Name || r.rules.name == "hive" && strings.HasPrefix(out.Name, "_c"))
 		}
 	}
 }
@@ -298,28 +298,7 @@ func (r *resolver) resolveReturning(items []syntax.SelectItem, into *syntax.Tabl
 	if len(items) == 0 || w.table < 0 {
 		return w.rel
 	}
-	rows := &relation{table: -1, node: w.rel.node}
-	cols := w.rel.cols
-	for i, n := range w.names {
-		if i < len(cols) {
-			rows.names, rows.cols = append(rows.names, n), append(rows.cols, r.columnAt(w.rel, i))
-		}
-	}
-	for _, a := range w.assigned {
-		if a.col >= 0 {
-			rows.names, rows.cols = append(rows.names, a.name), append(rows.cols, a.col)
-		}
-	}
-	target := r.targetRelation(w.table, nil)
-	rows.openSources = [][]openSource{{{rel: target}}}
-	if w.through != nil {
-		target, rows.openSources = w.through, w.through.openSources
-		for i, name := range target.names {
-			if !slices.ContainsFunc(rows.names, func(n string) bool { return strings.EqualFold(n, name) }) {
-				rows.names, rows.cols = append(rows.names, name), append(rows.cols, r.columnAt(target, i))
-			}
-		}
-	}
+	rows, target := r.writtenRows(w)
 	inner := &scope{parent: s}
 	if len(w.scopeTables) == 0 {
 		inner.tables = []binding{{alias: r.tables[w.table].Name, rel: rows}}

@@ -1,6 +1,7 @@
 package sql
 
 import (
+	"slices"
 	"strings"
 
 	"headwater/ingest/sql/syntax"
@@ -106,36 +107,42 @@ func (f *fromBuilder) mergeNatural(start, mid int, x *syntax.Join) {
 // left side are f.scope.tables[start:mid], those of the right side follow.
 func (f *fromBuilder) mergeColumns(start, mid int, name string, x *syntax.Join) {
 	r := f.r
-	r.steps += 2 * len(f.scope.merged)
+	r.steps += 5 * len(f.scope.merged)
+	end := len(f.scope.tables)
+	isOfJoin := func(m mergedColumn) bool { return m.from == start && m.to == end }
+	isReplaced := func(m mergedColumn) bool { return m.from >= start && strings.EqualFold(m.name, name) }
+	if slices.ContainsFunc(f.scope.merged, func(m mergedColumn) bool { return isOfJoin(m) && isReplaced(m) }) {
+		return
+	}
 	buf := r.acquire()
 	defer r.release(buf)
-	found := false
-	for i := range f.scope.merged {
-		if m := &f.scope.merged[i]; strings.EqualFold(m.name, name) {
-			r.addColumn(m.col, Identity, buf)
-			found = true
-		}
-	}
-	if !found {
-		f.addMergeSide(start, mid, name, x, buf)
-	}
-	f.addMergeSide(mid, len(f.scope.tables), name, x, buf)
+	f.addMergeSide(start, mid, name, x, buf)
+	f.addMergeSide(mid, end, name, x, buf)
 	deps := normalize(buf.deps)
 	f.acc.deps = appendDeps(f.acc.deps, deps, Join)
 	r.addClauseColumns(f.node, buf.inputs)
 	c := r.newColumn(column{deps: r.deps.store(deps), inputs: r.ints.store(buf.inputs), node: f.node, item: x})
-	for i := range f.scope.merged {
-		if strings.EqualFold(f.scope.merged[i].name, name) {
-			f.scope.merged[i].col = c
-			return
-		}
+
+	// The columns of this join come before those of the joins within it.
+	merged := slices.DeleteFunc(f.scope.merged, isReplaced)
+	at := slices.IndexFunc(merged, func(m mergedColumn) bool { return m.from >= start && !isOfJoin(m) })
+	if at < 0 {
+		at = len(merged)
 	}
-	f.scope.merged = append(f.scope.merged, mergedColumn{name, c})
+	hidesLeft := x.Kind == "RIGHT SEMI" || x.Kind == "RIGHT ANTI"
+	inPlace := r.rules.mergesInPlace && !hidesLeft && r.anyHasColumn(f.scope.tables[start:mid], name)
+	f.scope.merged = slices.Insert(merged, at, mergedColumn{name, c, start, end, inPlace})
 }
 
 // addMergeSide adds the column with a name from f.scope.tables[from:to].
 func (f *fromBuilder) addMergeSide(from, to int, name string, x *syntax.Join, buf *accumulator) {
 	r := f.r
+	for _, m := range f.scope.merged {
+		if m.from >= from && m.to <= to && strings.EqualFold(m.name, name) {
+			r.addColumn(m.col, Identity, buf)
+			return
+		}
+	}
 	var open *relation
 	openTables := 0
 	for i := from; i < to; i++ {

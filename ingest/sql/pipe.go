@@ -1,6 +1,7 @@
 package sql
 
 import (
+	"slices"
 	"strings"
 
 	"headwater/ingest/sql/syntax"
@@ -20,6 +21,14 @@ func (r *resolver) resolvePipe(rel *relation, p *syntax.Pipe, named []binding, o
 		if ref, ok := p.Select.Items[0].Expr.(*syntax.Ref); ok {
 			return rel, []binding{{alias: lastPart(ref.Name), rel: rel}}
 		}
+	}
+	if verb == "SET" && r.rules.name == "spark" && len(p.Select.Items) > 1 { // Each assignment sees those before it.
+		for i := range p.Select.Items {
+			step := *p
+			step.Select = &syntax.Select{Span: p.Select.Span, Items: p.Select.Items[i : i+1]}
+			rel, named = r.resolvePipe(rel, &step, named, outer)
+		}
+		return rel, named
 	}
 	if len(named) > 0 {
 		outer = &scope{parent: outer, tables: named}
@@ -155,9 +164,17 @@ func (r *resolver) resolvePipeSelect(rel *relation, p *syntax.Pipe, verb string,
 		if p.Select.GroupBy != nil {
 			// AGGREGATE returns the grouping keys first.
 			tree := *p.Select
-			var items []syntax.SelectItem
-			for _, k := range p.Select.GroupBy.Keys {
-				items = append(items, syntax.SelectItem{Span: k.Range(), Expr: k})
+			items := slices.Clone(p.Keys)
+			for i, key := range items {
+				// In Spark, an ordinal refers to a column of the input.
+				if n := ordinalIndex(key.Expr); r.rules.name == "spark" && n >= 0 && n < len(rel.names) {
+					name := syntax.Ident{Span: key.Expr.Range(), Text: rel.names[n]}
+					items[i].Expr = &syntax.Ref{Name: syntax.Name{Span: name.Span, Parts: []syntax.Ident{name}}}
+				}
+			}
+			tree.GroupBy = &syntax.GroupBy{Span: tree.GroupBy.Span}
+			for _, key := range items {
+				tree.GroupBy.Keys = append(tree.GroupBy.Keys, key.Expr)
 			}
 			tree.Items = append(items, p.Select.Items...)
 			sel = r.newSelectList(&tree, s)

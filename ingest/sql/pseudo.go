@@ -25,6 +25,10 @@ _CHANGE_TYPE _COMMIT_VERSION _COMMIT_TIMESTAMP
 		"UID":        {"oracle"},
 		"TODAY":      {"h2"},
 	}
+	hiveVirtualColumns = wordSet(`
+INPUT__FILE__NAME BLOCK__OFFSET__INSIDE__FILE ROW__OFFSET__INSIDE__BLOCK RAW__DATA__SIZE ROW__ID ROW__IS__DELETED
+PARTITION__SPEC__ID PARTITION__HASH PARTITION__PROJECTION FILE__PATH ROW__POSITION SNAPSHOT__ID
+`)
 )
 
 // isPseudoColumn reports whether a name is a pseudo-column in the dialect. It does not allocate.
@@ -41,7 +45,7 @@ func (r *resolver) isPseudoColumn(name string) bool {
 		buf[i] = c
 	}
 	word := buf[:len(name)]
-	if pseudoColumns[string(word)] {
+	if pseudoColumns[string(word)] || r.rules.name == "hive" && hiveVirtualColumns[string(word)] {
 		return true
 	}
 	if dialects, ok := dialectPseudoColumns[string(word)]; ok {

@@ -32,7 +32,11 @@ func (r *resolver) resolveQuery(q *syntax.Query, outer *scope) *relation {
 			named = r.capturedScope.tables
 		}
 	} else {
-		rel = r.resolveSetExpr(q.Body, s)
+		if t, ok := q.Body.(*syntax.TableQuery); ok {
+			rel, named = r.resolveTableQuery(t, s)
+		} else {
+			rel = r.resolveSetExpr(q.Body, s)
+		}
 		if len(q.Order) > 0 {
 			rel = r.sortRelation(rel, q.Order, s)
 		}
@@ -69,17 +73,18 @@ func (r *resolver) resolveSetExpr(e syntax.SetExpr, s *scope) *relation {
 		rel.isUnread = len(x.Rows) == 0 // what the parser puts in place of a missing query
 		return rel
 	case *syntax.TableQuery:
-		return r.resolveTableQuery(x, s)
+		rel, _ := r.resolveTableQuery(x, s)
+		return rel
 	}
 	return r.emptyRelation(e)
 }
 
-// resolveTableQuery resolves TABLE t.
-func (r *resolver) resolveTableQuery(x *syntax.TableQuery, s *scope) *relation {
+// resolveTableQuery resolves TABLE t. It also returns the binding of t.
+func (r *resolver) resolveTableQuery(x *syntax.TableQuery, s *scope) (*relation, []binding) {
 	inner := &scope{parent: s}
 	f := r.newFromBuilder(inner)
 	f.bindRef(x.Table)
-	return r.selectStar(f, x)
+	return r.selectStar(f, x), inner.tables
 }
 
 // selectStar returns the relation of SELECT * over the references that f has bound. It finishes f.
@@ -185,6 +190,12 @@ func (r *resolver) combineBranches(rels []*relation, label string, x *syntax.Set
 	buf.deps = buf.deps[:0]
 	for _, rel := range rels {
 		buf.deps = append(buf.deps, rel.deps...)
+		if x.Op != "UNION" { // The comparison of all columns decides which rows remain.
+			for _, c := range r.allColumns(rel) {
+				buf.deps = appendDeps(buf.deps, r.columns[c].deps, Filter)
+			}
+			r.addClauseColumns(node, rel.cols)
+		}
 	}
 	out.deps = r.storeDeps(buf)
 	return out

@@ -88,7 +88,7 @@ func (r *resolver) recordRelation(e syntax.Expr, table int32, s *scope) *relatio
 	if whole.col >= 0 {
 		if row := r.rowIn(whole.col); row != nil {
 			isKnown = true
-			for _, o := range r.expandTable(&binding{rel: row}, nil, &syntax.Star{Span: e.Range()}, nil) {
+			for _, o := range r.expandTable(&binding{rel: row}, &syntax.Star{Span: e.Range()}, nil) {
 				list = append(list, add(o.name, value{col: o.col, rows: whole.rows, nodes: whole.nodes}))
 			}
 		}

@@ -68,8 +68,32 @@ func (r *resolver) selfRelation(c *cte) *relation {
 		deps := r.identityDep(r.listedColumn(c.placeholder, int32(i)))
 		rel.cols = append(rel.cols, r.newColumn(column{deps: deps, node: rel.node, item: c.def.Name}))
 	}
+	for _, added := range c.def.Added { // The query can name these, but its stars leave them out.
+		rel.names = append(slices.Clip(rel.names), added.Alias.Text)
+		rel.cols = append(rel.cols, r.newColumn(column{node: rel.node, item: added.Alias}))
+		rel.hiddenCols++
+	}
 	c.selfRelation = rel
 	return rel
+}
+
+// withAddedColumns returns the rows of a CTE with the columns of its SEARCH and CYCLE clauses.
+func (r *resolver) withAddedColumns(rel *relation, def *syntax.CTE) *relation {
+	if len(def.Added) == 0 {
+		return rel
+	}
+	s := &scope{tables: []binding{{rel: rel}}}
+	list := r.expandStar(&syntax.Star{Span: def.Span}, s, nil)
+	for i := range def.Added {
+		it, acc := &def.Added[i], r.acquire()
+		r.walkExpr(it.Expr, s, Transformation, inItems, acc)
+		c := r.computedColumn(acc, column{node: rel.node, item: it})
+		list = append(list, outputColumn{name: it.Alias.Text, col: c})
+		r.release(acc)
+	}
+	out := r.newRelation(list, rel.node)
+	out.openSources, out.deps = rel.openSources, rel.deps
+	return out
 }
 
 // solveRecursion replaces the placeholders in the columns of a recursive CTE. It substitutes the

@@ -126,6 +126,11 @@ func (r *resolver) findColumn(rel *relation, name string) int32 {
 	return r.columnAt(rel, i)
 }
 
+// anyHasColumn reports whether one of the tables is known to have a column.
+func (r *resolver) anyHasColumn(tables []binding, name string) bool {
+	return slices.ContainsFunc(tables, func(b binding) bool { return r.findColumn(b.rel, name) >= 0 })
+}
+
 // columnOf returns the ID of the column with a name, whether it is listed or comes from an open
 // source. It returns -1 if there is none.
 func (r *resolver) columnOf(rel *relation, name string, at syntax.Node) int32 {

@@ -48,6 +48,10 @@ type dialectRules struct {
 	dollarVariables bool
 	// implicitRecursive is set if recursive CTEs need no RECURSIVE.
 	implicitRecursive bool
+	// forwardCTEs is set if a CTE can read later ones without RECURSIVE.
+	forwardCTEs bool
+	// mergesInPlace is set if a star has the common columns of a USING join where the left side has them, not first.
+	mergesInPlace bool
 }
 
 // rulesOf returns the rules of a dialect. Unknown dialects get the default rules.
@@ -97,13 +101,15 @@ func rulesOf(dialect string) *dialectRules {
 		r.structFields = false
 	}
 	switch dialect {
-	case "tsql", "oracle", "db2", "teradata", "snowflake", "exasol", "ansi":
+	case "tsql", "oracle", "db2", "teradata", "snowflake", "exasol", "ansi", "sqlite":
 		r.implicitRecursive = true
 	}
 	switch dialect {
 	case "tsql", "oracle", "db2", "teradata", "ansi":
 		r.methods = true
 	}
+	r.forwardCTEs = dialect == "hive" || dialect == "sqlite"
+	r.mergesInPlace = dialect == "duckdb" || dialect == "sqlite" || dialect == "clickhouse"
 	r.fieldsByName = dialect == "snowflake" || dialect == "duckdb"
 	r.unnestsFields = dialect != "duckdb" && dialect != "doris"
 	r.dollarVariables = dialect == "snowflake" || dialect == "duckdb"

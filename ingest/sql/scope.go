@@ -43,6 +43,10 @@ type binding struct {
 type mergedColumn struct {
 	name string
 	col  int32
+	// It replaces the columns of that name in scope.tables[from:to].
+	from, to int
+	// inPlace is set if a star has it in place of the first of these, and not before the columns of the tables.
+	inPlace bool
 }
 
 // A param is a parameter with the column that it is bound to.
@@ -121,6 +125,9 @@ func (r *resolver) resolveRef(ref *syntax.Ref, s *scope, in selectClause) resolu
 		}
 		return resolution{v.col, 1, true} // a field of a record, such as the row of a FOR loop
 	}
+	if r.rules.name == "hive" && strings.EqualFold(parts[0].Text, "ROW__ID") {
+		return resolution{-1, len(parts), true}
+	}
 	// The first part may be a column, and the rest a path into it.
 	if m := r.resolveName(ref, parts[0], s, in, r.rules.structFields || r.isSpatialProperty(parts)); m.ok {
 		return m
@@ -194,6 +201,9 @@ func (r *resolver) resolveName(ref *syntax.Ref, part syntax.Ident, s *scope, in 
 		aliases := at.sel != nil && at.sel.seesAliases(r, clause)
 		if aliases && at.sel.aliasHidesColumn(r, clause) {
 			if c := at.sel.aliasColumn(r, name, clause); c >= 0 {
+				return resolution{c, 1, true}
+			}
+			if c := at.sel.sortedColumn(r, name); c >= 0 {
 				return resolution{c, 1, true}
 			}
 		}

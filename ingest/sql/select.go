@@ -20,6 +20,8 @@ type selectList struct {
 	// For long lists: the first item with an alias, and the first item that ORDER BY can refer to
 	// by a name.
 	aliasIndex, orderIndex map[string]int
+	// sorted has the output columns while ORDER BY is resolved.
+	sorted []outputColumn
 	// qualified caches the result of qualifiedRefs.
 	qualified map[string][]*syntax.Ref
 }
@@ -107,6 +109,23 @@ func (s *selectList) aliasColumn(r *resolver, name string, in selectClause) int3
 		return s.itemColumn(r, i)
 	}
 	return -1
+}
+
+// sortedColumn returns the only output column with a name in ORDER BY, or -1. Unlike aliasColumn, it finds the columns
+// of stars and generators.
+func (s *selectList) sortedColumn(r *resolver, name string) int32 {
+	r.steps += len(s.sorted)
+	found := int32(-1)
+	for _, o := range s.sorted {
+		if o.unnamed || len(o.name) != len(name) || !strings.EqualFold(o.name, name) {
+			continue
+		}
+		if found >= 0 {
+			return -1
+		}
+		found = o.col
+	}
+	return found
 }
 
 // itemName returns the name by which ORDER BY can refer to an item: its alias, or the name of the
@@ -314,10 +333,27 @@ func (s *selectList) resolveItems(r *resolver, list []outputColumn) []outputColu
 			continue
 		}
 		name, own := r.impliedName(it.Expr, len(list))
+		if !own && r.rules.name == "hive" {
+			name = r.hiveName(it.Expr, i, list)
+		}
 		list = append(list, outputColumn{name, c, !own})
 	}
 	s.current = len(s.tree.Items)
 	return list
+}
+
+// hiveName returns the name that Hive gives item i, an expression without an alias. A cast keeps the name of its column
+// unless an earlier output has it. Other items are numbered, and a star counts as one item.
+func (r *resolver) hiveName(e syntax.Expr, i int, earlier []outputColumn) string {
+	if cast, ok := e.(*syntax.Cast); ok && isRef(cast.X) {
+		r.steps += len(earlier)
+		name, _ := r.impliedName(cast.X, i)
+		if !slices.ContainsFunc(earlier, func(o outputColumn) bool { return strings.EqualFold(o.name, name) }) {
+			return name
+		}
+	}
+	name, _ := r.impliedName(e, i)
+	return name
 }
 
 // withoutAssignment returns the value of an item such as @total = x, which does not read its variable.

@@ -73,15 +73,20 @@ func (r *resolver) expandStar(x *syntax.Star, s *scope, list []outputColumn) []o
 	if len(x.Qualifier) > 0 {
 		list = r.expandQualifiedStar(x, s, list)
 	} else {
-		for i := range s.merged {
-			list = append(list, outputColumn{s.merged[i].name, s.merged[i].col, false})
-		}
 		for i := range s.tables {
+			r.steps += len(s.merged)
+			for _, m := range s.merged {
+				if m.from == i && !m.inPlace {
+					list = append(list, outputColumn{m.name, m.col, false})
+				}
+			}
 			needsStruct := len(s.tables) == 1 && (!isPlainStar(x) || s.sel != nil && s.sel.tree.AsStruct)
 			if b := &s.tables[i]; needsStruct && r.isUntypedElement(b) {
 				list = r.expandFields(b.rel.cols[0], x, list)
 			} else if !b.qualifiedOnly {
-				list = r.expandTable(b, s.merged, x, list)
+				first := len(list)
+				list = r.expandTable(b, x, list)
+				list = list[:first+len(r.applyMerges(s, i, list[first:]))]
 			}
 		}
 	}
@@ -98,19 +103,15 @@ func (r *resolver) isUntypedElement(b *binding) bool {
 		r.nodes[b.rel.node].op == OpUnnest && b.rel.cols[0] == b.rel.openSources[0][0].generator-1
 }
 
-// expandTable appends the columns of one table that are not in merged.
-func (r *resolver) expandTable(b *binding, merged []mergedColumn, x *syntax.Star, list []outputColumn) []outputColumn {
+// expandTable appends the columns of one table.
+func (r *resolver) expandTable(b *binding, x *syntax.Star, list []outputColumn) []outputColumn {
 	rel := b.rel
 	cols := r.allColumns(rel)
 	if !r.allowStar(len(cols), x) {
 		return list
 	}
 	for i, c := range cols[:len(cols)-rel.hiddenCols] {
-		r.steps += len(merged)
 		r.checkDeadline()
-		if isMerged(merged, rel.names[i]) {
-			continue
-		}
 		list = append(list, outputColumn{rel.names[i], c, false})
 	}
 	if rel.table >= 0 && len(rel.openSources) > 0 {
@@ -121,14 +122,24 @@ func (r *resolver) expandTable(b *binding, merged []mergedColumn, x *syntax.Star
 	return list
 }
 
-// isMerged reports whether a name is in merged.
-func isMerged(merged []mergedColumn, name string) bool {
-	for i := range merged {
-		if strings.EqualFold(merged[i].name, name) {
-			return true
+// applyMerges removes or replaces the columns of s.tables[table] that joins have merged. It modifies the list.
+func (r *resolver) applyMerges(s *scope, table int, list []outputColumn) []outputColumn {
+	for _, m := range s.merged {
+		if table < m.from || table >= m.to {
+			continue
+		}
+		r.steps += len(list)
+		r.checkDeadline()
+		i := slices.IndexFunc(list, func(o outputColumn) bool { return strings.EqualFold(o.name, m.name) })
+		switch {
+		case i < 0:
+		case m.inPlace && !r.anyHasColumn(s.tables[m.from:table], m.name):
+			list[i].col = m.col
+		default:
+			list = slices.Delete(list, i, i+1)
 		}
 	}
-	return false
+	return list
 }
 
 // starColumn returns the column that represents all columns of a table with an unknown schema.
@@ -154,7 +165,7 @@ func (r *resolver) expandQualifiedStar(x *syntax.Star, s *scope, list []outputCo
 		if b := at.findTable(r, x.Qualifier); b != nil && r.isUntypedElement(b) {
 			return r.expandFields(b.rel.cols[0], x, list)
 		} else if b != nil {
-			return r.expandTable(b, nil, x, list)
+			return r.expandTable(b, x, list)
 		}
 	}
 	ref := &syntax.Ref{Name: syntax.Name{Span: x.Span, Parts: x.Qualifier}}

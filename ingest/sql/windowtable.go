@@ -126,7 +126,11 @@ func (f *fromBuilder) bindTableArgument(call *syntax.Call, alias syntax.Alias) i
 	r := f.r
 	inner := &scope{parent: f.scope.parent}
 	g := r.newFromBuilder(inner)
-	g.bindRef(call.Table)
+	if call.Table != nil {
+		g.bindRef(call.Table)
+	} else {
+		g.bindDerived(&syntax.Derived{Span: call.Query.Span, Query: call.Query})
+	}
 	node := r.newNode(OpTableFunction, call.Func, call)
 	r.addInput(node, g.node)
 	rel := r.scopeRelation(inner, node, call)

@@ -13,6 +13,8 @@ type cteFrame struct {
 	index map[string]int32 // position in items by lower-case name; only for many items
 	// scalars is set if an item names an expression rather than a query (ClickHouse).
 	scalars bool
+	// forward is set if an item can read later ones, unless they read it.
+	forward bool
 }
 
 // A cte is a named query. It is resolved at most once, when it is first read.
@@ -44,7 +46,7 @@ func (r *resolver) resolveWith(w *syntax.With, outer *scope) *scope {
 	if w == nil {
 		return outer
 	}
-	frame := &cteFrame{items: make([]*cte, 0, len(w.Items))}
+	frame := &cteFrame{items: make([]*cte, 0, len(w.Items)), forward: r.rules.forwardCTEs}
 	s := &scope{parent: outer, ctes: frame}
 	for _, def := range w.Items {
 		c := &cte{def: def}
@@ -62,15 +64,17 @@ func (r *resolver) resolveWith(w *syntax.With, outer *scope) *scope {
 		frame.items = append(frame.items, c)
 		frame.scalars = frame.scalars || def.Scalar != nil
 		r.pendingCTEs = append(r.pendingCTEs, c)
-		if def.Body != nil {
-			r.resolveModifyingCTE(c)
-		}
 	}
 	s.visibleCTEs = len(frame.items)
 	if len(frame.items) > 16 {
 		frame.index = make(map[string]int32, len(frame.items))
 		for i, c := range frame.items {
 			frame.index[lower(c.def.Name.Text)] = int32(i)
+		}
+	}
+	for _, c := range frame.items {
+		if c.def.Body != nil && c.state == cteUnresolved {
+			r.resolveModifyingCTE(c)
 		}
 	}
 	return s
@@ -97,20 +101,58 @@ func (s *scope) findCTE(name string) *cte {
 		if f == nil {
 			continue
 		}
-		upto := min(s.visibleCTEs, len(f.items))
-		if f.index != nil {
-			if i, ok := f.index[lower(name)]; ok && int(i) < upto {
-				return f.items[i]
+		i := f.find(name, s.visibleCTEs)
+		if i < 0 && f.forward {
+			i = f.find(name, len(f.items))
+			if i >= 0 && f.closesCycle(f.items[i]) {
+				continue
 			}
-			continue
 		}
-		for i := upto - 1; i >= 0; i-- {
-			if c := f.items[i]; c.def.Scalar == nil && strings.EqualFold(c.def.Name.Text, name) {
-				return c
-			}
+		if i >= 0 {
+			return f.items[i]
 		}
 	}
 	return nil
+}
+
+// find returns the index of the query with a name among the first n items, or -1.
+func (f *cteFrame) find(name string, n int) int {
+	if f.index != nil {
+		if i, ok := f.index[lower(name)]; ok && int(i) < n {
+			return int(i)
+		}
+		return -1
+	}
+	for i := min(n, len(f.items)) - 1; i >= 0; i-- {
+		if c := f.items[i]; c.def.Scalar == nil && strings.EqualFold(c.def.Name.Text, name) {
+			return i
+		}
+	}
+	return -1
+}
+
+// closesCycle reports whether an item is being resolved, or reads one that is. Its name then refers to a table.
+func (f *cteFrame) closesCycle(c *cte) bool {
+	visited := map[*cte]bool{}
+	for queue := []*cte{c}; len(queue) > 0; queue = queue[1:] {
+		next := queue[0]
+		if next.state == cteInProgress {
+			return true
+		}
+		if next.state == cteResolved || visited[next] {
+			continue
+		}
+		visited[next] = true
+		syntax.Inspect(next.def, func(n syntax.Node) bool {
+			if t, ok := n.(*syntax.Table); ok && len(t.Name.Parts) == 1 {
+				if i := f.find(t.Name.Parts[0].Text, len(f.items)); i >= 0 {
+					queue = append(queue, f.items[i])
+				}
+			}
+			return true
+		})
+	}
+	return false
 }
 
 // hasCTEs reports whether any CTEs are visible.
@@ -135,6 +177,10 @@ func (r *resolver) resolveCTE(c *cte) *relation {
 	case cteInProgress:
 		return r.selfRelation(c)
 	}
+	if c.def.Body != nil {
+		r.resolveModifyingCTE(c)
+		return c.rel
+	}
 	c.state = cteInProgress
 	var rel *relation
 	if c.recursive {
@@ -145,6 +191,7 @@ func (r *resolver) resolveCTE(c *cte) *relation {
 	if len(c.def.Columns) > 0 {
 		rel = r.renameColumns(rel, c.def.Columns)
 	}
+	rel = r.withAddedColumns(rel, c.def)
 	c.rel, c.state = rel, cteResolved
 	r.cteNodes = append(r.cteNodes, cteNode{c.def, rel.node})
 	return rel

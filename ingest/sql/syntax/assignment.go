@@ -75,6 +75,9 @@ func (p *parser) assignments() []Assignment {
 				n := p.name()
 				for p.at('[') {
 					p.skip()
+					if p.identAhead(1) && p.eat('.') { // a field of the element
+						n.Parts = append(n.Parts, p.name().Parts...)
+					}
 					n.End = p.prevEnd()
 				}
 				a.Targets = append(a.Targets, n)

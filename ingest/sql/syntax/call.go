@@ -160,13 +160,16 @@ func (p *parser) argument(c *Call) {
 	}
 	p.argumentAt, p.argumentOf = p.i, c.Func
 	x := p.expr()
+	if (p.is("IGNORE") || p.is("RESPECT")) && p.isAhead(1, "NULLS") { // More arguments may follow in StarRocks.
+		p.step(2)
+	}
 	if c.Func == "DESCRIPTOR" && p.tok().kind == tWord {
 		p.dataType()
 	}
 	switch {
 	case p.is("AS") && p.identAhead(1):
 		p.next()
-		if p.atAhead(1, '(') || p.atAhead(1, '<') {
+		if p.atAhead(1, '(') || p.atAhead(1, '<') || c.Func == "XMLSERIALIZE" {
 			p.dataType()
 			break
 		}
@@ -216,7 +219,9 @@ func (p *parser) partitionedArgument(c *Call) {
 	case p.startsParenQuery(p.i):
 		c.Query = p.parenQuery()
 	case p.identAhead(0) && p.atAhead(1, '('):
-		c.Args = append(c.Args, p.expr())
+		f := &TableFunc{Call: p.call(p.name()).(*Call)}
+		f.Span = f.Call.Span
+		c.Query = &Query{Span: f.Span, Body: selectAll(f)}
 	default:
 		c.Table = p.tableName()
 	}
@@ -243,7 +248,7 @@ func (p *parser) namedAhead() bool {
 func (p *parser) tableArgumentTail(c *Call) {
 	for !p.failed {
 		switch {
-		case p.take("PARTITION", "BY"), p.take("DISTRIBUTE", "BY"):
+		case p.take("PARTITION", "BY"), p.take("DISTRIBUTE", "BY"), p.take("CLUSTER", "BY"):
 			for p.expr(); p.at(',') && !p.namedAhead(); {
 				p.next()
 				p.expr()
@@ -296,6 +301,10 @@ func (p *parser) argumentTail(c *Call) bool {
 		c.Args = append(c.Args, p.expr())
 	case "USING":
 		p.next()
+		if p.identAhead(1) && p.take("PARAMETERS") { // Vertica's
+			p.settings()
+			return true
+		}
 		if p.atAhead(1, ')') {
 			p.next()
 			return true

@@ -28,6 +28,9 @@ func (p *parser) comparison(start int32, left Expr, name string, width int) Expr
 	if name == "NOT" {
 		p.next()
 		not = true
+		if p.d.TeradataSyntax && p.eat('=') {
+			return &Op{Op: "<>", Args: p.rightOperand(left), Span: p.spanFrom(start)}
+		}
 		if !p.hasClass(infixWord) {
 			if p.take("NULL") { // x NOT NULL
 				return &Op{Op: "IS NULL", Not: true, Args: []Expr{left}, Span: p.spanFrom(start)}
@@ -129,6 +132,8 @@ func (p *parser) isTest(start int32, left Expr) Expr {
 		op.Op = "IS DISTINCT FROM"
 		op.Args = p.rightOperand(left)
 	case p.takeOne("UNKNOWN", "NAN", "INFINITE", "NORMALIZED", "EMPTY", "PRESENT", "DANGLING"):
+	case p.isAhead(1, "NORMALIZED") && p.takeOne("NFC", "NFD", "NFKC", "NFKD"):
+		p.next()
 	case p.take("A", "SET"):
 	case p.take("OF"):
 		p.take("TYPE")

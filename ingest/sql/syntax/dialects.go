@@ -42,8 +42,8 @@ var dialects = prepare([]*Dialect{
 		Name: "clickhouse", Aliases: []string{"ch"},
 		BackslashEscapes: true, HashComments: true, NestedComments: true, DollarQuotes: true,
 		Lambda: true, LateralAlias: true, GroupByAlias: true,
-		ClickHouseSyntax: true,
-		Reserved:         "FINAL SAMPLE PREWHERE SETTINGS FORMAT ARRAY",
+		ClickHouseSyntax: true, DigitWords: true,
+		Reserved: "FINAL SAMPLE PREWHERE SETTINGS FORMAT ARRAY",
 	},
 	{
 		Name: "postgres", Aliases: []string{"postgresql", "pg", "greenplum", "materialize", "cockroachdb", "cockroach",

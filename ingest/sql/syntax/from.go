@@ -73,7 +73,7 @@ func (p *parser) tablePrimary() TableRef {
 		ref = p.pathTable()
 	case t.ch == '{' && p.isAhead(1, "OJ"): // ODBC's outer join
 		ref = p.odbcJoin()
-	case p.is("VALUES") && (p.atAhead(1, '(') || p.ahead(1).kind == tNumber || p.ahead(1).kind == tString):
+	case p.is("VALUES") && p.startsQuery(p.i):
 		v := p.pos()
 		p.next()
 		vs := p.values(v)

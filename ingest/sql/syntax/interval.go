@@ -20,7 +20,7 @@ func (p *parser) intervalUnits() {
 		return
 	}
 	p.next()
-	if p.at('(') && int(p.tok().closer) <= p.i+3 {
+	if p.at('(') && int(p.tok().closer) <= p.i+4 {
 		p.skip()
 	}
 	if p.is("TO") && intervalUnit(p.wordAhead(1)) && !p.atAhead(2, '.') {

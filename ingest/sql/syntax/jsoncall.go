@@ -50,8 +50,7 @@ func (p *parser) jsonClause(c *Call) bool {
 		return p.take("FORMAT", "JSON")
 	case "PASSING":
 		p.next()
-		p.take("BY", "VALUE")
-		p.list(func() { c.Args = append(c.Args, p.exprItem().Expr) })
+		p.passing(c)
 	case "STRICT", "LAX", "PRETTY", "DOCUMENT", "CONTENT", "INDENT":
 		p.next()
 		if p.take("SIZE") {
@@ -76,6 +75,20 @@ func (p *parser) jsonClause(c *Call) bool {
 		return false
 	}
 	return true
+}
+
+// passing parses the arguments after PASSING.
+func (p *parser) passing(c *Call) {
+	mechanism := func() {
+		if p.take("BY") {
+			p.takeOne("VALUE", "REF")
+		}
+	}
+	mechanism()
+	p.list(func() {
+		c.Args = append(c.Args, p.exprItem().Expr)
+		mechanism()
+	})
 }
 
 // unpivotObject parses Redshift's UNPIVOT object AS value AT key.

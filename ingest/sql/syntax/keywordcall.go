@@ -88,7 +88,8 @@ func (p *parser) cast(start int32) Expr {
 			continue
 		case p.take("RENAME", "FIELDS"):
 			c.RenamesFields = true
-		case p.take("ADD", "FIELDS"), p.take("NOT", "NULL"), p.take("NULL"):
+		case p.take("ADD", "FIELDS"), p.take("NOT", "NULL"), p.take("NULL"),
+			p.take("NOT", "CASESPECIFIC"), p.takeOne("CASESPECIFIC", "UPPERCASE"):
 			continue
 		case p.eat(','):
 			p.expr()

@@ -24,7 +24,7 @@ func (p *parser) keywordExpr() Expr {
 		}
 		return nil
 	case "NEXTVAL", "PREVVAL":
-		if p.isAhead(1, "FOR") && !p.d.PostgresSyntax {
+		if p.isAhead(1, "FOR") && (p.d.Name == "db2" || p.d.Name == "ansi" || p.d.Name == "h2") {
 			p.step(2)
 			n := p.name()
 			return &Call{Span: p.spanFrom(start), Func: w, Name: n}

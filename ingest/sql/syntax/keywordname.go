@@ -117,8 +117,8 @@ func (p *parser) intervalUnitFollows() bool {
 // typeFollows reports whether a type follows the word here, which then names a column and not an index or the like.
 // In KEY date (d), date is the name of the index.
 func (p *parser) typeFollows() bool {
-	hasSize := p.ahead(3).kind == tNumber || p.ahead(3).kind == tVar || p.isAhead(3, "MAX")
-	return typeWord(p.wordAhead(1)) && (!p.atAhead(2, '(') || hasSize)
+	hasColumns := p.atAhead(2, '(') && (p.ahead(3).kind == tWord || p.ahead(3).kind == tQuoted)
+	return typeWord(p.wordAhead(1)) && (!hasColumns || p.isAhead(3, "MAX"))
 }
 
 // addsColumn reports whether the word after ALTER TABLE … ADD is the name of a column, whatever else it can mean.

@@ -301,7 +301,8 @@ func (l *lexer) number() {
 	if t := l.adjacent(); t != nil && t.ch == '.' {
 		path = true // t.1, t.1_a
 	}
-	if l.text[i] == '0' && i+1 < len(l.text) && (l.text[i+1]|0x20 == 'x') && !path {
+	isBinary := l.d.ClickHouseSyntax && l.peek(1) == 'b' && (l.peek(2) == '0' || l.peek(2) == '1')
+	if l.text[i] == '0' && (l.peek(1)|0x20 == 'x' || isBinary) && !path {
 		for i += 2; i < len(l.text) && wordPart[l.text[i]]; i++ {
 		}
 		l.emit(tNumber, i-l.pos)
@@ -324,7 +325,7 @@ func (l *lexer) number() {
 	}
 	if i < len(l.text) && (wordPart[l.text[i]] || l.text[i] == '{') {
 		if end := l.wordEnd(i); end > i && unicodeSpace(l.text[i:]) == 0 {
-			if !path && isNumberSuffix(l.text[i:end]) {
+			if !path && !l.d.ClickHouseSyntax && isNumberSuffix(l.text[i:end]) {
 				l.emit(tNumber, end-l.pos)
 				return
 			}

@@ -160,6 +160,8 @@ func (l *lexer) hash() {
 			i++
 		}
 		l.emit(tWord, l.wordEnd(i)-l.pos)
+	case l.d.TSQLSyntax && (wordPart[l.peek(1)] || l.peek(1) == '@' || l.peek(1) == '$') && l.peek(2) != '{':
+		l.emit(tWord, l.wordEnd(l.pos+2)-l.pos)
 	default:
 		l.operator('#')
 	}

@@ -100,6 +100,9 @@ func (p *parser) namesTable(i, first int, function, block bool) bool {
 		}
 		return !function && before != "DISTINCT" && before != "VALUES" && before != "ROWS"
 	case "JOIN":
+		if before == "=" || before == "ENGINE" && p.d.ClickHouseSyntax { // a table engine
+			return false
+		}
 		// MySQL's index hint, ClickHouse's ARRAY JOIN, Snowflake's JOIN POLICY
 		return before != "FOR" && before != "ARRAY" && before != "ALLOWED" && !next.wordIs(p.text, "POLICY")
 	case "INTO":

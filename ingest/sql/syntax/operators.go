@@ -303,9 +303,14 @@ func (p *parser) prefix() Expr {
 				break
 			}
 			return p.unary(start, string(t.ch), precPower)
+		case '#':
+			if p.d.Name == "postgres" { // the number of points
+				p.next()
+				return p.unary(start, "#", precPower)
+			}
 		case 0:
 			switch s := p.textOf(t); s {
-			case "|/", "||/", "!!", "@@", "@-@", "**", "@>":
+			case "|/", "||/", "!!", "@@", "@-@", "**", "@>", "?|", "?-":
 				p.next()
 				return p.unary(start, s, precPower)
 			}

@@ -38,7 +38,7 @@ CHARACTER_SET:=v  NODEGROUP:=v  SECONDARY_ENGINE:=v  AUTOEXTEND_SIZE:=v  START:v
 SEQUENCE:=v  MERGE:  NOMERGE:  KEEP:  INCREMENT:v  LOCAL:o  GLOBAL:  SHARED:  UNRECOVERABLE:  RECOVERABLE:  OPTIMIZE:
 ISOLATED:  CONTAINS:vv  VALIDPROC:v  EDITPROC:v  OBID:v  BUFFERPOOL:v  GBPCACHE:v  PARTITIONING:vp  USING:vv  HASHING:
 DISTRIBUTION:  INCLUDE:p  DEFINE:  MAXVALUE:  NOCYCLE:  PROPERTIES:o  TBLPROPERTIES:o  DATETIMEFORMAT:=v  WITH_SYSTEM:
-ALGORITHM:=v  SUBPARTITIONS:v  PARTITIONS:v  SUBPARTITION:vvo  PRIORITY:v  TRUNCATE:vvv  USE:v
+ALGORITHM:=v  SUBPARTITIONS:v  PARTITIONS:v  SUBPARTITION:vvo  PRIORITY:v  TRUNCATE:vvv  USE:v  KEY:p  REQUIRE:v
 `)
 
 func parseOptionSyntax(text string) map[string]string {
@@ -101,6 +101,9 @@ func (p *parser) otherOption(t *definition, start int32) bool {
 		p.next()
 		v := p.value()
 		t.options = append(t.options, Option{Span: p.spanFrom(start), Key: strings.ToLower(w), Value: v})
+		return true
+	}
+	if p.take("SORTKEY", "AUTO") {
 		return true
 	}
 	if w == "IN" && p.isAhead(1, "DATABASE") {

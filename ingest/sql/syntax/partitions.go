@@ -90,7 +90,7 @@ func (p *parser) partitionKeys(t *definition) {
 func (p *parser) partitionTail() {
 	for !p.failed {
 		switch {
-		case p.at('(') && !p.startsParenQuery(p.i):
+		case p.at('(') && (!p.startsParenQuery(p.i) || p.isPartitionRange()):
 			p.skip()
 		case p.is("PARTITIONS") || p.is("SUBPARTITIONS"):
 			p.next()
@@ -117,4 +117,9 @@ func (p *parser) partitionTail() {
 			return
 		}
 	}
+}
+
+// isPartitionRange reports whether the parenthesis here starts Doris's (FROM (…) TO (…) INTERVAL …), and not a query.
+func (p *parser) isPartitionRange() bool {
+	return p.isAhead(1, "FROM") && p.atAhead(2, '(') && p.tokenAt(p.ahead(2).closer+1).wordIs(p.text, "TO")
 }

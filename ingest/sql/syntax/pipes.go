@@ -16,11 +16,12 @@ func (p *parser) pipes(q *Query) {
 			step.Select.Span = p.spanFrom(start + 2)
 		case "SELECT", "EXTEND", "SET", "CALL", "AGGREGATE", "DROP", "RENAME":
 			p.pipeItems(&step)
-		case "ORDER":
-			p.next()
-			p.take("BY")
-			step.Order = p.orderItems()
-		case "LIMIT":
+		case "ORDER", "SORT", "CLUSTER", "DISTRIBUTE":
+			for p.takeOne("ORDER", "SORT", "CLUSTER", "DISTRIBUTE") {
+				p.take("BY")
+				step.Order = append(step.Order, p.orderItems()...)
+			}
+		case "LIMIT", "OFFSET":
 			p.next()
 			step.Limit = p.expr()
 			if p.take("OFFSET") {
@@ -106,7 +107,7 @@ func (s *Pipe) groupItem(x SelectItem) { s.Keys = append(s.Keys, x) }
 func (p *parser) pipeOther(step *Pipe) {
 	start := p.pos()
 	switch step.Verb {
-	case "UNION", "INTERSECT", "EXCEPT":
+	case "UNION", "INTERSECT", "EXCEPT", "MINUS":
 		if op := p.setOp(); op != nil {
 			step.SetOp = op
 			p.list(func() { step.Queries = append(step.Queries, p.setPrimary()) })

@@ -98,6 +98,9 @@ func (p *parser) postfix(start int32, x Expr) Expr {
 }
 
 func (p *parser) castTo(start int32, x Expr) Expr {
+	if p.d.Name == "vertica" {
+		p.eat('!') // x::!t returns NULL on failure
+	}
 	p.castType = p.i
 	typ := p.dataType()
 	return &Cast{X: x, Type: typ, Span: p.spanFrom(start)}

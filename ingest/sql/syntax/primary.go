@@ -34,7 +34,7 @@ func (p *parser) primary() Expr {
 			break
 		}
 		// Any type can have literals in these dialects, where a string is never an alias.
-		if n := p.ahead(1); n.kind == tString && (p.d.Name == "trino" || p.d.PostgresSyntax) {
+		if n := p.ahead(1); n.kind == tString && (p.d.Name == "trino" || p.d.PostgresSyntax || p.is("TIMESTAMPLOCALTZ")) {
 			if x := p.typedLiteral(strings.ToUpper(p.textOf(t)), n); x != nil {
 				return x
 			}
@@ -126,6 +126,12 @@ func (p *parser) variable() Expr {
 	if s := p.textOf(t); s[0] == '$' && p.d.DollarColumn || p.atAhead(1, '.') && s[0] != '@' && s[0] != '?' ||
 		p.atAhead(1, '(') && s[0] != '@' {
 		return p.nameExpr()
+	}
+	if p.d.PostgresSyntax && p.text[t.start] == '@' && p.atAhead(1, '.') && !p.atAhead(3, '.') && !p.atAhead(3, '(') {
+		n := p.name() // @t.a is an absolute value
+		n.Start++
+		n.Parts[0].Start, n.Parts[0].Text = n.Start, n.Parts[0].Text[1:]
+		return &Op{Span: p.spanFrom(t.start), Op: "@", Args: []Expr{&Ref{n}}}
 	}
 	p.next()
 	return &Variable{Span: Span{t.start, t.end}, Name: p.textOf(t)}

@@ -6,7 +6,7 @@ import "headwater/internal/problem"
 func (p *parser) startsQuery(i int) bool {
 	t := &p.toks[i]
 	if t.kind != tWord || p.d.classes[t.word]&statementWord == 0 {
-		return p.startsPivot(i)
+		return p.startsPivot(i) || p.d.TeradataSyntax && t.wordIs(p.text, "SEL")
 	}
 	next := &p.toks[min(i+1, len(p.toks)-1)]
 	switch vocabulary.words[t.word] {
@@ -17,11 +17,31 @@ func (p *parser) startsQuery(i int) bool {
 	case "FROM":
 		return next.kind == tWord || next.kind == tQuoted || next.ch == '(' || next.kind == tVar || next.kind == tString
 	case "VALUES":
-		return next.ch == '(' || next.kind == tNumber || next.kind == tString || next.wordIs(p.text, "ROW")
+		return next.ch == '(' || next.kind == tNumber || next.kind == tString || next.wordIs(p.text, "ROW") ||
+			p.bareRowAhead(i+1-p.i)
 	case "TABLE":
 		return next.kind == tWord || next.kind == tQuoted
 	}
 	return false
+}
+
+// bareRowAhead reports whether the token n places ahead, which follows VALUES, starts a row without parentheses.
+func (p *parser) bareRowAhead(n int) bool {
+	switch p.d.Name {
+	case "trino", "flink", "db2", "h2": // VALUES is reserved.
+		return p.ahead(n).ch != ',' && p.ahead(n).ch != ')' && p.ahead(n).ch != '.'
+	case "spark", "ansi":
+		isConstant := p.isAhead(n, "NULL") || p.isAhead(n, "TRUE") || p.isAhead(n, "FALSE")
+		isComputed := p.ahead(n+1).kind == tString || p.atAhead(n+1, '(') || p.atAhead(n+1, '[')
+		return isConstant || isComputed && p.operandAhead(n)
+	}
+	return false
+}
+
+// selectAll returns the query FROM ref, which has all its columns.
+func selectAll(ref TableRef) *Select {
+	at := Span{ref.Range().Start, ref.Range().Start}
+	return &Select{Span: ref.Range(), Items: []SelectItem{{Span: at, Expr: &Star{Span: at}}}, From: []TableRef{ref}}
 }
 
 // startsPivot reports whether a PIVOT, UNPIVOT or SUMMARIZE statement of DuckDB starts at the token
@@ -186,7 +206,14 @@ func (p *parser) setPrimary() SetExpr {
 		return p.parenQuery()
 	case p.is("VALUES"):
 		p.next()
-		return p.values(start)
+		v := p.values(start)
+		if p.d.Name == "spark" && (p.is("AS") || p.operandAhead(0) && p.atAhead(1, '(')) { // VALUES (1) t (a)
+			d := &Derived{Query: &Query{Span: v.Span, Body: v}}
+			p.alias(&d.Alias, true)
+			d.Span = p.spanFrom(start)
+			return selectAll(d)
+		}
+		return v
 	case p.is("TABLE") && p.identAhead(1):
 		p.next()
 		if p.is("ONLY") && p.identAhead(1) && p.d.PostgresSyntax {

@@ -26,8 +26,10 @@ func (p *parser) tail(q *Query) {
 			p.next()
 			q.Offset = p.expr()
 			p.takeOne("ROW", "ROWS")
-		case p.is("FETCH") && (p.isAhead(1, "FIRST") || p.isAhead(1, "NEXT")) && !p.isAhead(2, "FROM"): // that reads a cursor
-			p.step(2)
+		case p.is("FETCH") && (p.isAhead(1, "FIRST") || p.isAhead(1, "NEXT")) && !p.isAhead(2, "FROM"), // that reads a cursor
+			p.is("FETCH") && p.d.Name == "snowflake" && p.ahead(1).kind == tNumber:
+			p.next()
+			p.takeOne("FIRST", "NEXT")
 			if !p.is("ROW") && !p.is("ROWS") {
 				q.Limit = p.climb(precOther)
 			}
@@ -90,7 +92,7 @@ func (p *parser) tailExtra(q *Query) bool {
 		p.settings()
 		return true
 	case "FORMAT":
-		if p.ahead(1).kind == tWord {
+		if p.ahead(1).kind == tWord || p.ahead(1).kind == tQuoted {
 			p.step(2)
 			return true
 		}

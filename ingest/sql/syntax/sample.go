@@ -46,11 +46,14 @@ func (p *parser) sample() Expr {
 		}
 		p.takeOne("ROWS", "PERCENT")
 		p.eat('%')
+		if p.d.Name == "duckdb" {
+			p.skipBracket('(') // the method and the seed
+		}
 	}
 	if p.take("OFFSET") {
 		p.expr()
 	}
-	if (p.is("REPEATABLE") || p.is("SEED")) && p.atAhead(1, '(') {
+	if (p.is("REPEATABLE") || p.is("SEED")) && (p.atAhead(1, '(') || p.ahead(1).kind == tNumber) {
 		p.next()
 		p.skip()
 	}

@@ -1,6 +1,11 @@
 package syntax
 
-import "headwater/internal/problem"
+import (
+	"regexp"
+	"strings"
+
+	"headwater/internal/problem"
+)
 
 // selectList parses the items between SELECT and FROM.
 func (p *parser) selectList(s *Select) {
@@ -89,8 +94,25 @@ func (p *parser) selectItem() SelectItem {
 	}
 	x.Expr = p.expr()
 	p.itemAlias(&x)
+	if ref, ok := x.Expr.(*Ref); ok && x.Alias.Text == "" {
+		if last := len(ref.Parts) - 1; p.isColumnPattern(ref.Parts[last]) {
+			x.Expr = &Star{Span: ref.Span, Qualifier: ref.Parts[:last], Pattern: ref.Parts[last].Text}
+		}
+	}
 	x.Span = p.spanFrom(start)
 	return x
+}
+
+// patternSigns matches what regular expressions have, but names such as `count(*)` and `price (net)` do not.
+var patternSigns = regexp.MustCompile(`[.\]][*+?]|^\(\w+(\|\w+)+\)|^\.+$`)
+
+// isColumnPattern reports whether a name is a regular expression that selects columns in Hive or Spark. A setting
+// decides that in these engines, but scripts seldom show it. Lookarounds are left out because Go cannot evaluate them.
+func (p *parser) isColumnPattern(id Ident) bool {
+	if !id.Quoted || p.d.Name != "hive" && p.d.Name != "spark" {
+		return false
+	}
+	return strings.ContainsAny(id.Text, ".]|") && !strings.Contains(id.Text, "(?") && patternSigns.MatchString(id.Text)
 }
 
 // aliasFirst reports whether an alias comes before the item; see

@@ -9,6 +9,9 @@ func (p *parser) namedRef(start int32, lateral bool) TableRef {
 		p.next()
 	}
 	t := p.tableName()
+	if p.d.Name == "hive" && p.ahead(1).kind == tString && p.atAhead(2, '=') {
+		p.skipBracket('(') // properties of the scan
+	}
 	if p.at('(') && !t.Stage && p.argumentsAhead() {
 		return p.tableFunc(start, t.Name, lateral)
 	}
@@ -179,6 +182,12 @@ func (p *parser) tableTail(t *Table) {
 			if !p.watermark() && (t.Alias.End > 0 || !p.alias(&t.Alias, true)) {
 				return
 			}
+		case "INDEX":
+			if p.d.Name == "doris" && p.operandAhead(1) { // a rollup of the table
+				p.step(2)
+			} else if t.Alias.End > 0 || !p.alias(&t.Alias, true) {
+				return
+			}
 		case "INDEXED":
 			if !p.isAhead(1, "BY") {
 				if t.Alias.End > 0 || !p.alias(&t.Alias, true) {
@@ -228,6 +237,11 @@ func (p *parser) watermark() bool {
 func (p *parser) forVersion(t *Table) bool {
 	switch p.wordAhead(1) {
 	case "SYSTEM_TIME", "VERSION", "TIMESTAMP", "SYSTEM_VERSION", "BUSINESS_TIME":
+	case "SYSTEM":
+		if !p.isAhead(2, "TIME") {
+			return false
+		}
+		p.next()
 	default:
 		return false
 	}

@@ -106,7 +106,8 @@ func (p *parser) definitionQuery(t *definition) {
 
 // definitionParen parses (a INT, …), (LIKE t) or (query).
 func (p *parser) definitionParen(t *definition) {
-	if p.startsParenQuery(p.i) && !p.isAhead(1, "FROM") { // Spark allows that as the name of a column
+	isColumn := p.isAhead(1, "FROM") || p.isAhead(1, "VALUES") && p.identAhead(2) && !p.isAhead(2, "ROW")
+	if p.startsParenQuery(p.i) && !isColumn { // Spark allows these words as the names of columns
 		p.definitionQuery(t)
 		return
 	}
@@ -182,6 +183,9 @@ func (p *parser) constraint() bool {
 		if p.isAhead(1, "USING") || p.isAhead(1, "TYPE") || p.d.TSQLSyntax && p.is("INDEX") { // there it is reserved
 			break
 		}
+		if p.d.ClickHouseSyntax && p.is("INDEX") && p.hasIndexType() {
+			break
+		}
 		if n.ch == ',' || n.ch == ')' ||
 			!(n.ch == '(' || p.isAhead(1, "IF") || p.isAhead(1, "KEY") || p.isAhead(1, "INDEX") || p.atAhead(2, '(') ||
 				p.isAhead(2, "USING") || p.isAhead(2, "TYPE") || p.isAhead(2, "ON") || p.is("FULLTEXT")) ||
@@ -225,6 +229,19 @@ func (p *parser) constraint() bool {
 		p.skip()
 	}
 	return p.prevEnd() > s
+}
+
+// hasIndexType reports whether the item here is ClickHouse's INDEX name expression TYPE type.
+func (p *parser) hasIndexType() bool {
+	start := p.i
+	defer p.moveTo(start)
+	for !p.at(',') && !p.atCloser() && !p.atEnd() {
+		p.skip()
+		if p.is("TYPE") && p.identAhead(1) {
+			return true
+		}
+	}
+	return false
 }
 
 // typeWord reports whether w is a type, so that INDEX or KEY before it is the

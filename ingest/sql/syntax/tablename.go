@@ -22,7 +22,7 @@ func (p *parser) tableName() *Table {
 		t.Span = p.spanFrom(start)
 		t.Name = Name{Span: t.Span, Parts: []Ident{{Span: t.Span, Text: t.Span.In(p.text)}}}
 		return t
-	case (p.is("IDENTIFIER") || p.is("TABLE")) && p.atAhead(1, '('):
+	case (p.is("IDENTIFIER") || p.is("TABLE") && !p.d.ClickHouseSyntax) && p.atAhead(1, '('):
 		isIdentifier := p.is("IDENTIFIER")
 		p.next()
 		p.inParens(func() { t.Name = p.computedName(isIdentifier) })

@@ -283,6 +283,9 @@ func (p *parser) optionWith(t *definition) bool {
 	switch {
 	case p.isAhead(1, "LOCATION"):
 		p.next() // Snowflake's WITH LOCATION = @stage
+	case p.take("WITH", "ROLLUP"):
+		p.skipBracket('(')
+	case p.take("WITH", "SYSTEM", "VERSIONING"):
 	case p.take("WITH", "METRICS"):
 		t.metrics = true
 		p.take("LANGUAGE", "YAML")

@@ -269,11 +269,7 @@ func (p *parser) columnsCall(n Name, f *TableFunc) *Call {
 			p.next()
 			p.columnClauses(f)
 		case p.take("PASSING"):
-			p.take("BY", "VALUE")
-			p.list(func() {
-				c.Args = append(c.Args, p.exprItem().Expr)
-				p.take("BY", "VALUE")
-			})
+			p.passing(c)
 		case p.eat(','):
 		case p.is("AS") && p.identAhead(1):
 			p.step(2)
@@ -336,6 +332,10 @@ func (p *parser) columnClauses(f *TableFunc) {
 			def.Type = p.dataType()
 		}
 		for !p.at(',') && !p.atCloser() && !p.atEnd() && !p.failed {
+			if p.d.PostgresSyntax && (p.is("PATH") || p.is("DEFAULT")) {
+				p.columnExpr(&def)
+				continue
+			}
 			if def.Paths == nil && p.tok().kind == tString && !p.toks[p.i-1].wordIs(p.text, "DEFAULT") {
 				def.Paths = []string{p.stringLiteral().Value}
 				continue
@@ -347,6 +347,22 @@ func (p *parser) columnClauses(f *TableFunc) {
 	}
 	if !p.inParens(func() { p.list(one) }) {
 		p.list(one)
+	}
+}
+
+// columnExpr parses the PATH or DEFAULT of a column of PostgreSQL's XMLTABLE, which may be computed from other columns.
+func (p *parser) columnExpr(def *ColumnDef) {
+	isPath := p.is("PATH")
+	p.next()
+	x := p.climb(precOther)
+	path := anyPath
+	if l, ok := x.(*Literal); ok {
+		path = l.Value
+	} else {
+		p.conjoin(&def.As, x)
+	}
+	if isPath {
+		def.Paths = []string{path}
 	}
 }
 

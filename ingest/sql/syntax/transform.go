@@ -8,7 +8,7 @@ func (p *parser) mapReduce() bool {
 	}
 	n := p.ahead(1)
 	return (n.kind == tWord || n.kind == tQuoted || n.kind == tNumber) &&
-		p.d.classes[n.word]&(notAliasWord|notExprWord|clauseWord) == 0
+		p.d.classes[n.word]&(notAliasWord|notExprWord|clauseWord|infixWord) == 0 && !p.isAhead(2, "FROM")
 }
 
 // transformAhead distinguishes Hive's TRANSFORM (…) USING from a function of

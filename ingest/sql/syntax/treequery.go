@@ -36,6 +36,9 @@ type (
 		Query   *Query
 		Body    Body // INSERT, UPDATE, DELETE … RETURNING
 		Scalar  Expr
+		// Added are the columns that SEARCH and CYCLE add, each with a List of the columns that it is computed from.
+		// Inspect does not visit them.
+		Added []SelectItem
 	}
 
 	// A Pipe is one |> step. Verb selects which of the other fields are set;

@@ -113,6 +113,10 @@ func (p *parser) typeWords(t *Type) {
 func (p *parser) typeArgs(t *Type) {
 	open := p.i
 	switch {
+	case p.at('[') && p.d.Name == "vertica" && (t.Name == "ARRAY" || t.Name == "SET"):
+		p.next()
+		p.elements(t, ']')
+		p.expectCloser(open, ']')
 	case p.at('<') || p.op("<>"):
 		if p.eatOp("<>") {
 			return

@@ -1,5 +1,7 @@
 package syntax
 
+import "strings"
+
 // over parses the name or the definition of a window after OVER.
 func (p *parser) over() *Window {
 	start := p.pos()
@@ -11,6 +13,7 @@ func (p *parser) over() *Window {
 	}
 	open := p.i
 	p.next()
+	p.hints()
 	p.windowBody(w)
 	p.expectCloser(open, ')')
 	w.Span = p.spanFrom(start)
@@ -73,11 +76,16 @@ func (p *parser) orderItem() OrderItem {
 			continue
 		case p.take("ASC"), p.take("NULLS", "FIRST"), p.take("NULLS", "LAST"):
 			continue
-		case p.is("USING") && (p.atAhead(1, '<') || p.atAhead(1, '>')):
+		case p.is("USING") && p.ahead(1).kind == tSymbol && strings.ContainsAny(p.textOf(p.ahead(1)), "<>"):
 			p.next()
-			o.Desc = p.at('>')
+			o.Desc = strings.Contains(p.textOf(p.tok()), ">")
 			p.next()
 			continue
+		case p.take("COLLATE"):
+			p.collation()
+			continue
+		case p.take("INTERPOLATE"):
+			p.skipBracket('(')
 		case p.is("WITH") && p.isAhead(1, "FILL"):
 			p.step(2)
 			p.withFill()
@@ -93,8 +101,5 @@ func (p *parser) orderItem() OrderItem {
 func (p *parser) withFill() {
 	for p.takeOne("FROM", "TO", "STEP", "STALENESS") {
 		p.expr()
-	}
-	if p.take("INTERPOLATE") && p.at('(') {
-		p.skip()
 	}
 }

@@ -128,7 +128,7 @@ func (p *parser) cte() *CTE {
 	p.take("NOT")
 	p.take("MATERIALIZED")
 	p.cteBody(c)
-	p.cteTail()
+	p.cteTail(c)
 	c.Span = p.spanFrom(start)
 	return c
 }
@@ -172,21 +172,38 @@ func (p *parser) cteBody(c *CTE) {
 }
 
 // cteTail parses SEARCH and CYCLE.
-func (p *parser) cteTail() {
-	if p.is("SEARCH") && (p.isAhead(1, "DEPTH") || p.isAhead(1, "BREADTH")) {
-		for !p.atEnd() && !p.is("SET") {
-			p.skip()
+func (p *parser) cteTail(c *CTE) {
+	add := func(keyword string, keys *List) {
+		if p.take(keyword) {
+			name := p.ident()
+			c.Added = append(c.Added, SelectItem{Span: p.spanFrom(keys.Start), Expr: keys, Alias: name})
 		}
-		p.next()
-		p.next()
 	}
-	if p.is("CYCLE") && p.identAhead(1) {
-		for !p.atEnd() && !p.at(',') && !p.is("SELECT") && !p.atCloser() {
-			p.skip()
+	if p.take("SEARCH", "DEPTH", "FIRST", "BY") || p.take("SEARCH", "BREADTH", "FIRST", "BY") {
+		add("SET", p.recursionKeys())
+	}
+	if p.take("CYCLE") {
+		keys := p.recursionKeys()
+		p.take("RESTRICT") // MariaDB's, which adds no column
+		add("SET", keys)
+		for p.takeOne("TO", "DEFAULT") {
+			p.expr()
 		}
+		add("USING", keys)
 	}
 	if p.is("USING") && p.isAhead(1, "KEY") {
 		p.step(2)
 		p.skip()
 	}
+}
+
+// recursionKeys parses the columns of SEARCH or CYCLE.
+func (p *parser) recursionKeys() *List {
+	start := p.pos()
+	keys := &List{Kind: "ROW"}
+	for _, key := range p.orderItems() {
+		keys.Items = append(keys.Items, SelectItem{Span: key.Span, Expr: key.Expr})
+	}
+	keys.Span = p.spanFrom(start)
+	return keys
 }
