@@ -7,15 +7,14 @@ import (
 	"maps"
 	"os"
 	"os/exec"
-	"os/user"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
-	"syscall"
 	"testing"
 
+	"headwater/internal/testkit/dbtest"
 	"headwater/internal/testkit/longtest"
 )
 
@@ -196,37 +195,16 @@ const postgresMeaning = `create function meaning(word text, q text) returns text
 	exception when others then return plan;
 	end $f$;`
 
-// askPostgres compares the plans of statements in single-user mode.
-func askPostgres(t *testing.T, uses []keywordUse) string {
-	found, _ := filepath.Glob("/usr/lib/postgresql/*/bin/initdb")
-	if len(found) == 0 {
-		t.Skip("skipped: postgresql is not installed")
-	}
-	dir, err := os.MkdirTemp("", "keywords") // Other users cannot enter t.TempDir.
-	if err != nil {
+// askPostgres compares the plans of statements.
+func askPostgres(t *testing.T, uses []keywordUse) (answer string) {
+	db := dbtest.StartPostgres(t).Postgres("postgres")
+	dbtest.Execute(t, db, postgresMeaning)
+	query := `select string_agg('alike ' || i, ' ' order by i) from ` + usesTable(uses) + `, meaning(word, bare) plan
+		where case when plan is not null then plan = meaning(word, quoted) end`
+	if err := db.QueryRow(query).Scan(&answer); err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { os.RemoveAll(dir) })
-
-	// PostgreSQL refuses to run as root.
-	var account syscall.SysProcAttr
-	if nobody, err := user.Lookup("nobody"); err == nil && os.Geteuid() == 0 {
-		uid, _ := strconv.Atoi(nobody.Uid)
-		gid, _ := strconv.Atoi(nobody.Gid)
-		account.Credential = &syscall.Credential{Uid: uint32(uid), Gid: uint32(gid)}
-		if err := os.Chown(dir, uid, gid); err != nil {
-			t.Fatal(err)
-		}
-	}
-	command := func(name string, args ...string) *exec.Cmd {
-		cmd := exec.Command(filepath.Join(filepath.Dir(found[0]), name), args...)
-		cmd.Dir, cmd.SysProcAttr = dir, &account
-		return cmd
-	}
-	engineOutput(t, command("initdb", "-D", "data", "--locale=C", "--no-sync"), "")
-	return engineOutput(t, command("postgres", "--single", "-D", "data", "-F", "-j", "postgres"), postgresMeaning+`
-		select 'alike ' || i from `+usesTable(uses)+`, meaning(word, bare) plan
-		where case when plan is not null then plan = meaning(word, quoted) end order by i;`)
+	return answer
 }
 
 // engineOutput runs a program with a script as its input.
