@@ -109,7 +109,7 @@ func rulesOf(dialect string) *dialectRules {
 		r.methods = true
 	}
 	r.forwardCTEs = dialect == "hive" || dialect == "sqlite"
-	r.mergesInPlace = dialect == "duckdb" || dialect == "sqlite" || dialect == "clickhouse"
+	r.mergesInPlace = dialect == "duckdb" || dialect == "sqlite"
 	r.fieldsByName = dialect == "snowflake" || dialect == "duckdb"
 	r.unnestsFields = dialect != "duckdb" && dialect != "doris"
 	r.dollarVariables = dialect == "snowflake" || dialect == "duckdb"
