@@ -52,8 +52,7 @@ func causeOfProblem(kind Kind, why problem.Value) Cause {
 
 // causeOfTwins returns the cause of the duplicates that are alike for one reason.
 func causeOfTwins(why problem.Value) Cause {
-	const firstWording = "some tables seem to be recorded under two names: {0}" // stored IDs depend on it
-	key := phrase.New("DUPLICATES", firstWording, phrase.Text(why.Key()))
+	key := phrase.Text("some tables seem to be recorded under two names: " + why.Key()) // IDs depend on this wording
 	summary := phrase.New("DUPLICATES", "some tables seem to be recorded under two names: {0}", why.Phrase())
 	remedy := phrase.New("MERGE_DUPLICATES", "If they are the same table, merge them with headwater admin alias set, "+
 		"or set namespace and schema in .headwater.yml.")
