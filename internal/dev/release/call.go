@@ -181,6 +181,9 @@ func withoutOpaque(v any) any {
 			v[i] = withoutOpaque(v[i])
 		}
 	case map[string]any:
+		// The most urgent deadline comes first, and which one that is depends on the time of day.
+		deadlines, _ := v["deadlines"].([]any)
+		slices.SortStableFunc(deadlines, compareNames)
 		for key, value := range v {
 			if value != nil && slices.Contains(opaque, key) {
 				v[key] = fmt.Sprintf("(%T)", value)
@@ -190,6 +193,13 @@ func withoutOpaque(v any) any {
 		}
 	}
 	return v
+}
+
+// compareNames orders JSON objects by their member name.
+func compareNames(a, b any) int {
+	x, _ := a.(map[string]any)
+	y, _ := b.(map[string]any)
+	return strings.Compare(fmt.Sprint(x["name"]), fmt.Sprint(y["name"]))
 }
 
 // difference describes the first way in which a result breaks the promise of a recorded one, or returns "".
