@@ -1,9 +1,36 @@
 package derive
 
+import (
+	"slices"
+	"strings"
+
+	"headwater/graph"
+	"headwater/ingest/naming"
+)
+
 // A catalog provides the schemas of the graph to the analysis.
 type catalog struct {
 	names   *Names
 	columns Columns
+	// tablesIn is Deriver.TablesIn.
+	tablesIn func(prefix graph.Name) []graph.Name
+}
+
+// TablesIn implements sql.SchemaCatalog.
+func (c catalog) TablesIn(schema []string) (tables [][]string) {
+	const anyTable = "0"
+	if c.tablesIn == nil {
+		return nil
+	}
+	prefix, ok := c.names.resolve(append(slices.Clip(schema), anyTable))
+	if !ok {
+		return nil
+	}
+	prefix.Name = strings.TrimSuffix(prefix.Name, anyTable)
+	for _, n := range c.tablesIn(prefix) {
+		tables = append(tables, slices.Concat(schema, naming.Parts(n.Name[len(prefix.Name):])))
+	}
+	return tables
 }
 
 func (c catalog) Columns(table []string) ([]string, bool) {

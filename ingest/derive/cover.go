@@ -176,12 +176,9 @@ func findCovered(a *sql.Analysis, names *Names, c *graph.Content) (found covered
 		}
 	}
 	var drops []graph.Name
-	timeline := newTimeline(a)
-	for i := range a.Changes {
-		if x := &a.Changes[i]; x.Verb == "DROP" && !x.Cleanup && !timeline.writtenAfter(x) {
-			if n, ok := names.dataStore(x.Table); ok && !isSharded(n) {
-				drops = append(drops, n)
-			}
+	for _, o := range a.Outcomes() {
+		if n, ok := names.dataStore(o.Table); ok && o.Verb == "DROP" && !isSharded(n) {
+			drops = append(drops, n)
 		}
 	}
 	for i := range c.Writes {

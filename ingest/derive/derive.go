@@ -28,6 +28,9 @@ type Columns = func(graph.Name) ([]string, bool)
 type Deriver struct {
 	// Naming has the rules for naming tables.
 	Naming Naming
+	// TablesIn, unless nil, returns the data stores whose names begin with a prefix. A statement that renames or drops
+	// a whole schema then applies to them.
+	TablesIn func(prefix graph.Name) []graph.Name
 
 	cache coverCache
 }
@@ -76,8 +79,10 @@ func (d *Deriver) analyze(ctx context.Context, subject graph.Name, c *graph.Cont
 	find Find, derived ...graph.Name) (*sql.Analysis, *Names, sql.Options) {
 	names := d.Naming.names(subject, c, find)
 	names.derived, names.columns = derived, columns
-	o := sql.Options{Dialect: names.rule.dialect(c.Dialect), Catalog: catalog{names, columns}, PartialSchemas: true, Defaults: sql.Defaults{Catalog: names.rule.Catalog, Database: names.rule.Database}}
+	o := sql.Options{Dialect: names.rule.dialect(c.Dialect), Catalog: catalog{names, columns, d.TablesIn}, PartialSchemas: true, Defaults: sql.Defaults{Catalog: names.rule.Catalog, Database: names.rule.Database}}
 	o.Context, o.Connectors, o.References = ctx, true, find == nil // a region, which has find, needs none
+	// The SQL of other tasks has been collected from a program or a shell script.
+	o.Alternatives = c.Database.Namespace != "" && c.Facts.Kind != "SQL" && c.Facts.Kind != "QUERY"
 	a := sql.Analyze(c.SQL, o)
 	names.findResult(a, c)
 	return a, names, o
@@ -86,12 +91,11 @@ func (d *Deriver) analyze(ctx context.Context, subject graph.Name, c *graph.Cont
 // A contentBuilder builds the content for an analysis.
 type contentBuilder struct {
 	analysis   *sql.Analysis
-	timeline   timeline
 	names      *Names
 	result     graph.Content
 	writeIndex map[graph.Name]int // of a written table: 1 + index in result.Writes
-	// spare are the names under which the script has made tables that it then renames.
-	spare []graph.Name
+	// declared has the written tables whose schemas the script declares or alters, instead of taking them from a query.
+	declared map[graph.Name]bool
 	// reported is the content with the SQL, or nil.
 	reported *graph.Content
 	// stars has the written tables that get columns from a star whose columns are not known.
@@ -103,7 +107,6 @@ type contentBuilder struct {
 }
 
 func (m *contentBuilder) build() *graph.Content {
-	m.timeline = newTimeline(m.analysis)
 	read := map[graph.Name]bool{}
 	for _, n := range m.names.tables(m.analysis.Inputs) {
 		if !read[n] {
@@ -111,9 +114,7 @@ func (m *contentBuilder) build() *graph.Content {
 			m.result.Reads = append(m.result.Reads, graph.Dataset{Name: n})
 		}
 	}
-	for _, n := range m.names.tables(m.analysis.Outputs) {
-		m.write(n)
-	}
+	m.addOutcomes()
 	for _, f := range m.analysis.Flows {
 		n, ok := m.names.written(f)
 		if !ok {
@@ -129,11 +130,6 @@ func (m *contentBuilder) build() *graph.Content {
 			m.noteFields(f)
 		}
 	}
-	for i := range m.analysis.Changes {
-		m.applyChange(&m.analysis.Changes[i])
-	}
-	m.applyRenames()
-	m.removeSpare()
 	if len(m.result.Reads)+len(m.result.Writes) == 0 {
 		return nil
 	}
@@ -266,6 +262,9 @@ func (m *contentBuilder) setSchema(w *graph.Dataset, f *sql.Target) {
 	case "MATERIALIZED VIEW":
 		w.Facts.Kind = "MATERIALIZED_VIEW"
 	}
+	if m.declared[w.Name] {
+		return
+	}
 	var fields []graph.Field
 	seen, open := make(map[string]bool, len(f.Outputs)), false
 	for i := range f.Outputs {
@@ -286,60 +285,6 @@ func (m *contentBuilder) setSchema(w *graph.Dataset, f *sql.Target) {
 		fields[i].Ordinal = graph.Documented
 	}
 	w.Facts.Columns = fields
-}
-
-// applyChange adds a change to a table as a whole. A table that is dropped and then created exists.
-func (m *contentBuilder) applyChange(c *sql.Change) {
-	n, ok := m.names.dataStore(c.Table)
-	if !ok {
-		return
-	}
-	switch c.Verb {
-	case "CREATE":
-		w := m.write(n)
-		w.Lifecycle, w.RenamedFrom = "CREATE", graph.Name{}
-		for i, col := range c.Columns {
-			if i == 0 {
-				w.Facts.Columns = nil
-			}
-			w.Facts.Columns = append(w.Facts.Columns, graph.Field{Path: col.Name, Type: col.Type, Description: col.Comment, Ordinal: i + 1})
-		}
-	case "DROP":
-		if !c.Cleanup && !m.timeline.writtenAfter(c) && !isSharded(n) {
-			m.write(n).Lifecycle = graph.LifecycleDrop
-		}
-	case "ADD COLUMN", "DROP COLUMN":
-		if at := m.writeIndex[n]; at > 0 && !m.timeline.createdAfter(c) {
-			alterColumns(&m.result.Writes[at-1].Facts, c)
-		}
-	case "RENAME COLUMN", "CHANGE COLUMN": // the values, and so their tags, are those of the old name
-		if len(c.Columns) > 0 && c.From != "" && !strings.EqualFold(c.From, c.Columns[0].Name) {
-			l, from := m.write(n).Lineage, graph.Source{Name: n.Of(c.From), Kinds: graph.Identity}
-			l.Columns = append(l.Columns, graph.ColumnLineage{Column: c.Columns[0].Name, Inputs: []graph.Source{from}})
-		}
-	case "REFRESH": // the view has the sources
-		m.write(n)
-	case "TRUNCATE":
-		if w := m.write(n); w.Lifecycle == "" {
-			w.Lifecycle = "TRUNCATE"
-		}
-	}
-}
-
-// alterColumns adds columns to the schema that a script has given to a table, or drops them. Without a schema it does nothing.
-func alterColumns(f *graph.Facts, c *sql.Change) {
-	if len(f.Schema()) == 0 {
-		return
-	}
-	for _, col := range c.Columns {
-		f.Columns = slices.DeleteFunc(f.Columns, func(have graph.Field) bool { return strings.EqualFold(have.Path, col.Name) })
-		if c.Verb == "ADD COLUMN" {
-			f.Columns = append(f.Columns, graph.Field{Path: col.Name, Type: col.Type, Description: col.Comment})
-		}
-	}
-	for i := range f.Columns {
-		f.Columns[i].Ordinal = i + 1
-	}
 }
 
 // isSharded reports whether a name covers all shards of a table, of which a statement drops only one.

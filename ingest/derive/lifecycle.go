@@ -1,118 +1,76 @@
 package derive
 
 import (
-	"regexp"
-	"slices"
+	"strings"
 
 	"headwater/graph"
+	"headwater/ingest/naming"
 	"headwater/ingest/sql"
 )
-
-var ifNotExists = regexp.MustCompile(`(?i)\bIF\s+NOT\s+EXISTS\b`)
 
 // Replaces returns the data stores that the SQL of a content certainly creates: nothing that had their name before is left.
 func (d *Deriver) Replaces(subject graph.Name, c *graph.Content) (replaced []graph.Name) {
 	a, names := d.Analyze(subject, c, nil)
-	timeline := newTimeline(a)
-	adopting := map[*sql.Table]bool{} // tables that are declared over files, whose rows stay
-	for _, x := range a.Changes {
-		if x.Verb == "CREATE" && x.Location != "" && len(x.Columns) > 0 {
-			adopting[x.Table] = true
-		}
-	}
-	for i := range a.Changes {
-		x := &a.Changes[i]
-		if adopting[x.Table] {
-			continue
-		}
-		if x.Verb == "DROP" && !x.Cleanup && timeline.writtenAfter(x) || x.Verb == "CREATE" && !ifNotExists.MatchString(x.Statement.In(a.Text)) {
-			if n, ok := names.dataStore(x.Table); ok {
-				replaced = append(replaced, n)
-			}
+	for _, o := range a.Outcomes() {
+		if n, ok := names.dataStore(o.Table); ok && o.Replaces {
+			replaced = append(replaced, n)
 		}
 	}
 	return replaced
 }
 
-// isRename reports whether a change gives a table another name.
-func isRename(c *sql.Change) bool { return c.Verb == "RENAME" || c.Verb == "SWAP" }
+// Outcome returns what a script leaves of a data store, without its lineage, or false if the table is none.
+func (x *Names) Outcome(o sql.Outcome) (d graph.Dataset, ok bool) {
+	d.Name, ok = x.dataStore(o.Table)
+	if !ok || o.Verb == "DROP" && isSharded(d.Name) {
+		return graph.Dataset{}, false
+	}
+	if from, ok := x.dataStore(o.From); ok {
+		from.Namespace = d.Name.Namespace // a table of the same name on another server is not the one
+		d.RenamedFrom = from
+	}
+	if o.Verb != "ALTER" && (o.Verb != "RENAME" || !d.RenamedFrom.IsZero()) {
+		d.Lifecycle = o.Verb
+	}
+	for i, c := range o.Columns {
+		field := graph.Field{Path: c.Name, Type: c.Type, Description: c.Comment, Ordinal: i + 1}
+		d.Facts.Columns = append(d.Facts.Columns, field)
+	}
+	return d, true
+}
 
-// applyRenames adds what the renames and swaps of a script amount to: a table that passes through a spare name is renamed once.
-func (m *contentBuilder) applyRenames() {
-	seen := map[*sql.Table]bool{}
-	for _, c := range m.analysis.Changes {
-		if !isRename(&c) {
+// Folder returns the alias that makes the folder of a table another name of it, or nil if the location is unknown.
+func Folder(table graph.Name, location string) []graph.Alias {
+	if !strings.Contains(location, "://") || strings.Contains(location, "$") {
+		return nil
+	}
+	folder := graph.Name{Kind: graph.DataStoreKind, Region: table.Region}
+	folder.Namespace, folder.Name = naming.Location(location)
+	return []graph.Alias{{From: folder, To: table}}
+}
+
+// addOutcomes adds the tables that a script writes or changes, with their lifecycles and the schemas that it declares.
+func (m *contentBuilder) addOutcomes() {
+	for _, o := range m.analysis.Outcomes() {
+		d, ok := m.names.Outcome(o)
+		if !ok || o.Verb == "ALTER" && len(o.RenamedColumns) == 0 {
 			continue
 		}
-		for i, t := range []*sql.Table{c.Table, c.To} {
-			if seen[t] {
-				continue
+		w := m.write(d.Name)
+		w.Lifecycle, w.RenamedFrom = d.Lifecycle, d.RenamedFrom
+
+		// The schema of an existing table may already show the change, and has types that the analysis does not know.
+		if o.IsCreated && len(o.Columns) > 0 {
+			if m.declared == nil {
+				m.declared = map[graph.Name]bool{}
 			}
-			if seen[t] = true; i == 0 || c.Verb == "SWAP" {
-				m.rename(t, c.Statement.Start)
-			}
+			w.Facts.Columns, m.declared[d.Name] = d.Facts.Columns, true
 		}
-	}
-}
 
-func (m *contentBuilder) rename(t *sql.Table, offset int32) {
-	last, taken := m.timeline.nameAtEnd(t, offset)
-	from, known := m.names.dataStore(t)
-	to, ok := m.names.dataStore(last)
-	if !known || !ok || last == t {
-		return
-	}
-	from.Namespace = to.Namespace // a table of the same name on another server is not the one
-	w := m.write(to)
-	w.Lifecycle, w.RenamedFrom = graph.LifecycleRename, from
-	for _, i := range m.timeline.changesOf[last] { // whichever comes last counts
-		if c := &m.analysis.Changes[i]; c.Verb == "DROP" && c.Table == last {
-			w.Lifecycle = graph.LifecycleDrop
-		} else if c.To == last {
-			w.Lifecycle = graph.LifecycleRename
+		// The values of a renamed column, and so their tags, are those of the old name.
+		for _, names := range o.RenamedColumns {
+			from := []graph.Source{{Name: d.Name.Of(names[1]), Kinds: graph.Identity}}
+			w.Lineage.Columns = append(w.Lineage.Columns, graph.ColumnLineage{Column: names[0], Inputs: from})
 		}
-	}
-	if !taken && m.creates(t, offset) && !m.isReported(from) { // it has had its first name only while the script ran
-		if first := m.write(from); len(m.write(to).Facts.Columns) == 0 {
-			m.write(to).Facts.Columns = first.Facts.Columns
-		}
-		m.spare = append(m.spare, from)
-	}
-	if taken {
-		if w.Lifecycle == graph.LifecycleDrop { // it has only made room, so nothing needs to find it under its last name
-			w.RenamedFrom = graph.Name{}
-		}
-		if w := m.write(from); w.RenamedFrom.IsZero() && w.Lifecycle != graph.LifecycleDrop {
-			w.Lifecycle = graph.LifecycleRecreate
-		}
-	}
-}
-
-// creates reports whether the script creates a table before an offset, and writes none of its name after it.
-func (m *contentBuilder) creates(t *sql.Table, offset int32) bool {
-	return m.timeline.lastWrite[t] < offset && slices.ContainsFunc(m.timeline.changesOf[t], func(i int) bool {
-		c := &m.analysis.Changes[i]
-		return c.Table == t && c.Statement.Start < offset && (c.Verb == "CREATE" || c.Verb == "LIKE")
-	})
-}
-
-// isReported reports whether the producer names a data store as an output.
-func (m *contentBuilder) isReported(n graph.Name) bool {
-	return m.reported != nil && slices.ContainsFunc(m.reported.Writes, func(w graph.Dataset) bool { return w.Name == n })
-}
-
-// removeSpare removes the writes of names that no table has when the script ends.
-func (m *contentBuilder) removeSpare() {
-	if len(m.spare) == 0 {
-		return
-	}
-	spare := map[graph.Name]bool{}
-	for _, n := range m.spare {
-		spare[n] = true
-	}
-	m.result.Writes = slices.DeleteFunc(m.result.Writes, func(w graph.Dataset) bool { return spare[w.Name] })
-	clear(m.writeIndex)
-	for i := range m.result.Writes {
-		m.writeIndex[m.result.Writes[i].Name] = i + 1
 	}
 }

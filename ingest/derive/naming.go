@@ -237,15 +237,19 @@ func (x *Names) resolve(table []string) (graph.Name, bool) {
 	known := x.find == nil
 	name.Namespace = x.subject.Namespace
 	var qualifiers []string
-	for i, n := range x.datasets.names {
+	others := &x.datasets
+	if len(others.names) == 0 { // a process that only drops tables still shows where its SQL runs
+		others = &x.dropped
+	}
+	for i, n := range others.names {
 		if strings.Contains(n.Name, "/") || naming.IsStorage(n.Namespace) && !strings.Contains(n.Name, ".") {
 			continue // a location
 		}
 		// Tables of one process share the parts before the table's own.
-		if more := len(x.datasets.parts[i]) - len(table); more > 0 {
-			qualifiers = slices.Clone(x.datasets.parts[i][:more])
+		if more := len(others.parts[i]) - len(table); more > 0 {
+			qualifiers = slices.Clone(others.parts[i][:more])
 			// A schema that the SQL has to spell out is not the current one.
-			if schema := defaultSchema(n.Namespace); schema != "" && len(table) == 1 && x.qualifies(x.datasets.parts[i], 2) {
+			if schema := defaultSchema(n.Namespace); schema != "" && len(table) == 1 && x.qualifies(others.parts[i], 2) {
 				qualifiers[more-1] = schema
 			}
 		}

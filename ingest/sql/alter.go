@@ -39,8 +39,15 @@ func (r *resolver) resolveAlter(x *syntax.Alter, outer *scope) {
 		case "SET SCHEMA":
 			old := r.tables[id]
 			parts := append(slices.Clone(old.Parts[:max(0, len(old.Parts)-2)]), a.Schema, old.Name)
-			if to := r.internTable(parts, make([]bool, len(parts)), BaseTable); to != id {
+			quoted := r.quotedParts(id)
+			quoted = append(quoted[:len(parts)-2:len(parts)-2], false, quoted[len(quoted)-1])
+			if to := r.internTable(parts, quoted, BaseTable); to != id {
 				r.renameTable(id, to, a.Span)
+			}
+		case "RENAME FROM":
+			if a.To != nil {
+				r.dropTable(id, a.Span, false)
+				r.renameTable(r.resolveTable(a.To), id, a.Span)
 			}
 		case "SWAP":
 			if a.To != nil {
@@ -50,7 +57,7 @@ func (r *resolver) resolveAlter(x *syntax.Alter, outer *scope) {
 			if a.To != nil {
 				r.exchangePartition(id, x.Table, a)
 			}
-		case "APPEND", "REPLACE PARTITION":
+		case "APPEND", "REPLACE PARTITION", "ATTACH":
 			r.appendTable(id, a)
 		case "MOVE":
 			r.appendTable(r.resolveTable(a.To), &syntax.AlterAction{Span: a.Span, To: x.Table})
@@ -61,18 +68,22 @@ func (r *resolver) resolveAlter(x *syntax.Alter, outer *scope) {
 				if r.tables[id].Kind == BaseTable {
 					r.tables[id].Kind = ViewTable
 				}
+				r.create(id, creation{replaces: true})
 				target := r.emitTarget(tableWrite{table: id, mode: "VIEW", rel: rel, names: names, tree: x})
 				view := &View{Table: r.tables[id], Bases: target.Inputs, Target: target}
 				r.analysis.Views = append(r.analysis.Views, view)
 				r.declareResult(id, rel, names)
 			}
-		case "ADD COLUMN", "DROP COLUMN", "RENAME COLUMN", "CHANGE COLUMN":
+		case "ADD COLUMN", "DROP COLUMN", "RENAME COLUMN", "CHANGE COLUMN", "COLUMN TYPE":
 			r.addChange(c)
-			r.alterColumns(id, a)
+			r.alterColumns(id, a, c.Columns)
 		case "SET LOCATION":
 			c.Verb = "LOCATION"
 			r.addChange(c)
-		case "ADD PARTITION", "DROP PARTITION", "COLUMN TYPE":
+			if len(a.Partition) == 0 && !r.dryRun {
+				r.objectOf(id).location = a.Location
+			}
+		case "ADD PARTITION", "DROP PARTITION":
 			r.addChange(c)
 		}
 	}
@@ -81,60 +92,30 @@ func (r *resolver) resolveAlter(x *syntax.Alter, outer *scope) {
 // renamedTable returns the ID of the table with the new name. If the name is not qualified, the
 // database does not change.
 func (r *resolver) renamedTable(old, new *syntax.Table, id int32) int32 {
-	if len(new.Name.Parts) != 1 || len(old.Name.Parts) < 2 {
+	// MySQL moves the table to the current database.
+	followsSession := len(old.Name.Parts) < 2 && !r.rules.bindsViews || r.rules.name == "mysql" && r.currentDatabase != ""
+	if len(new.Name.Parts) != 1 || followsSession {
 		return r.resolveTable(new)
 	}
 	parts := append([]string(nil), r.tables[id].Parts...)
 	parts[len(parts)-1] = new.Name.Parts[0].Text
-	quoted := make([]bool, len(parts))
+	quoted := r.quotedParts(id)
 	quoted[len(parts)-1] = new.Name.Parts[0].Quoted
 	return r.internTable(parts, quoted, BaseTable)
-}
-
-// alterColumns updates the known columns of a table.
-func (r *resolver) alterColumns(id int32, a *syntax.AlterAction) {
-	info := r.loadSchema(id)
-	if len(info.names) == 0 {
-		return
-	}
-	names := append([]string(nil), info.names...)
-	switch a.Verb {
-	case "ADD COLUMN":
-		names = append(names, declaredNames(a.Columns)...)
-		info.declareFills(a.Columns)
-	case "DROP COLUMN":
-		kept := names[:0]
-		for _, n := range names {
-			dropped := false
-			for i := range a.Columns {
-				dropped = dropped || strings.EqualFold(lastPart(a.Columns[i].Name), n)
-			}
-			if !dropped {
-				kept = append(kept, n)
-			}
-		}
-		names = kept
-	default:
-		for i, n := range names {
-			if len(a.Columns) > 0 && strings.EqualFold(n, a.OldName.Text) {
-				names[i] = lastPart(a.Columns[0].Name)
-			}
-		}
-	}
-	r.declareColumns(id, names, info.known)
 }
 
 // renameTable records that a table gets another name. The new name takes over its schema.
 func (r *resolver) renameTable(id, to int32, span syntax.Span) {
 	r.addChange(Change{Verb: "RENAME", Table: r.tables[id], To: r.tables[to], Span: span})
 	from := r.loadSchema(id)
-	if from.known {
-		r.declareColumns(to, from.names, true)
+	if from.known || len(r.infos[to].tenures) > 0 {
+		r.declareColumns(to, from.names, from.known)
 		r.infos[to].fills, r.infos[to].shapes = maps.Clone(from.fills), maps.Clone(from.shapes)
+		r.infos[to].partitionColumns, r.infos[to].hasTrailingPartitions = from.partitionColumns, from.hasTrailingPartitions
 	}
 	r.tables[to].Kind = r.tables[id].Kind
 	r.tables[to].Temporary = r.tables[id].Temporary
-	r.recordEvent(event{verb: eventRename, table: id, to: to})
+	r.move(id, to)
 }
 
 // swapTables records that two tables exchange their names.
@@ -148,7 +129,7 @@ func (r *resolver) swapTables(id, to int32, span syntax.Span) {
 	if b.known {
 		r.declareColumns(id, b.names, true)
 	}
-	r.recordEvent(event{verb: eventSwap, table: id, to: to})
+	r.swap(id, to)
 }
 
 // exchangePartition moves the rows of a partition, or all rows, between two tables.
@@ -169,7 +150,7 @@ func (r *resolver) appendTable(id int32, a *syntax.AlterAction) {
 	rel := r.selectStar(f, a.To)
 	_, bounds := r.partitionBounds(a.Partition)
 	names := rel.names
-	if info := r.loadSchema(id); info.known && len(info.names) == len(names) {
+	if info := r.loadSchema(id); info.known && len(info.names) == len(names) && a.Verb != "ATTACH" {
 		names = info.names
 	}
 	r.emitTarget(tableWrite{table: id, mode: "INSERT", rel: rel, names: names, bounds: bounds, tree: a})
@@ -196,13 +177,17 @@ func (r *resolver) resolveDrop(x *syntax.Drop) {
 		return
 	}
 	for _, t := range x.Tables {
-		id := r.resolveTable(t)
-		cleanup := r.isCleanup(r.tables[id])
-		r.addChange(Change{Verb: "DROP", Table: r.tables[id], Span: t.Span, Cleanup: cleanup})
-		if cleanup {
-			r.recordEmptying(id)
-		} else {
-			r.recordEvent(event{verb: eventDrop, table: id})
-		}
+		r.dropTable(r.resolveTable(t), t.Span, x.Cascade)
+	}
+}
+
+// dropTable records that a table is dropped.
+func (r *resolver) dropTable(id int32, at syntax.Span, cascades bool) {
+	cleanup := r.isCleanup(r.tables[id])
+	r.addChange(Change{Verb: "DROP", Table: r.tables[id], Span: at, Cleanup: cleanup})
+	if cleanup {
+		r.recordEmptying(id)
+	} else {
+		r.drop(id, cascades)
 	}
 }

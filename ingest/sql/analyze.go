@@ -76,7 +76,7 @@ func (r *resolver) resolveStatement(tree *syntax.Statement) {
 	s := &Statement{Span: tree.Span, Warnings: tree.Warnings, Tree: tree, Verb: verbOf(tree.Body)}
 	r.analysis.Statements = append(r.analysis.Statements, s)
 	outer := r.current
-	r.current = s
+	r.current, r.statementFrom = s, r.position()
 	r.statementSeq++
 	r.unresolvedCount, r.limitReported = 0, false
 	mentions := r.mentions
@@ -118,6 +118,9 @@ func (r *resolver) resolveRecovering(tree *syntax.Statement) {
 		}
 	}()
 	r.checkDeadline()
+	if len(r.savepoints) > 0 && r.rules.commits(tree.Body) {
+		r.savepoints, r.control.transactions = nil, 0
+	}
 	r.resolveBody(tree.Body, nil)
 	r.resolveUnreadCTEs()
 	r.reportGuesses(tree)

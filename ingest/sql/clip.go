@@ -37,6 +37,9 @@ func (a *Analysis) Clip(t *Target, output int, o Options) Clip {
 	}
 	name := t.Outputs[output].Name
 	whole := a.wholeClip(t, name)
+	if n := len(t.Steps); n > 0 { // the script may have renamed the column since
+		name = t.Steps[n-1].Outputs[slices.Index(t.Steps[n-1].columns, t.columns[output])].Name
+	}
 	own := a.ownTarget(t, name)
 	if own == nil || o.Context != nil && o.Context.Err() != nil {
 		return whole

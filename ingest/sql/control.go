@@ -29,6 +29,11 @@ type control struct {
 	transactions int
 	// loops has the start and the end of each enclosing loop.
 	loops []int32
+	// routine tells apart the routines that the script defines. It is 0 outside of them.
+	routine int32
+	// straightFrom is the position from which all statements lead to the current one. jumpedAt is that of the last
+	// RETURN, GOTO or other jump in the current routine.
+	straightFrom, jumpedAt int32
 	// abortFrom is where the innermost handler, or branch that leaves its routine, begins in the text. It is 0 outside.
 	abortFrom int32
 }
@@ -73,6 +78,8 @@ func (r *resolver) resolveStatementsOf(x *syntax.Block) {
 		}()
 	}
 
+	defer r.enterBlock(x)()
+
 	regular := len(x.Statements) - x.Handlers
 	switch {
 	case x.Kind == "IF" || x.Kind == "CASE":
@@ -101,11 +108,33 @@ func (r *resolver) resolveStatementsOf(x *syntax.Block) {
 	}
 }
 
+// enterBlock records when the statements of a block run, compared with those around it. It returns what ends the block.
+func (r *resolver) enterBlock(x *syntax.Block) (leave func()) {
+	c := &r.control
+	outer, hadAlternatives := *c, r.hasAlternatives
+	switch {
+	case x.Kind == "EXECUTE IMMEDIATE": // several statements may be the texts of different paths
+		r.hasAlternatives = r.hasAlternatives || len(x.Statements) > 1
+	case x.Kind == "DO":
+	case routineBlocks[x.Kind]: // a definition runs at some other time, in another transaction
+		c.routine, r.savepoints = c.newLabel(), nil
+	default:
+		return func() {}
+	}
+	return func() {
+		c.routine, c.straightFrom, c.jumpedAt = outer.routine, outer.straightFrom, outer.jumpedAt
+		r.hasAlternatives = hadAlternatives
+	}
+}
+
+// maySkip reports whether any statement may be left out, for reasons that the text does not show as branches.
+func (r *resolver) maySkip() bool { return r.hasAlternatives || r.nameScope.clientBranches > 0 }
+
 // resolveBranches resolves lists of statements of which at most one runs, or exactly one if they are exhaustive.
 // handler is the label of a list that handles errors, or 0.
 func (r *resolver) resolveBranches(branches [][]*syntax.Statement, exhaustive bool, handler int32) {
 	c := &r.control
-	end, abortFrom := c.newLabel(), c.abortFrom
+	end, abortFrom, straightFrom := c.newLabel(), c.abortFrom, c.straightFrom
 	r.branches++
 	for i, statements := range branches {
 		next := c.newLabel()
@@ -120,9 +149,10 @@ func (r *resolver) resolveBranches(branches [][]*syntax.Statement, exhaustive bo
 			c.abortFrom = statements[0].Start
 		}
 		leave := r.nameScope.enterBranch()
+		c.straightFrom = r.position()
 		r.resolveSequence(statements)
 		leave()
-		c.abortFrom = abortFrom
+		c.abortFrom, c.straightFrom = abortFrom, max(straightFrom, c.jumpedAt)
 		r.recordControl(eventJump, end)
 		r.recordControl(eventLabel, next)
 	}
@@ -136,7 +166,11 @@ var stopsAtErrors = wordSet(`tsql postgres redshift oracle bigquery`)
 // recordJump records where a statement may continue, other than at the next. EXIT may have a condition, so its
 // jump is not certain.
 func (r *resolver) recordJump(s *syntax.Statement) {
-	switch verb, label := jump.Of(s, r.text); {
+	verb, label := jump.Of(s, r.text)
+	if verb != "" && verb != "throw" { // after an error, nobody relies on the result
+		defer func() { r.control.jumpedAt, r.control.straightFrom = r.position(), r.position() }()
+	}
+	switch {
 	case verb == "return":
 		r.recordControl(eventJump, cmp.Or(r.control.exit, r.control.newLabel()))
 	case verb == "throw" && stopsAtErrors[r.rules.name]:
@@ -158,31 +192,6 @@ func (r *resolver) recordEnd(label string) {
 	if end := jump.EndOf(label); r.control.named[end] != 0 {
 		r.recordControl(eventLabel, r.control.named[end])
 		delete(r.control.named, end)
-	}
-}
-
-var transactionStatement = regexp.MustCompile(
-	`(?i)^(?:(begin\s*;?$|begin\s+(?:distributed\s+)?tran|begin\s+work|start\s+tran)|(save)|(commit)|rollback\b)`)
-
-// recordTransaction records that a ROLLBACK brings back the rows of an earlier point. Those that it removes stay
-// possible, since table variables keep them.
-func (r *resolver) recordTransaction(x *syntax.Other) {
-	c := &r.control
-	switch m := transactionStatement.FindStringSubmatch(x.In(r.text)); {
-	case m == nil:
-	case m[3] != "":
-		c.transactions = max(c.transactions-1, 0)
-	case m[1] != "" || m[2] != "":
-		if m[1] != "" && c.transactions == 0 || c.rollback == 0 {
-			c.rollback = c.newLabel()
-		}
-		if m[1] != "" {
-			c.transactions++
-		}
-		r.recordControl(eventMayJump, c.rollback)
-	case c.rollback != 0:
-		c.transactions = 0
-		r.recordControl(eventLabel, c.rollback)
 	}
 }
 

@@ -18,6 +18,9 @@ func (r *resolver) resolveCreateTable(x *syntax.CreateTable, outer *scope) {
 	if x.Temporary {
 		t.Temporary = true
 	}
+	if x.IfNotExists && r.exists(id) {
+		defer r.withoutEffect(id)()
+	}
 	c := Change{Verb: "CREATE", Table: t, Location: x.Location, Options: x.Options, Span: x.Span}
 	c.Columns = r.appendSchema(x.Columns, c.Columns)
 	names := declaredNames(x.Columns)
@@ -32,22 +35,28 @@ func (r *resolver) resolveCreateTable(x *syntax.CreateTable, outer *scope) {
 		name := lastPart(d.Name)
 		info.partitionColumns = append(info.partitionColumns, name)
 		if d.Type != nil {
-			names = append(names, name)
+			names, info.hasTrailingPartitions = append(names, name), true
 			c.Columns = r.appendSchema(x.PartitionedBy[i:i+1], c.Columns)
 		}
+	}
+	how := creation{
+		replaces: x.Replace, isOptional: x.IfNotExists, isFromQuery: x.Query != nil || x.Clone,
+		location: x.Location, columns: slices.Clip(c.Columns),
 	}
 	switch {
 	case x.Query != nil:
 		r.addChange(c)
 		rel := r.resolveQuery(x.Query, outer)
+		r.create(id, how)
 		w := tableWrite{table: id, mode: "CREATE", rel: rel, names: ctasNames(names, rel), tree: x}
 		r.emitTarget(w)
 		r.declareResult(id, rel, w.names)
 	case x.Like != nil:
-		r.resolveCreateLike(x, id, c)
+		r.resolveCreateLike(x, id, c, how)
 	default:
 		r.addChange(c)
-		if !strings.Contains(lower(r.text[x.Start:max(x.Start, x.Name.Start)]), "exists") {
+		r.create(id, how)
+		if !x.IfNotExists {
 			r.recordEmptying(id)
 		}
 		if len(names) > 0 {
@@ -105,7 +114,7 @@ func ctasNames(declared []string, rel *relation) []string {
 
 // resolveCreateLike resolves CREATE TABLE … LIKE, which copies a schema, and CLONE, which copies
 // the rows as well.
-func (r *resolver) resolveCreateLike(x *syntax.CreateTable, id int32, c Change) {
+func (r *resolver) resolveCreateLike(x *syntax.CreateTable, id int32, c Change, how creation) {
 	like := r.resolveTable(x.Like)
 	c.To = r.tables[like]
 	c.Verb = "LIKE"
@@ -115,6 +124,13 @@ func (r *resolver) resolveCreateLike(x *syntax.CreateTable, id int32, c Change) 
 	r.addChange(c)
 	info := r.loadSchema(like)
 	names, known := info.names, info.known
+	if known {
+		how.columns = r.definitionsOf(like)
+	}
+	r.create(id, how)
+	if !x.Clone && !x.IfNotExists {
+		r.recordEmptying(id)
+	}
 	if x.Clone {
 		f := r.newFromBuilder(&scope{})
 		f.node = f.bindTable(x.Like)
@@ -164,15 +180,19 @@ func (r *resolver) resolveCreateView(x *syntax.CreateView, outer *scope) {
 	if x.Temporary {
 		t.Temporary = true
 	}
+	if x.IfNotExists && r.exists(id) {
+		defer r.withoutEffect(id)()
+	}
 	mode := "VIEW"
 	t.Kind = ViewTable
 	if x.Materialized || x.Dynamic {
 		mode, t.Kind = "MATERIALIZED VIEW", MaterializedView
 	}
+	how := creation{replaces: x.Replace, isOptional: x.IfNotExists, columns: slices.Clip(r.appendSchema(x.Columns, nil))}
 	r.addChange(Change{
-		Verb: "CREATE", Table: t, Columns: r.appendSchema(x.Columns, nil),
-		Location: x.Location, Options: x.Options, Span: x.Span,
+		Verb: "CREATE", Table: t, Columns: how.columns, Location: x.Location, Options: x.Options, Span: x.Span,
 	})
+	r.create(id, how)
 	if x.Refresh != nil {
 		r.resolveRefresh(x, id, outer)
 		r.resolveBackfill(x, id)
@@ -186,6 +206,7 @@ func (r *resolver) resolveCreateView(x *syntax.CreateView, outer *scope) {
 	w := tableWrite{table: id, mode: mode, rel: rel, names: ctasNames(declaredNames(x.Columns), rel), tree: x}
 	target := r.emitTarget(w)
 	r.noteView(id, target.Inputs)
+	r.dependOn(id, target.Inputs)
 	v := &View{Table: t, Materialized: x.Materialized || x.Dynamic, Bases: target.Inputs, Target: target}
 	for _, e := range x.PartitionedBy {
 		v.PartitionedBy = append(v.PartitionedBy, oneLine(e.Range().In(r.text), 200))

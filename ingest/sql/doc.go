@@ -18,8 +18,9 @@
 //  5. A statement that writes a table becomes a [Target]. It has an [Output] with its sources for
 //     each column written, the plan that produces the rows, and a [Read] with the predicates of
 //     each table scan.
-//  6. After the last statement, Targets that pass data through temporary tables are contracted to
-//     Analysis.Flows.
+//  6. Statements that create, alter, rename or drop tables, and those that undo them, are applied to
+//     objects (objects.go). After the last statement, Targets are translated to the names that are
+//     left and contracted to Analysis.Flows. Analysis.Outcomes has the net effect on each table.
 //
 // An Analysis computes further results on demand. Chain returns the operators between a source and
 // an output. Clip and ClipSteps return the smallest SQL that still computes one column.

@@ -1,7 +1,6 @@
 package sql
 
 import (
-	"maps"
 	"slices"
 	"strings"
 
@@ -14,6 +13,9 @@ type event struct {
 	table  int32
 	to     int32   // the second table of eventRename and eventSwap, or a label
 	target *Target // the write of eventWrite
+	// object is the one that the write fills. It has found its sources under the names that they had at readAt.
+	object *object
+	readAt int32
 }
 
 // An eventVerb is the type of an event.
@@ -25,6 +27,8 @@ const (
 	eventSwap
 	eventDrop
 	eventEmpty
+	// eventNaming only marks the position from which a name means something else.
+	eventNaming
 	// These have no table; see control.go.
 	eventJump
 	eventMayJump
@@ -43,8 +47,8 @@ type tableContents struct {
 }
 
 // recordWrite adds an eventWrite for a target.
-func (r *resolver) recordWrite(t *Target) {
-	r.recordEvent(event{verb: eventWrite, table: t.Table.id, target: t})
+func (r *resolver) recordWrite(t *Target, readAt int32) {
+	r.recordEvent(event{verb: eventWrite, table: t.Table.id, target: t, object: r.written(t), readAt: readAt})
 }
 
 // recordEmptying adds an eventEmpty for a table that loses all of its rows.
@@ -69,18 +73,14 @@ func (e event) losesRows() bool {
 }
 
 func (t *Target) replacesRows() bool {
-	return t.Mode == "OVERWRITE" && len(t.Partitions) == 0 || t.Mode == "CREATE" || t.Mode == "VIEW"
+	return t.Mode == "OVERWRITE" && len(t.Partitions) == 0 || t.Mode == "CREATE" || t.Mode == "CLONE" ||
+		strings.HasSuffix(t.Mode, "VIEW")
 }
 
 // contractFlows sets Analysis.Flows. It replaces columns of temporary tables by what they contain,
 // and follows renamed tables.
 func (r *resolver) contractFlows() {
-	transient := r.transientTables()
-	hasRenames := false
-	for _, e := range r.events {
-		hasRenames = hasRenames || e.verb == eventRename || e.verb == eventSwap
-	}
-	if len(transient) == 0 && !hasRenames {
+	if !r.hasUndone && !slices.ContainsFunc(r.events, r.changesFlows) {
 		r.analysis.Flows = r.analysis.Targets
 		return
 	}
@@ -94,7 +94,7 @@ func (r *resolver) contractFlows() {
 		p.passed, p.grown, p.unreachable = map[int32]bool{}, false, true
 		p.arrive(start)
 		r.nestedFields = fields
-		r.analysis.Flows = r.replayEvents(&p, maps.Clone(transient))
+		r.analysis.Flows = r.replayEvents(&p)
 		if !p.grown || !r.allowContraction(0) {
 			break
 		}
@@ -105,106 +105,79 @@ func (r *resolver) contractFlows() {
 	}
 }
 
-// replayEvents returns the flows of one pass over the events. It changes transient.
-func (r *resolver) replayEvents(p *paths, transient map[int32]bool) []*Target {
+// changesFlows reports whether an event makes the flows differ from the targets.
+func (r *resolver) changesFlows(e event) bool {
+	if e.verb == eventWrite {
+		return r.isTransient(e.object) || e.object.followsColumns()
+	}
+	return e.verb == eventRename || e.verb == eventSwap
+}
+
+// replayEvents returns the flows of one pass over the events.
+func (r *resolver) replayEvents(p *paths) []*Target {
 	if !r.analysis.TimedOut {
 		r.flowBytes = 0 // these flows replace those of the targets
 	}
 	var flows []*Target
-	created := make(map[*Table]bool)
-	rebuilt := r.rebuiltTables()
+	views := viewReplay{r: r, evaluated: map[*object]evaluation{}}
 	for i, e := range r.events {
 		p.follow(e)
+		views.follow(e)
 		switch e.verb {
 		case eventWrite:
-			if e.target.Mode == "CREATE" || e.target.Mode == "CLONE" {
-				created[e.target.Table] = true
-			}
 			if r.expired(e.target.Statement) || !r.allowContraction(1) {
 				flows = append(flows, e.target) // temporary tables are now listed like others
-				continue
-			}
-			f := r.contractTarget(e.target, transient)
-			if transient[e.table] {
-				r.addContents(f)
-			} else {
+			} else if f := r.replayWrite(e, int32(i)); f != nil {
 				flows = append(flows, f)
 			}
 		case eventRename:
 			r.infos[e.to].contents, r.infos[e.table].contents = r.infos[e.table].contents, nil
-			flows = r.renameInFlows(flows, e, created)
 		case eventSwap:
 			a, b := &r.infos[e.table], &r.infos[e.to]
 			a.contents, b.contents = b.contents, a.contents
-			flows = r.renameInFlows(flows, e, created)
 		case eventEmpty:
 			if info := &r.infos[e.table]; info.contents != nil {
 				info.contents = &tableContents{}
 			}
 		case eventDrop:
 			r.infos[e.table].contents = nil
-			if at, ok := rebuilt[e.table]; ok && at == i {
-				delete(transient, e.table)
-			}
 		}
 	}
 	return flows
 }
 
-// rebuiltTables returns the tables that the script writes again after it has last dropped them, each with the index of that event.
-// They outlive the script, although their earlier contents do not.
-func (r *resolver) rebuiltTables() map[int32]int {
-	dropped, rebuilt := map[int32]int{}, map[int32]int{}
-	for i, e := range r.events {
-		at, isDropped := dropped[e.table]
-		switch {
-		case e.verb == eventDrop:
-			dropped[e.table] = i
-			delete(rebuilt, e.table)
-		case e.verb == eventWrite && isDropped && !r.tables[e.table].Temporary:
-			rebuilt[e.table] = at
-		}
+// replayWrite returns the flow of the write at a position, or nil if its table does not outlive the script.
+func (r *resolver) replayWrite(e event, at int32) *Target {
+	f, o := r.contractTarget(e.target, r.viewpointOf(e)), e.object
+	isDropped := make([]bool, len(f.Outputs))
+	for i := range f.Outputs {
+		f.Outputs[i].Name, isDropped[i] = r.finalPath(o, f.Outputs[i].Name, at)
 	}
-	return rebuilt
-}
+	if r.isTransient(o) || o.dropsColumns {
+		r.addContents(f)
+	}
+	if r.isTransient(o) {
+		return nil
+	}
 
-// transientTables returns the tables that do not outlive the script: temporary tables, and tables
-// that it creates and drops.
-func (r *resolver) transientTables() map[int32]bool {
-	var transient map[int32]bool
-	add := func(id int32) {
-		if transient == nil {
-			transient = make(map[int32]bool)
-		}
-		transient[id] = true
-	}
-	created := make(map[int32]bool)
-	for _, e := range r.events {
-		switch e.verb {
-		case eventWrite:
-			if e.target.Mode == "CREATE" || e.target.Mode == "CLONE" {
-				created[e.table] = true
-			}
-		case eventRename, eventSwap:
-			delete(created, e.table)
-			delete(created, e.to)
-		case eventDrop:
-			if created[e.table] {
-				add(e.table)
+	// What was written to a column that is dropped later has only reached those who read it before.
+	f.Table = r.tables[o.name]
+	if slices.Contains(isDropped, true) {
+		all := *f
+		f.Outputs, f.columns, f.sets = nil, nil, nil
+		for i, out := range all.Outputs {
+			if !isDropped[i] {
+				f.Outputs, f.columns = append(f.Outputs, out), append(f.columns, all.columns[i])
+				f.sets = append(f.sets, all.sets[i])
 			}
 		}
 	}
-	for i, t := range r.tables {
-		if t != nil && t.Temporary && r.infos[i].inOutputs {
-			add(int32(i))
-		}
-	}
-	return transient
+	return f
 }
 
-// contractTarget returns a copy of a target in which the contents of transient tables replace
-// references to them.
-func (r *resolver) contractTarget(t *Target, transient map[int32]bool) *Target {
+// contractTarget returns a copy of a target whose sources have their last names. The contents of transient tables
+// replace references to them.
+func (r *resolver) contractTarget(t *Target, from viewpoint) *Target {
 	f := *t
 	f.sets = make([]depSet, len(t.columns))
 	f.Outputs = slices.Clone(t.Outputs)
@@ -212,7 +185,7 @@ func (r *resolver) contractTarget(t *Target, transient map[int32]bool) *Target {
 		if r.expired(t.Statement) {
 			break
 		}
-		f.sets[i] = r.contractDeps(r.columns[c].deps, transient)
+		f.sets[i] = r.contractDeps(r.columns[c].deps, from)
 		if !r.allowFlows(t.Statement, &f.Outputs[i], f.sets[i]) {
 			break
 		}
@@ -221,18 +194,21 @@ func (r *resolver) contractTarget(t *Target, transient map[int32]bool) *Target {
 			f.Outputs[i].Fields = r.outputFields(nested{deps: f.sets[i], shape: r.columns[c].shape})
 		}
 	}
-	f.deps = r.contractDeps(t.deps, transient)
+	f.deps = r.contractDeps(t.deps, from)
 	f.Inputs = nil
 	for _, in := range t.Inputs {
 		r.steps += len(f.Inputs) + len(f.deps)
 		if r.expired(t.Statement) {
 			break
 		}
-		contents := r.infos[in.id].contents
-		if contents == nil || !transient[in.id] {
-			f.Inputs = appendUnique(f.Inputs, in)
+		source := r.read(in.id, from)
+		if source.isListed {
+			f.Inputs = appendUnique(f.Inputs, r.tables[source.table])
+		}
+		if !source.isTransient {
 			continue
 		}
+		contents := source.contents
 		f.Via = appendUnique(f.Via, in)
 		f.Steps = mergeUnique(r, f.Steps, contents.steps)
 		f.Via = mergeUnique(r, f.Via, contents.via)
@@ -268,27 +244,32 @@ func mergeUnique[T comparable](r *resolver, to, from []T) []T {
 	return to
 }
 
-// contractDeps replaces columns of transient tables by their contents.
-func (r *resolver) contractDeps(s depSet, transient map[int32]bool) depSet {
-	hit := false
-	for _, d := range s {
-		id := r.baseColumns[d.base].table
-		hit = hit || transient[id] && r.infos[id].contents != nil
+// contractDeps gives columns their last names, and replaces those that are gone by their contents.
+func (r *resolver) contractDeps(s depSet, from viewpoint) depSet {
+	isChanged := func(d dep) bool {
+		info := &r.infos[r.baseColumns[d.base].table]
+		return len(info.tenures) > 0 || info.contents != nil
 	}
-	if !hit {
+	if !slices.ContainsFunc(s, isChanged) {
 		return s
 	}
 	var out []dep
 	for _, d := range s {
 		b := r.baseColumns[d.base]
-		contents := r.infos[b.table].contents
-		if !transient[b.table] || contents == nil {
-			out = append(out, d)
+		source := r.read(b.table, from)
+		path, isDropped := r.finalPath(source.object, b.path, from.at)
+		if source.contents != nil && (source.isTransient || isDropped) {
+			if deps := r.contentsOf(source.contents, path); r.allowContraction(len(deps)) {
+				out = r.appendDepsInRoles(out, deps, d)
+			}
+		}
+		if !source.isListed || isDropped {
 			continue
 		}
-		if deps := r.contentsOf(contents, b.path); r.allowContraction(len(deps)) {
-			out = r.appendDepsInRoles(out, deps, d)
+		if source.table != b.table || path != b.path {
+			d.base = r.internColumn(source.table, path)
 		}
+		out = append(out, d)
 	}
 	return normalize(out)
 }
@@ -334,63 +315,4 @@ func (r *resolver) addContents(f *Target) {
 		added.names = append(added.names, o.Name)
 	}
 	info.contents = r.unionOf(info.contents, added)
-}
-
-// renameInFlows applies a rename or swap to the flows before it. In a swap, sources that the script
-// did not create keep their names, because that is the table that the rows were read from.
-func (r *resolver) renameInFlows(flows []*Target, e event, created map[*Table]bool) []*Target {
-	from, to := r.tables[e.table], r.tables[e.to]
-	newTable := func(t *Table) *Table {
-		switch {
-		case t == from:
-			return to
-		case t == to && e.verb == eventSwap:
-			return from
-		}
-		return t
-	}
-	newSource := func(t *Table) *Table {
-		if e.verb == eventSwap && !created[t] {
-			return t
-		}
-		return newTable(t)
-	}
-	for i, f := range flows {
-		if !r.allowContraction(50 + len(f.Inputs) + len(f.Outputs)) {
-			break
-		}
-		g := *f
-		g.Table = newTable(f.Table)
-		g.Inputs = slices.Clone(f.Inputs)
-		for k, t := range g.Inputs {
-			g.Inputs[k] = newSource(t)
-		}
-		g.Outputs = slices.Clone(f.Outputs)
-		for k := range g.Outputs {
-			g.Outputs[k].Sources = renameSources(g.Outputs[k].Sources, newSource)
-			fields := slices.Clone(g.Outputs[k].Fields)
-			r.contraction += len(fields)
-			for n := range fields {
-				fields[n].Sources = renameSources(fields[n].Sources, newSource)
-			}
-			g.Outputs[k].Fields = fields
-		}
-		g.Dependencies = renameSources(g.Dependencies, newSource)
-		flows[i] = &g
-	}
-	return flows
-}
-
-// renameSources returns sources with renamed tables. It copies the slice only if a name changes.
-func renameSources(sources []Source, newTable func(*Table) *Table) []Source {
-	for i, s := range sources {
-		if newTable(s.Table) != s.Table {
-			sources = slices.Clone(sources)
-			for k := i; k < len(sources); k++ {
-				sources[k].Table = newTable(sources[k].Table)
-			}
-			return sources
-		}
-	}
-	return sources
 }

@@ -1,6 +1,7 @@
 package sql
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -55,8 +56,11 @@ func TestAnalyze(t *testing.T) {
 			d.MaybeScanArgs(t, "dialect", &o.Dialect)
 			d.MaybeScanArgs(t, "catalog", &o.Defaults.Catalog)
 			d.MaybeScanArgs(t, "database", &o.Defaults.Database)
+			o.Alternatives = d.HasArg("alternatives")
 			a := Analyze(d.Input, o)
 			switch d.Cmd {
+			case "outcomes":
+				return lineageText(a, a.Flows) + outcomesText(a)
 			case "lineage":
 				return lineageText(a, a.Targets)
 			case "flows":
@@ -75,6 +79,31 @@ func TestAnalyze(t *testing.T) {
 			return "unknown command " + d.Cmd
 		})
 	})
+}
+
+// outcomesText returns what a script leaves under each name.
+func outcomesText(a *Analysis) string {
+	var b strings.Builder
+	for _, o := range a.Outcomes() {
+		fmt.Fprintf(&b, "=> %s: %s", o.Table, cmp.Or(o.Verb, "written"))
+		if o.From != nil {
+			fmt.Fprintf(&b, " from %s", o.From)
+		}
+		for _, c := range o.Columns {
+			fmt.Fprintf(&b, " (%s)", strings.TrimSpace(c.Name+" "+c.Type))
+		}
+		for _, names := range o.RenamedColumns {
+			fmt.Fprintf(&b, ", %s was %s", names[0], names[1])
+		}
+		if o.Location != "" {
+			fmt.Fprintf(&b, " at %s", o.Location)
+		}
+		if o.Replaces {
+			b.WriteString(", replaces")
+		}
+		b.WriteString("\n")
+	}
+	return b.String()
 }
 
 // String returns the column with its kinds.

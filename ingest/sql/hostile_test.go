@@ -150,7 +150,6 @@ func TestLimitsAreReported(t *testing.T) {
 		"temporary tables of each other": "too many temporary or renamed tables",
 		"windows of windows":             "too many expressions",
 		"wide temporary tables":          "too many temporary or renamed tables",
-		"many renamed tables":            "too many temporary or renamed tables",
 	} {
 		t.Run(name, func(t *testing.T) {
 			a := Analyze(hostileScripts()[name], Options{Dialect: "ansi"})

@@ -31,6 +31,8 @@ type resolver struct {
 	partial  bool    // see Options.PartialSchemas
 	// listsReferences is Options.References.
 	listsReferences bool
+	// hasAlternatives is Options.Alternatives. It is also set within dynamic SQL that has several texts.
+	hasAlternatives bool
 	// convertsByName is set while convert matches the fields of structs by name.
 	convertsByName bool
 	defaults       Defaults
@@ -40,6 +42,8 @@ type resolver struct {
 	searchPath                      searchPath
 	nameScope                       nameScope
 	guards                          []guard
+	savepoints                      []savepoint   // of the open transaction, from its start on
+	hasUndone                       bool          // some events have been taken back
 	flink                           *flinkSession // nil unless connectors are followed
 
 	tables      []*Table
@@ -86,6 +90,7 @@ type resolver struct {
 	// The statement being resolved.
 	current         *Statement
 	mentions        mentionSet
+	statementFrom   int32 // the position of its first event
 	statementSeq    int32 // changes with every statement
 	unresolvedCount int
 	limitReported   bool
@@ -156,9 +161,9 @@ func newResolver(a *Analysis, o Options) *resolver {
 func (r *resolver) startScript(a *Analysis, o Options) {
 	r.analysis, r.text, r.schemas, r.defaults = a, a.Text, o.Catalog, o.Defaults
 	r.partial, r.resolvedBytes, r.copiedDeps, r.flowBytes = o.PartialSchemas, 0, 0, 0
-	r.nestedFields, r.listsReferences = 0, o.References
+	r.nestedFields, r.listsReferences, r.hasAlternatives = 0, o.References, o.Alternatives
 	r.currentCatalog, r.currentDatabase = o.Defaults.Catalog, o.Defaults.Database
-	r.nameScope = nameScope{}
+	r.nameScope, r.savepoints, r.hasUndone = nameScope{}, nil, false
 	if r.rules == nil || r.rules.name != a.Dialect {
 		r.rules = rulesOf(a.Dialect)
 	}
@@ -166,7 +171,7 @@ func (r *resolver) startScript(a *Analysis, o Options) {
 		info := &r.infos[i]
 		info.inInputs = false
 		info.inOutputs = info.inOutputs && r.tables[i] != nil && r.tables[i].Temporary
-		info.contents = nil
+		info.contents, info.tenures = nil, nil
 	}
 	a.r = r
 }

@@ -27,6 +27,9 @@ type Options struct {
 	// Connectors replaces each table of Flink SQL by the topics, tables or files behind its connector or catalog. A Session
 	// ignores it.
 	Connectors bool
+	// Alternatives says that the statements were collected from a program, and so may belong to different branches of
+	// it. CREATE OR REPLACE and ROLLBACK then take no lineage away.
+	Alternatives bool
 	// Context, unless nil, ends the analysis before its limit of steps does; see Analysis.TimedOut.
 	Context context.Context
 }
@@ -160,9 +163,9 @@ type Analysis struct {
 	Statements []*Statement
 	// Targets are the writes of all statements, in order.
 	Targets []*Target
-	// Flows are the Targets after temporary tables and views are contracted and renamed tables
-	// followed, so that neither sources nor targets are temporary. If the script has no such
-	// tables, Flows equals Targets.
+	// Flows are the Targets that count when the script ends, under the last names of their tables and
+	// columns. Tables that are temporary, dropped or replaced are contracted. If the script has no such
+	// tables, renames nothing and rolls nothing back, Flows equals Targets.
 	Flows []*Target
 	// Inputs are all tables that are read, including those read only in EXISTS or IN. Outputs are
 	// all tables that are written. Both are in the order of first use and include temporary tables.

@@ -52,6 +52,10 @@ type dialectRules struct {
 	forwardCTEs bool
 	// mergesInPlace is set if a star has the common columns of a USING join where the left side has them, not first.
 	mergesInPlace bool
+	// bindsViews is set if a view stays with its tables when they are renamed, instead of looking for their names.
+	bindsViews bool
+	// transactionalDDL is set if ROLLBACK undoes CREATE, ALTER and DROP. Otherwise these commit the transaction.
+	transactionalDDL bool
 }
 
 // rulesOf returns the rules of a dialect. Unknown dialects get the default rules.
@@ -110,6 +114,8 @@ func rulesOf(dialect string) *dialectRules {
 	}
 	r.forwardCTEs = dialect == "hive" || dialect == "sqlite"
 	r.mergesInPlace = dialect == "duckdb" || dialect == "sqlite"
+	r.bindsViews = dialect == "postgres" || dialect == "redshift" || dialect == "sqlite"
+	r.transactionalDDL = r.bindsViews || dialect == "tsql" || dialect == "duckdb"
 	r.fieldsByName = dialect == "snowflake" || dialect == "duckdb"
 	r.unnestsFields = dialect != "duckdb" && dialect != "doris"
 	r.dollarVariables = dialect == "snowflake" || dialect == "duckdb"

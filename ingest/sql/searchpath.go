@@ -24,7 +24,7 @@ func (r *resolver) searchSchema(t *syntax.Table) (_ syntax.Ident, isGuess bool) 
 	}
 	s := r.searchPathAt(t.Name.Start)
 	path := s.schemas
-	if len(path) == 0 || r.isTemporary(t.Name.Parts[0]) {
+	if len(path) == 0 || r.isTemporary(t.Name.Parts[0]) || r.current != nil && createsTemporary(r.current.Tree.Body, t) {
 		return syntax.Ident{}, false
 	}
 	if len(path) > 1 && (r.current == nil || !creates(r.current.Tree.Body, t)) {
@@ -86,19 +86,34 @@ func creates(b syntax.Body, t *syntax.Table) bool {
 	return false
 }
 
-// isTemporary reports whether the script has created a temporary table before it set a search path.
+// createsTemporary reports whether a statement creates t as a temporary table, which is in no schema of the path.
+func createsTemporary(b syntax.Body, t *syntax.Table) bool {
+	switch x := b.(type) {
+	case *syntax.CreateTable:
+		return x.Name == t && x.Temporary
+	case *syntax.CreateView:
+		return x.Name == t && x.Temporary
+	case *syntax.QueryStatement:
+		into, isTemporary := selectInto(x.Query)
+		return into == t && isTemporary
+	}
+	return false
+}
+
+// isTemporary reports whether the session has a temporary table with a name. It hides the tables of the search path.
 func (r *resolver) isTemporary(name syntax.Ident) bool {
 	return slices.ContainsFunc(r.tables, func(t *Table) bool {
-		return t != nil && t.Temporary && t.Database == r.currentDatabase && strings.EqualFold(t.Name, name.Text)
+		isNamed := t != nil && t.Database == r.currentDatabase && strings.EqualFold(t.Name, name.Text)
+		return isNamed && t.Temporary && !r.isGone(t.id)
 	})
 }
 
 // schemaHas reports whether the script so far, or the catalog, has a table, and whether the catalog has only its name.
 func (r *resolver) schemaHas(schema, name string) (known, isMereName bool) {
-	if slices.ContainsFunc(r.tables, func(t *Table) bool {
+	if i := slices.IndexFunc(r.tables, func(t *Table) bool {
 		return t != nil && strings.EqualFold(t.Name, name) && strings.EqualFold(t.Database, schema)
-	}) {
-		return true, false
+	}); i >= 0 && !r.infos[i].isUndone {
+		return !r.isGone(int32(i)), false
 	}
 	table := []string{schema, name}
 	if r.currentCatalog != "" {

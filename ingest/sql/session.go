@@ -59,7 +59,7 @@ func (s *Session) Flows() []*Target {
 	r := s.r
 	transient := make(map[int32]bool)
 	for i, t := range r.tables {
-		r.infos[i].contents = nil
+		r.infos[i].contents, r.infos[i].tenures = nil, nil
 		if t != nil && t.Temporary {
 			transient[int32(i)] = true
 		}
@@ -88,7 +88,7 @@ func (s *Session) Flows() []*Target {
 	r.nestedFields = 0
 	for _, t := range targets {
 		if !transient[t.Table.id] {
-			flows = append(flows, r.contractTarget(t, transient))
+			flows = append(flows, r.contractTarget(t, viewpoint{}))
 		}
 	}
 	return flows
@@ -103,7 +103,7 @@ func (s *Session) fillTemporary(targets []*Target, transient map[int32]bool) boo
 		if !transient[t.Table.id] {
 			continue
 		}
-		f := *s.r.contractTarget(t, transient)
+		f := *s.r.contractTarget(t, viewpoint{})
 		f.Mode = "INSERT"
 		before := s.r.infos[t.Table.id].contents.size()
 		s.r.addContents(&f)

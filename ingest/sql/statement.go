@@ -96,6 +96,9 @@ func (r *resolver) resolveBody(b syntax.Body, outer *scope) {
 		for _, t := range x.Tables {
 			id := r.resolveTable(t)
 			r.addChange(Change{Verb: "TRUNCATE", Table: r.tables[id], Span: t.Span})
+			if !r.dryRun {
+				r.objectOf(id).isTruncated = true
+			}
 			if !partial.MatchString(x.In(r.text)) {
 				r.recordEmptying(id)
 			}
@@ -119,7 +122,7 @@ func (r *resolver) resolveBody(b syntax.Body, outer *scope) {
 		r.defineFunction(x)
 	case *syntax.Other:
 		r.recordCallStatement(x)
-		r.recordTransaction(x)
+		r.resolveEffect(x)
 		r.deallocate(x)
 		if r.flink != nil && x.Verb == "CREATE CATALOG" {
 			r.declareCatalog(x)
@@ -130,8 +133,20 @@ func (r *resolver) resolveBody(b syntax.Body, outer *scope) {
 				r.addChange(Change{Verb: "ANALYZE", Table: r.tables[id], Span: t.Span})
 			} else if strings.HasPrefix(x.Verb, "REFRESH") && strings.Contains(strings.ToUpper(r.analysis.Text[x.Start:t.Start]), "MATERIALIZED") {
 				r.addChange(Change{Verb: "REFRESH", Table: r.tables[id], Span: t.Span})
+				r.objectOf(id).isRefreshed = !r.dryRun
 			}
 		}
+	}
+}
+
+// resolveEffect applies what a statement does to its transaction or to a whole schema.
+func (r *resolver) resolveEffect(x *syntax.Other) {
+	switch e := r.analysis.Script.EffectOf(x); {
+	case e == nil:
+	case e.IsOnSchema():
+		r.resolveSchemaChange(e, x.Span)
+	default:
+		r.resolveTransaction(*e)
 	}
 }
 
@@ -150,6 +165,7 @@ func (r *resolver) resolveQueryStatement(x *syntax.QueryStatement, outer *scope)
 			r.tables[id].Temporary = true
 		}
 		r.addChange(Change{Verb: "CREATE", Table: r.tables[id], Span: into.Span})
+		r.create(id, creation{isFromQuery: true})
 		r.emitTarget(tableWrite{table: id, mode: "CREATE", rel: rel, names: rel.names, tree: x})
 		r.declareResult(id, rel, rel.names)
 		return

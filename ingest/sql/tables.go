@@ -1,6 +1,7 @@
 package sql
 
 import (
+	"slices"
 	"strings"
 
 	"headwater/ingest/naming"
@@ -26,9 +27,16 @@ type tableInfo struct {
 	fills map[string]syntax.Fill
 	// contents of a temporary table while flows are contracted, see flows.go
 	contents *tableContents
+	// tenures say which objects have had the name, in order. quoted has the parts of the name that keep their case.
+	tenures []tenure
+	quoted  []bool
+	// isUndone is set if the only statements that have created the table were rolled back.
+	isUndone bool
 	// partitionColumns are the columns that the script partitions the table by.
-	partitionColumns    []string
-	inInputs, inOutputs bool
+	// hasTrailingPartitions is set if they are declared apart from the others, and so come last.
+	partitionColumns      []string
+	hasTrailingPartitions bool
+	inInputs, inOutputs   bool
 	// lastRead and lastWritten are the last values of resolver.statementSeq at which the table was
 	// read and written.
 	lastRead, lastWritten int32
@@ -62,6 +70,7 @@ func (r *resolver) internTable(parts []string, quoted []bool, kind TableKind) in
 	}
 	r.keyBuf = key
 	if id, ok := r.byName[string(key)]; ok {
+		r.saveForRollback(id)
 		return id
 	}
 	t := &Table{Parts: parts, Kind: kind, id: int32(len(r.tables))}
@@ -76,7 +85,18 @@ func (r *resolver) internTable(parts []string, quoted []bool, kind TableKind) in
 	r.byName[string(key)] = t.id
 	r.tables = append(r.tables, t)
 	r.infos = append(r.infos, tableInfo{})
+	if slices.Contains(quoted, true) {
+		r.infos[t.id].quoted = slices.Clone(quoted)
+	}
+	r.saveForRollback(t.id)
 	return t.id
+}
+
+// quotedParts returns a new list that says which parts of a table's name were quoted.
+func (r *resolver) quotedParts(id int32) []bool {
+	quoted := make([]bool, len(r.tables[id].Parts))
+	copy(quoted, r.infos[id].quoted)
+	return quoted
 }
 
 // appendFolded appends part of a table name in the form in which names are compared.

@@ -67,7 +67,7 @@ func (r *resolver) emitTarget(w tableWrite) *Target {
 	}
 	r.analysis.Targets = append(r.analysis.Targets, t)
 	r.current.Targets = append(r.current.Targets, t)
-	r.recordWrite(t)
+	r.recordWrite(t, r.statementFrom)
 	return t
 }
 

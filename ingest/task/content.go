@@ -120,21 +120,11 @@ func (b *contentBuilder) addScript(s *Step) {
 
 // addLocations makes the folder that a script gives a table another name of that table.
 func (b *contentBuilder) addLocations(a *sql.Analysis, names *derive.Names) {
-	locations := map[*sql.Table]string{}
-	for _, change := range a.Changes {
-		if change.Verb == "CREATE" || change.Verb == "LOCATION" || change.Verb == "DROP" {
-			locations[change.Table] = change.Location
-		}
-	}
-	for _, t := range a.Tables {
-		location := locations[t]
-		if !strings.Contains(location, "://") || strings.Contains(location, "$") || t.Temporary {
-			continue
-		}
-		if table, ok := names.Table(t); ok {
-			folder := metadata.At(location)
+	for _, o := range a.Outcomes() {
+		table, ok := names.DataStore(o.Table)
+		if folder := derive.Folder(table, o.Location); ok && folder != nil {
 			b.content.Writes = b.writes.merged(b.content.Writes, graph.Dataset{Name: table, Lineage: &graph.Lineage{Complete: true}})
-			b.content.Writes[b.writes.of(table)].Aliases = []graph.Alias{{From: folder.In(table.Region), To: table}}
+			b.content.Writes[b.writes.of(table)].Aliases = folder
 		}
 	}
 }

@@ -165,7 +165,7 @@ func (p *parser) alterAction(a *Alter) {
 			break
 		}
 		act.Columns = []ColumnDef{p.columnDef()}
-		p.columnPlace()
+		p.columnPlace(act.Columns)
 	case "MODIFY", "ALTER":
 		p.alterType(&act)
 	case "SET":
@@ -238,6 +238,9 @@ func (p *parser) alterAction(a *Alter) {
 			if p.identAhead(0) && !p.is("ID") {
 				act.To = p.tableName()
 			}
+			if act.To != nil && (p.is("FOR") || p.is("DEFAULT")) { // elsewhere the name is that of a partition
+				act.Verb = "ATTACH"
+			}
 		}
 		p.skipAction()
 	default:
@@ -283,7 +286,7 @@ func (p *parser) alterType(act *AlterAction) {
 	def.Span = p.spanFrom(name.Start)
 	act.Verb, act.Columns = "COLUMN TYPE", []ColumnDef{def}
 	if !p.d.TSQLSyntax {
-		p.skipItem()
+		p.skipToPlace(act.Columns)
 	} else if p.is("NULL") || p.is("NOT") || p.is("COLLATE") || p.is("SPARSE") || p.is("ENCRYPTED") ||
 		p.is("WITH") && p.atAhead(1, '(') { // the next statement needs no delimiter
 		p.skipAction()

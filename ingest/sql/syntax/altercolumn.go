@@ -74,20 +74,48 @@ func (p *parser) alterAdd(act *AlterAction) {
 // columnDefs parses one column or a list of them in parentheses.
 func (p *parser) columnDefs(act *AlterAction) {
 	t := &definition{view: &CreateView{}}
-	if !p.inParens(func() { p.list(func() { p.definitionItem(t); p.columnPlace() }) }) {
+	item := func() {
 		p.definitionItem(t)
-		p.columnPlace()
+		p.columnPlace(t.columns)
+	}
+	if !p.inParens(func() { p.list(item) }) {
+		item()
 	}
 	act.Columns = append(act.Columns, t.columns...)
 	p.takeOne("CASCADE", "RESTRICT")
 }
 
-// columnPlace parses FIRST, AFTER a, TO rollup, PROPERTIES (…).
-func (p *parser) columnPlace() {
+// skipToPlace skips the rest of the definition of a column, apart from FIRST and AFTER a.
+func (p *parser) skipToPlace(columns []ColumnDef) {
+	first := p.i
+	p.skipItem()
+	end := p.i
+	p.moveTo(max(first, end-2))
+	if !p.is("AFTER") {
+		p.moveTo(max(first, end-1))
+	}
+	if p.is("AFTER") || p.is("FIRST") {
+		p.columnPlace(columns)
+	}
+	p.moveTo(end)
+}
+
+// columnPlace parses FIRST, AFTER a, TO rollup, PROPERTIES (…) for the last of some columns.
+func (p *parser) columnPlace(columns []ColumnDef) {
+	last := &ColumnDef{}
+	if len(columns) > 0 {
+		last = &columns[len(columns)-1]
+	}
 	for !p.failed {
 		switch {
-		case p.take("FIRST"), p.take("LAST"):
-		case p.take("AFTER"), p.take("BEFORE"), p.take("TO"), p.take("IN"):
+		case p.take("FIRST"):
+			last.First = true
+		case p.take("AFTER"):
+			if n := p.name(); len(n.Parts) > 0 {
+				last.After = n.Parts[len(n.Parts)-1].Text
+			}
+		case p.take("LAST"):
+		case p.take("BEFORE"), p.take("TO"), p.take("IN"):
 			p.name()
 		case p.is("PROPERTIES") && p.atAhead(1, '('):
 			p.next()

@@ -47,6 +47,7 @@ func (p *parser) drop(start int32) Body {
 	d.IfExists = p.take("IF", "EXISTS") || d.IfExists
 	for !p.failed && !p.seq("DELETE", "FROM") && (p.takeOne("CASCADE", "RESTRICT", "PURGE", "FORCE", "CONSTRAINTS", "SYNC", "DELETE", "NO",
 		"PERMANENTLY", "ON") || p.takeOne("CLUSTER", "DELAY")) {
+		d.Cascade = d.Cascade || p.toks[p.i-1].wordIs(p.text, "CASCADE")
 		if p.toks[p.i-1].wordIs(p.text, "CLUSTER") {
 			p.next()
 		}

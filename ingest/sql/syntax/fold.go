@@ -104,7 +104,7 @@ func (l *lexer) isName(i int) bool {
 	}
 	copies := l.isAnyWord(0, "COPY", "UNLOAD")
 	return l.isAnyWord(i-1, "INPATH", "INFILE", "OUTFILE", "LOCATION", "DIRECTORY") || copies && l.isAnyWord(i-1, "FROM", "TO", "INTO") ||
-		i >= 2 && l.toks[i-1].ch == '(' && l.isAnyWord(i-2, "IDENTIFIER", "TABLE", "DICTGET") ||
+		i >= 2 && l.toks[i-1].ch == '(' && l.isAnyWord(i-2, "IDENTIFIER", "TABLE", "DICTGET", "TABLE_CHANGES", "QUERY_TABLE") ||
 		storageURL.MatchString(l.text[l.toks[i].start:l.toks[i].end])
 }
 

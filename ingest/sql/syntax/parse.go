@@ -23,13 +23,8 @@ func Parse(text string, d *Dialect) *Script {
 	if len(text) > MaxText {
 		return s.refused(problem.TextTooLong.New())
 	}
-	l := pool.Get().(*lexer)
+	l := lexPooled(text, d)
 	defer l.release()
-	l.text, l.d, l.pos, l.delimiter = text, d, 0, ""
-	l.toks, l.errors, l.inBlock = l.toks[:0], nil, false
-	l.brackets.reset()
-	l.tally = tally{total: new(int)}
-	l.lex()
 	p := parser{text: text, d: d, toks: l.toks, tokens: l.tally.total}
 	s.Statements = slices.Grow(s.Statements, l.countSemicolons())
 	for {
@@ -52,6 +47,17 @@ func Parse(text string, d *Dialect) *Script {
 	s.work = p.work
 	attachErrors(s, l.errors)
 	return s
+}
+
+// lexPooled returns a lexer with the tokens of a text. The caller releases it.
+func lexPooled(text string, d *Dialect) *lexer {
+	l := pool.Get().(*lexer)
+	l.text, l.d, l.pos, l.delimiter = text, d, 0, ""
+	l.toks, l.errors, l.inBlock = l.toks[:0], nil, false
+	l.brackets.reset()
+	l.tally = tally{total: new(int)}
+	l.lex()
+	return l
 }
 
 // refused makes a script one of which nothing is parsed, and returns it.

@@ -62,6 +62,9 @@ type (
 		Comment  string
 		// Paths lead to the value of a column of JSON_TABLE or OPENJSON, one after the other. They are nil if its name does.
 		Paths []string
+		// First and After say where ALTER TABLE puts the column. After is empty if it names no other.
+		First bool
+		After string
 	}
 
 	// A Type is a data type.
@@ -92,11 +95,13 @@ type (
 	//	EXCHANGE            To, Partition
 	//	REPLACE PARTITION   To is the source
 	//	APPEND              To is the source of the rows
+	//	ATTACH              To becomes a partition
 	//	MOVE                To receives the rows
 	//	RENAME FROM         To replaces this table and is removed
 	//	ADD, DROP COLUMN    Columns
 	//	CHANGE COLUMN       OldName and its new definition, Columns[0]
 	//	RENAME COLUMN       OldName and its new name, Columns[0]
+	//	COLUMN TYPE         the new definition, Columns[0]
 	//	SET LOCATION        Location
 	//	SET SCHEMA          the table moves to Schema
 	//	ADD, DROP PARTITION Partition
@@ -133,6 +138,7 @@ type (
 		IfExists  bool
 		Temporary bool
 		Tables    []*Table
+		Cascade   bool
 	}
 
 	// A Truncate is TRUNCATE.

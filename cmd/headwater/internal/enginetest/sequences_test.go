@@ -29,6 +29,7 @@ var (
 	scriptCount = flag.Int("scripts", 2, "how many scripts each engine runs")
 	firstSeed   = flag.Uint64("seed", 1, "the seed of the first script")
 	kinds       = flag.String("kinds", exactKinds, "the kinds of statements, separated by commas, or all")
+	maxExamples = flag.Int("examples", 1, "how many scripts with a wrong answer are shown for each route")
 	program     = flag.String("program", "", "the binary to judge, instead of this source")
 )
 
@@ -59,10 +60,10 @@ func judge(t *testing.T, e *engine) {
 	}
 }
 
-// score asks for the sources of every column, and shows the shortest script with an answer that misses the targets.
+// score asks for the sources of every column, and shows the shortest scripts with an answer that misses the targets.
 func (p *product) score(scripts []*script) {
 	var answers, exact, doubted, silent int
-	var example string
+	examples := map[uint64]string{}
 	byName := func(a, b column) int { return strings.Compare(a.String(), b.String()) }
 	for _, s := range scripts {
 		for _, c := range slices.SortedFunc(maps.Keys(s.arrived), byName) {
@@ -83,16 +84,15 @@ func (p *product) score(scripts []*script) {
 			}
 			text := fmt.Sprintf("seed %d: %s holds %v, but has the sources %v and the doubts %q\n%s",
 				s.seed, c, s.arrived[c], sources, doubts, strings.Join(s.texts(), ";\n"))
-			if text = strings.ReplaceAll(text, s.prefix, ""); example == "" || len(text) < len(example) {
-				example = text
-			}
+			examples[s.seed] = strings.ReplaceAll(text, s.prefix, "")
 		}
 	}
 	percent := func(n int) float64 { return 100 * float64(n) / float64(max(answers, 1)) }
 	p.t.Logf("%d answers: %.1f%% exact, %.1f%% with a doubt, %d lack a source without a doubt",
 		answers, percent(exact), percent(doubted), silent)
 	if silent > 0 || percent(exact) < 98 || percent(doubted) > 5 {
-		p.t.Error(example)
+		shortest := slices.SortedFunc(maps.Values(examples), func(a, b string) int { return len(a) - len(b) })
+		p.t.Error(strings.Join(shortest[:min(len(shortest), *maxExamples)], "\n\n"))
 	}
 }
 

@@ -1,0 +1,81 @@
+package sql
+
+// This file says what the tables and columns that a statement names are called when the script ends.
+
+import (
+	"strconv"
+	"strings"
+)
+
+// isTransient reports whether an object is gone when the script ends. Lineage passes through it without listing it.
+func (r *resolver) isTransient(o *object) bool { return o.isDropped || r.tables[o.first].Temporary }
+
+// A viewpoint is the place in the script from which a write sees its sources.
+type viewpoint struct {
+	at int32
+	// isView is set for the query of a view that outlives the script. It runs whenever somebody reads the view.
+	isView bool
+}
+
+// viewpointOf returns that of a write.
+func (r *resolver) viewpointOf(e event) viewpoint {
+	isView := e.target.Mode == "VIEW" && !r.isTransient(e.object)
+	if isView && !r.rules.bindsViews {
+		return viewpoint{r.position(), true}
+	}
+	return viewpoint{e.readAt, isView}
+}
+
+// A reading is a table as one write sees it.
+type reading struct {
+	// object is nil if the script does nothing to the table. table is the ID of its last name.
+	object *object
+	table  int32
+	// contents is what the script has written to it so far, if that replaces the table or some of its columns.
+	contents *tableContents
+	// isTransient is set if contents replaces all columns, and isListed if the table is a source itself.
+	isTransient, isListed bool
+}
+
+// read returns what a name means from a viewpoint.
+func (r *resolver) read(name int32, from viewpoint) reading {
+	o, contents := r.objectAt(name, from.at), r.infos[name].contents
+	if o == nil { // in a Session, another script may have filled it
+		return reading{table: name, contents: contents, isTransient: contents != nil, isListed: contents == nil}
+	}
+	for from.isView && o.successor != nil && r.allowContraction(1) { // CREATE OR REPLACE VIEW keeps the views over it
+		o = o.successor
+	}
+	x := reading{object: o, table: o.name, isTransient: contents != nil && r.isTransient(o)}
+	if x.isTransient || o.dropsColumns {
+		x.contents = contents
+	}
+	x.isListed = !x.isTransient || !o.isCreated && !r.tables[o.first].Temporary
+
+	// The rows that a live table had before a swap came from its own name.
+	if !o.isCreated && o.swappedAt >= from.at {
+		x.table = name
+	}
+	return x
+}
+
+// droppedMark separates the name of a dropped column from the position of the drop. No other column has such a path.
+const droppedMark = "\x00"
+
+// finalPath returns the path that a column or a field has at the end, given the one that it has at a position.
+func (r *resolver) finalPath(o *object, path string, at int32) (_ string, isDropped bool) {
+	if o == nil || !o.followsColumns() || !r.allowContraction(len(o.edits)) {
+		return path, false
+	}
+	for _, e := range o.edits {
+		if e.at < at || !strings.EqualFold(path, e.from) && !isWithin(path, e.from) {
+			continue
+		}
+		field := path[len(e.from):]
+		if e.to == "" {
+			return e.from + droppedMark + strconv.Itoa(int(e.at)) + field, true
+		}
+		path = e.to + field
+	}
+	return path, false
+}

@@ -1,0 +1,139 @@
+package sql
+
+// An Outcome is the net effect of a script on one name: what is there afterwards, compared with before. Changes lists
+// the steps instead, including those that were rolled back or overtaken.
+type Outcome struct {
+	Table *Table
+	// Verb is one of these:
+	//
+	//	CREATE    the script has created the table
+	//	RECREATE  the same, after the table that had the name was renamed
+	//	RENAME    the table was called From
+	//	DROP      the table is gone; it was called From, if that is set and no other table has that name now
+	//	TRUNCATE  the script has emptied the table
+	//	ALTER     the script has only changed its columns or its location
+	//
+	// It is empty if the script has only written or refreshed the table.
+	Verb string
+	From *Table
+	// IsCreated is set if the script has created the table, under whatever name.
+	IsCreated bool
+	// Replaces is set if the script has certainly created a table of this name, so that no earlier rows are left.
+	Replaces bool
+	// Location is the path of its files, if the script has given it one.
+	Location string
+	// Columns is the schema, if the script has declared or changed it and all of it is known. That of a query's result
+	// is in Table.Columns.
+	Columns []SchemaColumn
+	// RenamedColumns has the new names, with the old ones, of columns that Flows still has under their old names.
+	RenamedColumns [][2]string
+}
+
+// Outcomes returns the net effects of the script: first those on the tables that it writes, then the others. A name
+// that a table has had only while the script ran has none.
+func (a *Analysis) Outcomes() (all []Outcome) {
+	r := a.r
+	add := func(t *Table) {
+		if t == nil || t.Kind == QueryTable || r.infos[t.id].connected != nil {
+			return
+		}
+		if outcome, ok := r.outcomeOf(t.id); ok {
+			all = append(all, outcome)
+		}
+	}
+	for _, t := range a.Outputs {
+		add(t)
+	}
+	for _, t := range r.tables {
+		if t != nil && !r.infos[t.id].inOutputs {
+			add(t)
+		}
+	}
+	return all
+}
+
+// outcomeOf returns the outcome for a name, or false if it has none.
+func (r *resolver) outcomeOf(name int32) (_ Outcome, ok bool) {
+	tenures := r.infos[name].tenures
+	if len(tenures) == 0 {
+		return Outcome{}, false
+	}
+	result, o := Outcome{Table: r.tables[name]}, r.holder(name)
+	hasLeft := false // a table that began under this name has another one now
+	for _, t := range tenures {
+		if earlier := t.object; earlier != nil && earlier.first == name {
+			isRefilled := earlier.successor != nil && earlier.successor.first == name && !earlier.successor.isCreated
+			isNew := earlier.isNew && !earlier.adoptsFiles
+			result.Replaces = result.Replaces || isNew || isRefilled
+			hasLeft = hasLeft || earlier.name != name
+		}
+	}
+
+	// The name of a renamed table is the From of another outcome, unless nothing is left of that table.
+	if o == nil {
+		original := tenures[0].object
+		result.Verb = "DROP"
+		return result, original.isDropped && original.name != name && original.successor != nil
+	}
+	if o.first != name && !(o.isDropped && r.holder(o.first) != nil) {
+		result.From = r.tables[o.first]
+	}
+	switch {
+	case o.isDropped:
+		result.Verb = "DROP"
+	case o.first != name:
+		result.Verb = "RENAME"
+	case hasLeft:
+		result.Verb = "RECREATE"
+	case o.isCreated:
+		result.Verb = "CREATE"
+	case o.isTruncated:
+		result.Verb = "TRUNCATE"
+	case (o.isAltered || o.location != "") && !o.isWritten:
+		result.Verb = "ALTER"
+	}
+	result.IsCreated = o.isCreated
+	result.Columns, result.RenamedColumns = r.columnsOf(o), o.renamedColumns()
+	if !o.isDropped {
+		result.Location = o.location
+	}
+	return result, result.Verb != "" || o.isWritten || o.isRefreshed
+}
+
+// columnsOf returns Outcome.Columns.
+func (r *resolver) columnsOf(o *object) []SchemaColumn {
+	if !o.isAltered {
+		return o.declared
+	}
+	if !r.infos[o.name].known || o.isDropped {
+		return nil
+	}
+	return r.definitionsOf(o.name)
+}
+
+// definitionsOf returns the known columns of a table, with the types and comments that the script has given them.
+func (r *resolver) definitionsOf(table int32) []SchemaColumn {
+	definitions := map[string]SchemaColumn{}
+	if o := r.holder(table); o != nil {
+		for _, c := range o.declared {
+			definitions[lower(c.Name)] = c
+		}
+	}
+	names := r.infos[table].names
+	columns := make([]SchemaColumn, len(names))
+	for i, name := range names {
+		columns[i] = definitions[lower(name)]
+		columns[i].Name = name
+	}
+	return columns
+}
+
+// renamedColumns returns Outcome.RenamedColumns.
+func (o *object) renamedColumns() (pairs [][2]string) {
+	for _, e := range o.edits {
+		if e.to != "" && !o.followsColumns() {
+			pairs = append(pairs, [2]string{e.to, e.from})
+		}
+	}
+	return pairs
+}

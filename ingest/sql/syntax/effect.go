@@ -1,0 +1,116 @@
+package syntax
+
+import "slices"
+
+// An Effect is what an Other does to its session or to the catalog.
+type Effect struct {
+	Verb EffectVerb
+	// Name is the savepoint, or the schema or database. To is the second one of a rename or a swap.
+	Name, To Name
+	// OfDatabase is set if the statement says DATABASE rather than SCHEMA.
+	OfDatabase bool
+	// Chains is set if a new transaction follows a commit or a rollback at once.
+	Chains bool
+}
+
+// An EffectVerb is the type of an Effect.
+type EffectVerb uint8
+
+// The types of effects. Those on schemas apply to all tables in them.
+const (
+	BeginsTransaction EffectVerb = iota + 1
+	Commits
+	// RollsBack undoes the whole transaction, unless the Effect has a Name.
+	RollsBack
+	SetsSavepoint
+	RenamesSchema
+	SwapsSchemas
+	DropsSchema
+)
+
+// IsOnSchema reports whether an effect, which may be nil, is on a schema rather than on a transaction.
+func (e *Effect) IsOnSchema() bool { return e != nil && e.Verb >= RenamesSchema }
+
+// effectVerbs are the values of Other.Verb that may have an effect.
+var effectVerbs = []string{
+	"BEGIN", "START", "SAVEPOINT", "SAVE", "COMMIT", "END", "ROLLBACK", "ABORT", "RENAME",
+	"ALTER SCHEMA", "ALTER DATABASE", "ALTER NAMESPACE", "DROP SCHEMA", "DROP DATABASE", "DROP NAMESPACE",
+}
+
+// EffectOf returns the effect of a statement of the script, or nil if it has none. The spans of its names count from
+// the start of the statement. Few statements have an effect, so the tree has no room for it.
+func (s *Script) EffectOf(o *Other) *Effect {
+	if !o.Known || !slices.Contains(effectVerbs, o.Verb) {
+		return nil
+	}
+	l := lexPooled(o.In(s.Text), s.Dialect)
+	defer l.release()
+	p := parser{text: l.text, d: s.Dialect, toks: l.toks}
+	return p.effect()
+}
+
+func (p *parser) effect() *Effect {
+	verb := p.word()
+	p.next()
+	switch verb {
+	case "BEGIN":
+		return &Effect{Verb: BeginsTransaction}
+	case "START":
+		if p.is("TRANSACTION") {
+			return &Effect{Verb: BeginsTransaction}
+		}
+	case "SAVEPOINT", "SAVE":
+		p.takeOne("TRANSACTION", "TRAN")
+		return &Effect{Verb: SetsSavepoint, Name: p.name()}
+	case "COMMIT", "END", "ROLLBACK", "ABORT":
+		return p.endOfTransaction(verb)
+	case "ALTER", "RENAME", "DROP":
+		return p.schemaEffect(verb)
+	}
+	return nil
+}
+
+// endOfTransaction reads what follows COMMIT, ROLLBACK and their synonyms.
+func (p *parser) endOfTransaction(verb string) *Effect {
+	isNamed := p.takeOne("TRANSACTION", "TRAN") && p.d.TSQLSyntax
+	p.take("WORK")
+	e := &Effect{Verb: RollsBack, Chains: p.take("AND", "CHAIN")}
+	switch {
+	case verb == "COMMIT" || verb == "END":
+		e.Verb = Commits
+	case p.take("TO") || isNamed:
+		p.take("SAVEPOINT")
+		e.Name = p.name()
+	}
+
+	// These end the transactions of other sessions, or a query.
+	abortsQuery := verb == "ABORT" && !p.atEnd()
+	if p.is("PREPARED") || p.is("FORCE") || abortsQuery {
+		return nil
+	}
+	return e
+}
+
+// schemaEffect reads what follows ALTER, RENAME or DROP, if that is a schema or a database.
+func (p *parser) schemaEffect(verb string) *Effect {
+	e := &Effect{OfDatabase: p.is("DATABASE")}
+	if !p.takeOne("SCHEMA", "DATABASE", "NAMESPACE") || p.is("LINK") && p.identAhead(1) {
+		return nil
+	}
+	p.take("IF", "EXISTS")
+	e.Name = p.name()
+	switch {
+	case len(e.Name.Parts) == 0:
+	case verb == "DROP" && (p.atEnd() || p.takeOne("CASCADE", "FORCE", "SYNC", "WITH", "ON")):
+		e.Verb = DropsSchema
+		return e
+	case p.take("RENAME", "TO"), p.take("RENAME"), verb == "RENAME" && p.take("TO"):
+		e.Verb, e.To = RenamesSchema, p.name()
+	case p.take("SWAP", "WITH"):
+		e.Verb, e.To = SwapsSchemas, p.name()
+	}
+	if len(e.To.Parts) == 0 || !p.atEnd() {
+		return nil
+	}
+	return e
+}
