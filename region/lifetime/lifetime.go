@@ -270,11 +270,13 @@ const carriedOrigin = "/renamed/"
 // carry returns reports that each writer of a renamed table has written it under its new name. There is one for each
 // rename, so that it does not matter whether the name was examined between two.
 func (t *timeline) carry() (reports []graph.Delta) {
-	for _, u := range t.users {
+	// A logged statement is retired as soon as the name that it wrote is dropped, which may be before this has run.
+	for _, u := range slices.Concat(t.users, t.retired) {
 		done := map[int64]bool{}
 		for _, w := range slices.Backward(u.writes) {
 			end := t.endOf(t.at(w.end))
-			if !end.renamed() || done[end.at] {
+			wasRetired := u.retiredAt != 0 && u.retiredAt <= end.at
+			if !end.renamed() || done[end.at] || wasRetired {
 				continue
 			}
 			done[end.at] = true

@@ -42,6 +42,8 @@ func runOf(t *testing.T, line string) graph.Delta {
 	case "renames":
 		other.Lifecycle, other.RenamedFrom = graph.LifecycleRename, own.Name
 		d.Content.Writes = []graph.Dataset{other}
+	case "retires":
+		d = graph.Delta{Task: graph.Retire, Subject: d.Subject, Origin: d.Origin, Time: d.Time}
 	case "drops":
 		own.Lifecycle = graph.LifecycleDrop
 		d.Content.Writes = []graph.Dataset{own}
@@ -85,6 +87,16 @@ func conclude(t *testing.T, runs []string) (lines []string) {
 	}
 	slices.Sort(lines)
 	return lines
+}
+
+func TestRetiredWriterIsCarriedIfItsTableWasRenamedBefore(t *testing.T) {
+	for retired, want := range map[string]bool{"5 a retires": true, "2 a retires": false} {
+		runs := []string{"1 a creates x", "3 m renames old", "4 b creates z", "6 d drops", "7 c creates y", retired}
+		got := conclude(t, runs)
+		if slices.Contains(got, "a has written old") != want {
+			t.Errorf("%s: got %q", retired, got)
+		}
+	}
 }
 
 func TestConclusions(t *testing.T) {

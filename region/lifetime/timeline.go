@@ -20,6 +20,8 @@ type timeline struct {
 	// ends has the end of each lifetime but the last, in order.
 	ends  []end
 	users []*user
+	// retired are the former users that have been retired, which only matter if their table was renamed before that.
+	retired []*user
 	// arrivals are the times at which a table was renamed to the name, and renamedFrom the names that these had.
 	arrivals    []int64
 	renamedFrom []graph.ID
@@ -56,6 +58,8 @@ type user struct {
 	// view is set if it defines a view, which reads whichever table has the name.
 	view          bool
 	reads, writes []use
+	// retiredAt is when it was retired, or 0.
+	retiredAt int64
 	// sparseFrom is the time of a write after which there may have been others that are not known, or 0.
 	sparseFrom int64
 }
@@ -112,17 +116,25 @@ func readTimeline(h view.NameHistory, replaces Replaces) (*timeline, error) {
 	}
 	for _, c := range h.Contributions {
 		k := c.Record.Key()
-		if _, derived := graph.SourceOrigin(k.Origin); derived || c.Record.DeletedAt() != 0 || k.Origin == graph.RuleOrigin || k.Origin == existenceOrigin {
+		if _, derived := graph.SourceOrigin(k.Origin); derived || k.Origin == graph.RuleOrigin || k.Origin == existenceOrigin {
 			continue
 		}
 		u := &user{contributions: []*plan.Contribution{c}, job: cmp.Or(h.Jobs[k.Subject], k.Subject)}
+		u.retiredAt = c.Record.DeletedAt()
+		if u.retiredAt != 0 && !c.Record.Runs[len(c.Record.Runs)-1].Retires() {
+			continue
+		}
 		if derived := byKey[graph.Key{Subject: k.Subject, Origin: graph.DerivedOrigin(k.Origin)}]; derived != nil {
 			u.contributions = append(u.contributions, derived)
 		}
-		if err := t.readUser(u, replaces); err != nil {
+		to, list := t, &t.users
+		if u.retiredAt != 0 { // it ends no lifetime
+			to, list = &timeline{name: h.Name, ids: h.IDs}, &t.retired
+		}
+		if err := to.readUser(u, replaces); err != nil {
 			return nil, err
 		}
-		t.users = append(t.users, u)
+		*list = append(*list, u)
 	}
 	// Of the ends at one time, a rename says most.
 	slices.SortStableFunc(t.ends, func(a, b end) int { return cmp.Or(cmp.Compare(a.at, b.at), b.to.Compare(a.to)) })
@@ -211,9 +223,10 @@ func (t *timeline) readRun(u *user, r plan.Report, contents []*graph.Content, re
 	}
 	// DDL is no write: pipelines may share the job that prepares a staging table, or swaps it.
 	ddl := arrived || slices.ContainsFunc(x.datasets, func(d graph.Dataset) bool { return d.Lifecycle == "CREATE" })
-	// Atlas' hooks report DDL as a description of the table.
+	// Atlas' hooks and query logs report DDL as a description of the table.
 	record := &u.contributions[0].Record
-	ddl = ddl || record.Subject.Kind == graph.DataStoreKind && graph.System(record.Origin) == "atlas"
+	system := graph.System(record.Origin)
+	ddl = ddl || record.Subject.Kind == graph.DataStoreKind && (system == "atlas" || system == "querylog")
 	switch writes := len(x.inputs) > 0 || len(x.datasets) > 0 && !ddl; {
 	case writes && r.Sparse:
 		u.sparseFrom = cmp.Or(u.sparseFrom, x.start)
