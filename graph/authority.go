@@ -36,6 +36,10 @@ const RuleOrigin = "rule"
 // AliasOrigin is like RuleOrigin for the aliases that editors set on a single server.
 const AliasOrigin = "catalog"
 
+// LoggedSchemaOrigin is that of the schemas which the statements in a query log have left. Their subject is the table,
+// but they have the rank of a writer's report, so that any later writer replaces them.
+const LoggedSchemaOrigin = "querylog/schema"
+
 // SharedOrigin is that of the drops and writes of a data store that a region has learned from another one.
 const SharedOrigin = "region"
 

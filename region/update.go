@@ -46,9 +46,10 @@ func (n *Node) update(ctx context.Context, build func(ingest.State) (ingest.Deli
 	}
 	state := n.log.Begin()
 	txn := &arrival.Txn{State: state, Sender: undo.SenderOf(ctx), Time: time.Now().UnixNano()}
+	txn.Writable = bounds.Stores(ctx)
 	var d ingest.Delivery
 	var err error
-	n.names.Within(bounds.Stores(ctx), func() { d, err = build(txn) })
+	n.names.Within(txn.Writable, func() { d, err = build(txn) })
 	if err != nil {
 		return d, ingest.Receipt{}, err
 	}

@@ -99,7 +99,7 @@ var layout = map[string][]string{
 
 	// Query logs, and what is kept beside the graph.
 	"ingest/querylog":  {"ingest", "ingest/sql/syntax", "internal/usertext", "internal/budget"},
-	"ingest/audit":     {"internal/arrival", "internal/cluster/undo", "ingest/internal/namescope", "ingest/internal/pgsession", "ingest/internal/scanned", "graph/plan", "internal/identity/dated", "graph", "graph/view", "ingest", "ingest/derive", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/temporary", "ingest/usage"},
+	"ingest/audit":     {"internal/arrival", "internal/columntype", "internal/cluster/undo", "ingest/internal/namescope", "ingest/internal/pgsession", "ingest/internal/scanned", "graph/plan", "internal/identity/dated", "graph", "graph/view", "ingest", "ingest/derive", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/temporary", "ingest/usage"},
 	"ingest/usage":     {"internal/sidestore", "ingest/redact", "graph", "graph/codec", "graph/view", "ingest"},
 	"ingest/temporary": {"internal/sidestore", "ingest/redact", "internal/cluster/undo", "internal/fieldpath", "graph", "graph/codec", "graph/plan", "graph/view", "ingest", "ingest/derive", "ingest/naming", "ingest/task"},
 

@@ -37,6 +37,11 @@ func MergeFacts(pieces []ReportedFacts) (f graph.Facts, updated int64) {
 // and Node.Fields.
 func mergeFacts(pieces []ReportedFacts) (f graph.Facts, documented, fields []graph.Field, updated int64) {
 	pieces = withoutStatements(pieces)
+	for i := range pieces {
+		if pieces[i].Contribution.Origin == graph.LoggedSchemaOrigin {
+			pieces[i].Rank = plan.RankWriter
+		}
+	}
 	slices.SortFunc(pieces, compareFacts)
 	for i := range pieces {
 		if p := &pieces[i]; len(p.Facts.Schema()) < len(p.Facts.Columns) {

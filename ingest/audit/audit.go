@@ -39,6 +39,8 @@ const (
 	seenPrefix    = "audit/seen/"
 	sessionPrefix = "audit/session/"
 	viewPrefix    = "audit/view/"
+	// tablePrefix has the tables that statements have created or changed, by the day on which these have arrived.
+	tablePrefix = "audit/table/"
 	// succeededPrefix has the processes by the days on which they have run, and tables by those on which they were created.
 	succeededPrefix = "audit/succeeded/"
 	// listedPrefix has the tables that an engine has listed for a statement and its user, by the day of the run.
@@ -190,6 +192,7 @@ func (d *Decoder) newExecution(q *querylog.Query) *execution {
 	if q.LegacySQL || e.Dialect == "bigquery" && strings.Contains(q.Statement, "[") && legacyFrom.MatchString(q.Statement) {
 		e.translateLegacySQL()
 	}
+	e.variables = assignedStrings(e.Statement, e.Dialect)
 	e.Statement = pgsession.AsSet(e.Statement)
 	e.Statement = syntax.FoldLiterals(strings.ToValidUTF8(e.Statement, "\ufffd"), syntax.Lookup(e.Dialect))
 	if q.Truncated != "" {
@@ -243,6 +246,7 @@ func (d *Decoder) Expire(s ingest.State, now time.Time) ingest.Expired {
 	t := turn{Decoder: d, state: s, now: now}
 	events := t.settle()
 	ingest.ExpireDays(s, viewPrefix, now.Add(-24*time.Hour))
+	ingest.ExpireDays(s, tablePrefix, now.AddDate(0, 0, -recentDays))
 	ingest.ExpireDays(s, seenPrefix, now.Add(-max(d.options.Retention.Counts, d.options.Retention.Reads)))
 	ingest.ExpireDays(s, succeededPrefix, now.AddDate(0, 0, -succeededDays))
 	ingest.ExpireDays(s, listedPrefix, now.AddDate(0, 0, -succeededDays))

@@ -22,6 +22,8 @@ type table struct {
 	name    graph.Name
 	id      graph.ID
 	columns []string
+	// schema has the columns with their types, unless only some are known.
+	schema []graph.Field
 	// tags are those for which reads are kept.
 	tags []string
 	// behind are the tables that a view stands on.
@@ -185,6 +187,7 @@ func (d *Decoder) keptTags(t *table) []string {
 
 func (c *catalog) tableOf(n view.Node) *table {
 	t := &table{known: true, isDeleted: n.Deleted != 0, isView: n.Facts.Kind == "VIEW", name: n.Name, id: n.ID, tags: c.options.Tags.Of(&n.Facts)}
+	t.schema = n.Facts.Schema()
 	for _, column := range n.Facts.Columns {
 		t.columns = append(t.columns, column.Path)
 	}
@@ -200,18 +203,37 @@ func (d *Decoder) statements(in database, text string) []*statement {
 	defer c.close()
 	key := statementKey{in, text}
 	a, _ := d.cache.statements.Get(key)
-	if a != nil && (a.checked.Load() == c.revision+1 || c.hasSchemas(a.schemas)) {
+	if a != nil && (a.checked.Load() == c.revision+1 || hasSchemas(a.schemas, c.columns)) {
 		a.checked.Store(c.revision + 1)
 		return a.statements
 	}
-	a = c.analyze(in, text)
+	a = c.analyze(in, text, c.columns, nil)
 	d.cache.statements.Put(memory.Statements, key, a, analysisSize(text))
 	return a.statements
 }
 
-func (c *catalog) hasSchemas(schemas map[graph.Name][]string) bool {
+// withSessionCatalog returns a statement that defines tables, with the changes that it makes to those of its session.
+func (t *turn) withSessionCatalog(e *execution, r reading, x sessionCatalog) *statement {
+	if !r.changesSchema && (len(r.changes) == 0 || hasSchemas(r.schemas, x.columns)) {
+		return r.statement
+	}
+	s := *r.statement
+	again := last(x.graph.analyze(e.database(), r.script, x.columns, func(prefix graph.Name) []graph.Name {
+		tables, isComplete := x.tablesIn(prefix)
+		if !isComplete {
+			t.warn("statement", "changes a schema whose tables could not all be listed; some keep their former state")
+		}
+		return tables
+	}).statements)
+	s.changes = again.changes
+	return &s
+}
+
+func (c *catalog) columns(name graph.Name) []string { return c.table(name).columns }
+
+func hasSchemas(schemas map[graph.Name][]string, columnsOf func(graph.Name) []string) bool {
 	for name, columns := range schemas {
-		if !slices.Equal(c.table(name).columns, columns) {
+		if !slices.Equal(columnsOf(name), columns) {
 			return false
 		}
 	}

@@ -114,8 +114,12 @@ func (s *session) endLocalSettings() {
 // abort records that a query has failed. A COMMIT that fails ends its transaction all the same.
 func (s *session) abort(statements []*statement, dialect string) {
 	s.Fail()
+	if dialect == "postgres" || dialect == "redshift" { // elsewhere the transaction goes on
+		s.Holding.Fail()
+	}
 	if len(statements) == 1 && statements[0].command.Verb == pgsession.Commit {
 		s.run(pgsession.Command{Verb: pgsession.Rollback}, dialect)
+		s.uncommitted = uncommitted{}
 	}
 }
 

@@ -12,6 +12,7 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest"
+	"headwater/ingest/internal/pgsession"
 	"headwater/ingest/internal/scanned"
 	"headwater/ingest/naming"
 	"headwater/ingest/querylog"
@@ -33,6 +34,8 @@ type execution struct {
 	Arrival arrival.Kind `json:",omitempty"`
 	// untranslated is the statement of legacy SQL as it is read without knowing its dialect.
 	untranslated string
+	// variables has the strings that it assigns. They are not folded, and must not be stored.
+	variables map[string]string
 }
 
 // database returns where the query runs.
@@ -95,13 +98,19 @@ func (t *turn) handle(e *execution, statements []*statement) {
 				failed = running
 			}
 		}
+		if e.State != querylog.Failed {
+			t.setVariables(e, s)
+		}
 		switch {
 		case e.State == querylog.Failed && failed.Statement != "":
 			t.fail(failed, e.Error, s)
 		case len(statements) == 0:
 		case e.State == querylog.Started && s.Running == nil:
-			s.waiting = waiting{new(*e), t.now, arrival.In(t.state).Sender}
+			s.waiting = waiting{new(*e), t.now, arrival.In(t.state).Sender, arrival.In(t.state).Writable}
 			s.Running.Statement = redact.SQL(e.Statement)
+			if statements[0].command.Verb == pgsession.Commit && !s.Holding.Failed { // it is often the last for a long time
+				t.release(s)
+			}
 		default:
 			t.conclude(e, statements, s)
 		}
@@ -128,6 +137,7 @@ func (t *turn) execute(e *execution, statements []*statement, s *session) {
 	s.overruled = t.overruledContext(e, s)
 	for i, done := range statements {
 		doubts := s.Doubts
+		t.followTransaction(e, done, s)
 		for range maxIndirections {
 			runs := s.obey(done, e.Dialect)
 			if runs == done.text {
@@ -158,7 +168,10 @@ func (t *turn) execute(e *execution, statements []*statement, s *session) {
 		}
 		if len(e.Flows) == 0 || i == len(statements)-1 {
 			t.awaitAccount(e, logged, best, at)
+			first, tables := len(t.result.Deltas), sessionCatalog{t, c, s, e}
+			best.statement = t.withSessionCatalog(e, best, tables)
 			t.report(e, best, at)
+			t.hold(e, s, first, t.reportCatalog(best, tables, at))
 		}
 		t.rememberView(done)
 		reads = append(reads, done.reads...)
@@ -270,11 +283,13 @@ func (t *turn) report(e *execution, s reading, at int64) {
 		if slices.Contains(s.unknown, change.Name) || slices.Contains(s.unknown, change.RenamedFrom) {
 			continue
 		}
-		if len(writes) == 0 || change.Lifecycle != "CREATE" {
+		change.Facts = graph.Facts{} // see reportCatalog
+		if change.Aliases != nil || change.Lifecycle != "" && (len(writes) == 0 || change.Lifecycle != "CREATE") {
 			// A name that passes to another table at once is no alias of the renamed one. That shows only within one report.
 			together := []graph.Dataset{change}
 			for _, other := range s.changes {
-				if other.Lifecycle == graph.LifecycleRename && other.Name == change.RenamedFrom {
+				if other.Name == change.RenamedFrom && other.Lifecycle != graph.LifecycleDrop {
+					other.Facts = graph.Facts{}
 					together = append(together, other)
 				}
 			}

@@ -365,7 +365,7 @@ func (s *statement) readsTable(n graph.Name) bool {
 func (s *statement) creates(n graph.Name) bool {
 	return n == s.target && slices.Contains(definingModes, s.targetMode) ||
 		slices.ContainsFunc(s.changes, func(d graph.Dataset) bool {
-			return d.Name == n && d.Lifecycle != graph.LifecycleDrop
+			return d.Name == n && d.Lifecycle != "" && d.Lifecycle != graph.LifecycleDrop
 		})
 }
 

@@ -15,6 +15,7 @@ import (
 	"headwater/ingest/querylog"
 	"headwater/ingest/usage"
 	"headwater/internal/arrival"
+	"headwater/internal/identity/dated"
 )
 
 // A query that another sender has sent, or that has been retracted, is replayed: it is reported, but not counted again.
@@ -104,11 +105,33 @@ func (t *turn) isRunning(e *execution) (running bool) {
 
 // concludeRunning is conclude for the query that has waited in a session, and may have been retracted meanwhile.
 func (t *turn) concludeRunning(w waiting, s *session) {
-	first, e := len(t.result.Deltas), w.Running
+	first, held, e := len(t.result.Deltas), len(s.Held), w.Running
+	defer func() {
+		if len(w.Writable) > 0 && len(arrival.In(t.state).Writable) == 0 { // nothing else will check its bounds
+			t.release(s)
+			t.result.Deltas = append(t.result.Deltas[:first], confine(t.result.Deltas[first:], w.Writable)...)
+		}
+	}()
 	t.conclude(e, t.statements(e.database(), e.Statement), s)
 	if arrival.In(t.state).IsRetracted(arrival.IDOf(w.Sender), w.Since.UnixNano(), Origin, e.Namespace) {
-		t.result.Deltas = t.result.Deltas[:first]
+		t.result.Deltas, s.Held = t.result.Deltas[:first], s.Held[:min(held, len(s.Held))]
 	}
+}
+
+// confine removes the deltas that change a data store outside a set, and keeps the SQL of the others from doing so.
+func confine(deltas []graph.Delta, writable graph.StoreSet) []graph.Delta {
+	deltas = slices.DeleteFunc(deltas, func(d graph.Delta) bool {
+		return slices.ContainsFunc(d.Content.Writes, func(w graph.Dataset) bool {
+			_, isOutside := dated.Outside(writable, &w)
+			return isOutside
+		})
+	})
+	for i := range deltas {
+		if c := &deltas[i].Content; c.SQL != "" {
+			c.Writable = writable
+		}
+	}
+	return deltas
 }
 
 // digestOf hashes the scripts of the runs among some deltas, and the tables that they create, drop or rename.
@@ -117,7 +140,7 @@ func digestOf(deltas []graph.Delta) []byte {
 	for i := range deltas {
 		if d := &deltas[i]; d.Subject.Kind == graph.ProcessKind {
 			sum ^= crc32.ChecksumIEEE([]byte(d.Content.SQL))
-		} else if d.Origin != readOrigin {
+		} else if d.Origin != readOrigin && d.Origin != graph.LoggedSchemaOrigin {
 			sum ^= crc32.ChecksumIEEE([]byte(d.Subject.Name))
 		}
 	}

@@ -19,10 +19,13 @@ import (
 // A session is what later queries of a connection need to know of the earlier ones.
 type session struct {
 	waiting
+	uncommitted
 	settings
 	pgsession.Transaction[settings]
 	// Prepared has the statements of PREPARE, by their names in lower case.
 	Prepared map[string]string `json:",omitempty"`
+	// Variables has the names of tables that variables hold, by the variable in lower case.
+	Variables map[string]string `json:",omitempty"`
 	// overruled are the statements of Context that the record of the current query contradicts.
 	overruled []string
 }
@@ -33,6 +36,8 @@ type waiting struct {
 	// Since is when it has arrived.
 	Since  time.Time   `json:",omitzero"`
 	Sender undo.Sender `json:",omitzero"`
+	// Writable is that of the arrival.Txn in which it has arrived.
+	Writable graph.StoreSet `json:",omitempty"`
 }
 
 // settings are the part of a session that a rollback restores.
@@ -99,7 +104,8 @@ func (t *turn) updateSession(e *execution, replay string, f func(*session)) {
 	}
 }
 
-// Patience is for how long a query that has started waits for its session to go on. Then it counts as having succeeded.
+// Patience is for how long a query that has started waits for its session to go on. Then it counts as having succeeded,
+// and an open transaction as committed.
 const Patience = 5 * time.Minute
 
 // settle executes the queries that have waited for too long, and returns their events.
@@ -107,8 +113,15 @@ func (t *turn) settle() (events [][]graph.Delta) {
 	due := map[string]session{}
 	t.state.Scan(sessionPrefix, ingest.PrefixEnd(sessionPrefix), func(key string, value []byte) bool {
 		var s session
-		if bytes.HasPrefix(value, []byte(`{"Running"`)) && json.Unmarshal(value, &s) == nil && t.now.Sub(s.Since) > Patience &&
-			arrival.In(t.state).Adopt(s.Sender) {
+		waits := bytes.HasPrefix(value, []byte(`{"Running"`)) || bytes.HasPrefix(value, []byte(`{"Held"`))
+		if !waits || json.Unmarshal(value, &s) != nil {
+			return true
+		}
+		since, sender := s.Since, s.Sender
+		if s.Running == nil {
+			since, sender = s.Held[len(s.Held)-1].Since, s.Held[len(s.Held)-1].Sender
+		}
+		if t.now.Sub(since) > Patience && arrival.In(t.state).Adopt(sender) {
 			due[key] = s
 		}
 		return len(due) < maxSettled
@@ -116,7 +129,10 @@ func (t *turn) settle() (events [][]graph.Delta) {
 	for key, s := range due {
 		w := s.waiting
 		s.waiting, t.result = waiting{}, ingest.Decoded{}
-		t.concludeRunning(w, &s)
+		if w.Running != nil {
+			t.concludeRunning(w, &s)
+		}
+		t.release(&s)
 		if t.state.Set(key, s.encode()); len(t.result.Deltas) > 0 {
 			events = append(events, t.result.Deltas)
 		}
@@ -130,7 +146,7 @@ const maxSettled = 20_000
 // encode returns the value of a session, which is empty if there is nothing to remember.
 func (s *session) encode() (value []byte) {
 	if s.Running != nil || s.Before != nil || s.Names != (pgsession.Settings{}) || s.Doubts != (namescope.Doubts{}) ||
-		len(s.Context)+len(s.Prepared)+len(s.Steps) > 0 {
+		s.Holding.Before != nil || len(s.Context)+len(s.Prepared)+len(s.Steps)+len(s.Variables) > 0 {
 		value, _ = json.Marshal(s) // it has only strings, numbers and valid times
 	}
 	return value
@@ -151,6 +167,7 @@ func (s *session) script(of *statement) (text string, temporary []string) {
 			texts, temporary = append(texts, earlier.Text), append(temporary, earlier.Written...)
 		}
 	}
+	texts = append(texts, s.assignments(of.text)...)
 	return strings.Join(append(texts, of.text), ";\n"), temporary
 }
 

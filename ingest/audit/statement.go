@@ -13,6 +13,7 @@ import (
 	"headwater/ingest/naming"
 	"headwater/ingest/redact"
 	"headwater/ingest/sql"
+	"headwater/ingest/sql/syntax"
 	"headwater/internal/problem"
 )
 
@@ -52,8 +53,13 @@ type statement struct {
 	coarse []graph.Dataset
 	// viewed are the tables of the view that it makes.
 	viewed []graph.Name
-	// changes are the tables that it creates, drops or renames.
+	// changes are the tables that it creates, alters, drops or renames, given the schemas that it was analyzed with.
 	changes []graph.Dataset
+	schemas map[graph.Name][]string
+	// renamedColumns has pairs of a new name and an old one.
+	renamedColumns [][2]string
+	// changesSchema is set if it renames or drops a whole schema, and commits if it ends a transaction implicitly.
+	changesSchema, commits bool
 	// problem is what was not understood, if that may have hidden a table.
 	problem problem.Value
 }
@@ -71,23 +77,27 @@ type read struct {
 	namesake graph.Name
 }
 
-func (c *catalog) parse(in database, text string, columns derive.Columns) (*sql.Analysis, *derive.Names) {
+// parse analyzes a text. columns and tablesIn may be nil; see derive.Deriver.
+func (c *catalog) parse(in database, text string, columns derive.Columns,
+	tablesIn func(graph.Name) []graph.Name) (*sql.Analysis, *derive.Names) {
 	subject := graph.Name{Kind: graph.ProcessKind, Region: c.options.Region, Namespace: in.Namespace}
-	return new(derive.Deriver).Analyze(subject, &graph.Content{SQL: text, Dialect: in.dialect, Database: in.Database}, columns)
+	content := &graph.Content{SQL: text, Dialect: in.dialect, Database: in.Database, Facts: graph.Facts{Kind: "QUERY"}}
+	return (&derive.Deriver{TablesIn: tablesIn}).Analyze(subject, content, columns)
 }
 
-// analyze analyzes a text.
-func (c *catalog) analyze(in database, text string) *analysis {
+// analyze returns the statements of a text. Only the last one has changes, which are those of the whole text.
+func (c *catalog) analyze(in database, text string, columnsOf func(graph.Name) []string,
+	tablesIn func(graph.Name) []graph.Name) *analysis {
 	result := &analysis{schemas: map[graph.Name][]string{}}
 	a, names := c.parse(in, redact.SQL(text), func(n graph.Name) ([]string, bool) {
-		result.schemas[n] = c.table(n).columns
+		result.schemas[n] = columnsOf(n)
 		return result.schemas[n], len(result.schemas[n]) > 0
-	})
+	}, tablesIn)
 	var end int32
 	references := sortedReferences(a)
 	for _, s := range a.Statements {
 		if s.Start >= end || len(result.statements) == 0 { // the others are parts of a block
-			next := &statement{text: strings.TrimRight(s.In(a.Text), "; ")}
+			next := &statement{text: strings.TrimRight(s.In(a.Text), "; "), schemas: result.schemas, commits: a.Commits(s)}
 			next.control, next.name, next.inner = controlOf(next.text)
 			next.command = pgsession.Parse(next.text)
 			next.effect = namescope.EffectOf(a.Dialect, next.text)
@@ -96,6 +106,9 @@ func (c *catalog) analyze(in database, text string) *analysis {
 		}
 		t := translator{statement: result.statements[len(result.statements)-1], analysis: a, names: names, catalog: c, in: in}
 		t.add(s)
+		if s == a.Statements[len(a.Statements)-1] {
+			t.addOutcomes()
+		}
 	}
 	if a.TimedOut && len(result.statements) > 0 {
 		result.statements[len(result.statements)-1].problem = problem.LoggedQueryOverLimit.New()
@@ -156,6 +169,9 @@ func (t *translator) add(s *sql.Statement) {
 		if to, ok := t.table(flow.Table); ok && flow.Statement == s && t.hasSource(flow) {
 			t.writes, t.mode = append(t.writes, to), cmp.Or(t.mode, flow.Mode)
 		}
+	}
+	if x, ok := s.Tree.Body.(*syntax.Other); ok && t.analysis.Script.EffectOf(x).IsOnSchema() {
+		t.changesSchema = true
 	}
 	t.noteForeign(s)
 	t.noteGuessedTables(s)
@@ -261,7 +277,7 @@ const maxMentions = 100
 // than we have.
 func (t *translator) addMentionedReads() {
 	for _, m := range afterFrom.FindAllStringSubmatch(t.text, maxMentions) {
-		a, names := t.catalog.parse(t.in, "SELECT 0 FROM "+m[1], nil)
+		a, names := t.catalog.parse(t.in, "SELECT 0 FROM "+m[1], nil, nil)
 		for _, input := range a.Inputs {
 			if name, ok := names.DataStore(input); ok && t.catalog.table(name).known {
 				t.read(name).partial = true
@@ -286,15 +302,29 @@ func (t *translator) addChange(c *sql.Change) {
 	case !ok:
 	case c.Verb == "REFRESH":
 		t.writes, t.mode = append(t.writes, name), cmp.Or(t.mode, c.Verb)
-	case c.Verb == "DROP" || c.Verb == "CREATE":
-		t.changes = append(t.changes, graph.Dataset{Name: name, Lifecycle: c.Verb})
-	case c.Verb == "RENAME" || c.Verb == "SWAP":
-		to, ok := t.table(c.To)
-		if ok {
-			t.changes = append(t.changes, graph.Dataset{Name: to, Lifecycle: graph.LifecycleRename, RenamedFrom: name})
+	}
+}
+
+// addOutcomes adds what the text leaves of lasting tables.
+func (t *translator) addOutcomes() {
+	for _, o := range t.analysis.Outcomes() {
+		d, ok := t.names.Outcome(o)
+		_, isOwn := t.table(o.Table)
+		if onlyWrites := o.Verb == "" || o.Verb == "TRUNCATE"; !ok || !isOwn || onlyWrites {
+			continue
 		}
-		if ok && c.Verb == "SWAP" {
-			t.changes = append(t.changes, graph.Dataset{Name: name, Lifecycle: graph.LifecycleRename, RenamedFrom: to})
+		if len(o.Columns) == 0 && o.Verb == "CREATE" && o.Table.Known {
+			for i, name := range o.Table.Columns {
+				d.Facts.Columns = append(d.Facts.Columns, graph.Field{Path: name, Ordinal: i + 1})
+			}
+		}
+		d.Aliases = derive.Folder(d.Name, o.Location)
+		t.changes = append(t.changes, d)
+
+		// The region derives the flow from the old name of a column to the new one, as it does for a task.
+		if len(o.RenamedColumns) > 0 {
+			t.renamedColumns = append(t.renamedColumns, o.RenamedColumns...)
+			t.writes, t.mode = append(t.writes, d.Name), cmp.Or(t.mode, "ALTER")
 		}
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"headwater/graph"
 	"headwater/ingest"
 	"headwater/internal/cluster/undo"
 )
@@ -68,6 +69,9 @@ type Txn struct {
 	ingest.State
 	Sender undo.Sender
 	Time   int64
+	// Writable, unless empty, has the data stores that the sender may change. Only what is reported within this
+	// transaction is checked against it.
+	Writable graph.StoreSet
 	// Postponed is set if Adopt has refused a sender, whose work needs another transaction.
 	Postponed bool
 

@@ -1,0 +1,226 @@
+package audit
+
+// This file is the catalog that a logged statement starts from, and reports what the statement leaves of it. The
+// graph lags behind the log, so the state has the tables that recent statements have created or changed.
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"slices"
+	"strconv"
+	"strings"
+
+	"headwater/graph"
+	"headwater/graph/view"
+	"headwater/ingest"
+	"headwater/internal/arrival"
+	"headwater/internal/columntype"
+)
+
+// A recentTable is what a recent statement has left under a name.
+type recentTable struct {
+	Name graph.Name
+	// Columns is empty if they are not known.
+	Columns []graph.Field `json:",omitempty"`
+	IsGone  bool          `json:",omitempty"`
+}
+
+// recentDays is for how many days before today the state has recent tables.
+const recentDays = 1
+
+// scopeOf returns which recent tables a query sees. A replay has its own, since it begins in the past, and a retraction
+// invalidates all.
+func (t *turn) scopeOf(e *execution) string {
+	if e.Arrival != arrival.New {
+		return t.replayID()
+	}
+	return strconv.Itoa(len(arrival.In(t.state).Retractions()))
+}
+
+func (t *turn) tableKey(scope string, n graph.Name, daysAgo int) string {
+	day := ingest.DayKey(tablePrefix, t.now.AddDate(0, 0, -daysAgo))
+	return day + scope + "\x00" + n.Namespace + "\x00" + n.Name
+}
+
+// rememberTable stores a recent table, even in a replay that stores nothing else.
+func (t *turn) rememberTable(scope string, table recentTable) {
+	state := t.state
+	if inner, ok := state.(readOnly); ok {
+		state = inner.State
+	}
+	value, _ := json.Marshal(table) // it has only strings and numbers
+	state.Set(t.tableKey(scope, table.Name, 0), value)
+}
+
+// A sessionCatalog has the tables as a query sees them: with the uncommitted changes of its session, and those of
+// recent statements.
+type sessionCatalog struct {
+	*turn
+	graph   *catalog
+	session *session
+	query   *execution
+}
+
+// recent returns the last that the log has said about a name, or false if that is nothing.
+func (x sessionCatalog) recent(n graph.Name) (table recentTable, ok bool) {
+	for _, held := range slices.Backward(x.session.Held) {
+		for _, table := range slices.Backward(held.Tables) {
+			if table.Name == n {
+				return table, true
+			}
+		}
+	}
+	for ago := range recentDays + 1 {
+		value := x.state.Get(x.tableKey(x.scopeOf(x.query), n, ago))
+		if value != nil && json.Unmarshal(value, &table) == nil {
+			return table, true
+		}
+	}
+	return recentTable{}, false
+}
+
+// fields returns the schema of a table, or nil if it is not known.
+func (x sessionCatalog) fields(n graph.Name) []graph.Field {
+	if table, ok := x.recent(n); ok && (table.IsGone || len(table.Columns) > 0) {
+		return table.Columns
+	}
+	return x.graph.table(n).schema
+}
+
+func (x sessionCatalog) columns(n graph.Name) []string { return columntype.Paths(x.fields(n)) }
+
+// maxSchemaTables is how many tables of the graph a statement about a whole schema can reach.
+const maxSchemaTables = 10_000
+
+// tablesIn returns the existing tables whose names begin with a prefix, and whether these are all.
+func (x sessionCatalog) tablesIn(prefix graph.Name) (tables []graph.Name, isComplete bool) {
+	found := map[graph.Name]bool{}
+	add := func(n graph.Name) {
+		if n.Namespace == prefix.Namespace && strings.HasPrefix(n.Name, prefix.Name) {
+			table, _ := x.recent(n)
+			found[n] = !table.IsGone
+		}
+	}
+
+	// The newest tables are only in the session or in the state.
+	for _, held := range x.session.Held {
+		for _, table := range held.Tables {
+			add(table.Name)
+		}
+	}
+	for ago := range recentDays + 1 {
+		from := x.tableKey(x.scopeOf(x.query), prefix, ago)
+		x.state.Scan(from, from+"\xff", func(key string, _ []byte) bool {
+			n := prefix
+			n.Name += key[len(from):]
+			found[n] = true
+			return true
+		})
+	}
+	for n := range found {
+		add(n)
+	}
+
+	// A search also finds names that only contain the prefix.
+	c, ctx := x.graph, context.Background()
+	var page view.SearchPage
+	if c.err == nil {
+		page, c.err = c.view.Search(ctx, view.SearchQuery{
+			Text: prefix.Name, DataStores: true, Namespace: prefix.Namespace, Limit: maxSchemaTables,
+		})
+	}
+	if c.err == nil {
+		_, c.err = c.view.Nodes(ctx, page.IDs, view.WantBrief, func(n view.Node) error {
+			add(n.Name.Normalized())
+			return nil
+		})
+	}
+	for n, exists := range found {
+		if exists {
+			tables = append(tables, n)
+		}
+	}
+	slices.SortFunc(tables, graph.Name.Compare)
+	return tables, c.err == nil && page.Next == ""
+}
+
+// reportCatalog adds the deltas for the tables that a statement creates, alters, renames or drops, and returns these
+// tables as they are afterwards.
+func (t *turn) reportCatalog(r reading, x sessionCatalog, at int64) (after []recentTable) {
+	for _, change := range r.changes {
+		if slices.Contains(r.unknown, change.Name) || slices.Contains(r.unknown, change.RenamedFrom) {
+			continue
+		}
+		table := recentTable{Name: change.Name, IsGone: change.Lifecycle == graph.LifecycleDrop}
+		before := x.fields(cmp.Or(change.RenamedFrom, change.Name))
+		switch {
+		case table.IsGone:
+		case change.Lifecycle == "CREATE":
+			table.Columns = change.Facts.Columns
+		case len(change.Facts.Columns) == 0:
+			table.Columns = before
+		default:
+			table.Columns = withDefinitions(change.Facts.Columns, before, r.renamedColumns)
+		}
+		if from := change.RenamedFrom; !from.IsZero() {
+			after = slices.Insert(after, 0, recentTable{Name: from, IsGone: true}) // another table may take the name
+		}
+		after = append(after, table)
+
+		if len(table.Columns) > 0 && x.needsSchema(r, change, table.Columns) {
+			schema := graph.Dataset{Name: change.Name, Facts: graph.Facts{Columns: table.Columns}}
+			t.result.Deltas = append(t.result.Deltas, graph.Delta{
+				Subject: change.Name, Origin: graph.LoggedSchemaOrigin, Time: at,
+				Content: graph.Content{Writes: []graph.Dataset{schema}},
+			})
+		}
+	}
+	return after
+}
+
+// needsSchema reports whether the graph lacks the columns that a change leaves, unless they are reported.
+func (x sessionCatalog) needsSchema(r reading, change graph.Dataset, columns []graph.Field) bool {
+	current := x.fields(change.Name)
+	_, isRecent := x.recent(cmp.Or(change.RenamedFrom, change.Name))
+	switch {
+	case change.Lifecycle == "CREATE": // the region derives those of a query's result, but others may be in their way
+		return !slices.Contains(r.writes, change.Name) || len(current) > 0 && !sameNames(current, columns)
+	case x.query.Arrival == arrival.Seconded && !isRecent: // the graph shows what the first copy has made of the table
+		return false
+	case change.RenamedFrom.IsZero():
+		return true
+	}
+
+	// The old name becomes an alias, and so brings its schema along. That only matters if the new one has had another.
+	_, wasUsed := x.recent(change.Name)
+	return wasUsed || x.graph.table(change.Name).known
+}
+
+func sameNames(a, b []graph.Field) bool {
+	return slices.EqualFunc(columntype.Paths(a), columntype.Paths(b), strings.EqualFold)
+}
+
+// withDefinitions returns the columns of an altered table with the types and descriptions that they have had. renamed
+// has pairs of a new name and an old one.
+func withDefinitions(columns, before []graph.Field, renamed [][2]string) []graph.Field {
+	old := map[string]graph.Field{}
+	for _, c := range before {
+		old[strings.ToLower(c.Path)] = c
+	}
+	for _, names := range renamed {
+		old[strings.ToLower(names[0])] = old[strings.ToLower(names[1])]
+	}
+
+	// A field that only a type spells out is no column.
+	var all []graph.Field
+	for _, c := range columns {
+		was, existed := old[strings.ToLower(c.Path)]
+		if existed || !strings.Contains(c.Path, ".") {
+			c.Type, c.Description = cmp.Or(c.Type, was.Type), cmp.Or(c.Description, was.Description)
+			c.Ordinal = len(all) + 1
+			all = append(all, c)
+		}
+	}
+	return all
+}
