@@ -52,7 +52,7 @@ var (
 	pathCommand     = regexp.MustCompile(`(?i)^set\s+(session\s+)?search_path\b`)
 	unknownCommand  = regexp.MustCompile(`^\$\{[^}]*\}`)
 	queryStart      = regexp.MustCompile(`(?i)^(select|with|\()`)
-	psqlCommand     = regexp.MustCompile(`(?m)^\s*\\[a-z]`)
+	psqlCommand     = regexp.MustCompile(`(?m)^\s*\\[a-z]|\\g(?:exec|set)\b`)
 )
 
 // A stepBuilder collects the statements of a step.
