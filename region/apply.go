@@ -291,6 +291,9 @@ func (n *Node) planBatch(ctx context.Context, w *pendingWrite, entries []log.Ent
 			b.Expired, err = n.retractor.PlanUnobserve(ctx, e.Deltas)
 		default:
 			b.Expired, err = n.forgetter.PlanEntry(ctx, w.state, e.Deltas, add)
+			if err == nil && n.reconciler.IsReplayed(e.Offset) {
+				err = n.derivation.AppendAgain(ctx, e.Deltas)
+			}
 		}
 		if err != nil {
 			return b, err

@@ -264,6 +264,14 @@ func (x *Engine) scheduleRederive(ctx context.Context, v view.View, keys []graph
 	return err
 }
 
+// AppendAgain repeats an entry of tasks at the end of the log. After a crash, the entries before it have scheduled their
+// aliases a second time, and these would bring back the names that the tasks forget.
+func (x *Engine) AppendAgain(ctx context.Context, tasks []graph.Delta) error {
+	events := [][]graph.Delta{slices.Clone(tasks)}
+	write := func() (uint64, error) { return x.Log.Append(ctx, events) }
+	return x.Reconciler.Append(events, func(int) uint64 { return x.cause }, write)
+}
+
 // AppendScheduled appends the scheduled tasks to the log.
 func (x *Engine) AppendScheduled(ctx context.Context) error {
 	if len(x.scheduled) == 0 {

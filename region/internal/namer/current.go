@@ -84,7 +84,8 @@ func (n *Namer) NoteChange(c *plan.Change, cause uint64, schedule func(graph.Del
 		return err
 	}
 	for _, name := range c.Names {
-		if alias, ok := n.newAlias(name); ok {
+		isAlias := c.Key.Origin == graph.RuleOrigin && c.Key.Subject == name.ID() // the change is that alias
+		if alias, ok := n.newAlias(name); ok && !isAlias {
 			schedule(alias)
 		}
 	}

@@ -60,6 +60,9 @@ func (r *Reconciler) resume() error {
 	return nil
 }
 
+// IsReplayed reports whether an entry was appended before the start, and may have been planned before.
+func (r *Reconciler) IsReplayed(offset uint64) bool { return offset <= r.replayEnd }
+
 // startCause returns the cause of the work that every start needs. After a clean stop, only later events depend on it.
 func (r *Reconciler) startCause() uint64 {
 	if r.replayEnd > 0 {
