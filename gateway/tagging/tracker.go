@@ -264,7 +264,7 @@ func (t *Tracker) propagate(ctx context.Context, p *published, holds func(graph.
 	q.Unread = q.Unread || len(t.omitted.gaps) > 0 && !t.omitted.wasWhole
 	p.roots = q.Roots
 	err := t.withView(ctx, view.At{}, func(v view.View) (err error) {
-		p.index, err = tags.Propagate(ctx, v, q)
+		p.index, err = tags.Propagate(ctx, view.OnlyHeads(v), q)
 		return err
 	})
 	t.Propagations.Add(1)

@@ -52,14 +52,34 @@ func (v *rowView) contributions(ctx context.Context, subjects []graph.ID, each f
 	return nil
 }
 
+// OnlyHeads lets a view of the present leave the older runs of long records out of its contributions, and returns it.
+// Their contents stay the same, and cost no more to read after many runs. It must be called before the first read.
+func OnlyHeads(v View) View {
+	inner := v
+	if wrapper, ok := v.(interface{ Unwrap() View }); ok {
+		inner = wrapper.Unwrap()
+	}
+	if own, ok := inner.(*rowView); ok && own.at == plan.Forever {
+		own.onlyHeads = true
+	}
+	return v
+}
+
 // contributionsOf calls emit with the contributions of a subject. Contents are cached for as long as they are valid;
 // records, which change with every run, are read each time.
 func (v *rowView) contributionsOf(ctx context.Context, k graph.Key, emit func(plan.Version) error) error {
 	key := factsKey(k.Subject) + 1 // next to the key of the node's facts
 	stamp := v.factsVersion(k.Subject, []graph.ID{k.Subject})
+	readRecords, readContributions := v.rows.Records, v.rows.Contributions
+	if quick, ok := v.rows.(headReader); ok && v.onlyHeads {
+		readRecords = quick.Heads
+		readContributions = func(ctx context.Context, keys []graph.Key, emit func(*plan.Contribution) error) error {
+			return quick.Extents(ctx, keys, plan.NewestRuns, emit)
+		}
+	}
 	if kept, ok := v.cache.Cached(key); ok {
 		if contributions, ok := kept.(*cachedContributions); ok && contributions.subject == k.Subject && contributions.version == stamp {
-			return v.rows.Records(ctx, k.Subject, func(r *plan.Record) error {
+			return readRecords(ctx, k.Subject, func(r *plan.Record) error {
 				s := contributions.byOrigin[r.Origin]
 				s.Record = *r
 				return emit(s)
@@ -68,7 +88,7 @@ func (v *rowView) contributionsOf(ctx context.Context, k graph.Key, emit func(pl
 	}
 	size := 200
 	contributions := &cachedContributions{subject: k.Subject, version: stamp, byOrigin: map[string]plan.Version{}}
-	if err := v.rows.Contributions(ctx, []graph.Key{k}, func(c *plan.Contribution) error {
+	if err := readContributions(ctx, []graph.Key{k}, func(c *plan.Contribution) error {
 		s, err := c.At(v.at)
 		if err != nil {
 			return err

@@ -123,6 +123,8 @@ type rowView struct {
 	// topology, unless nil, has the flows and aliases of rows. cache is nil without it.
 	topology Topology
 	cache    RowCache
+	// onlyHeads is set by OnlyHeads.
+	onlyHeads bool
 	// jobs is set by JoinJobs, and so is topologyID, without which nodes have no Stamp.
 	jobs       bool
 	topologyID uint64

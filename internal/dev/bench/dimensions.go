@@ -22,6 +22,7 @@ var dimensions = []dimension{
 	{"sql-reversed", 200, "such runs, the newest first", nil, inBatches(reversed(hourly(changingSQL)))},
 	{"dated", 200, "runs with a date in an input's name", nil, inBatches(hourly(datedInput))},
 	{"dated-singly", 200, "such runs, each event settled", nil, singly(hourly(datedInput))},
+	{"dated-tagged", 200, "such runs with a tagged input, each settled", nil, withTags(singly(hourly(taggedJoin)))},
 	{"names", 200, "runs with another input each", nil, inBatches(hourly(newInput))},
 	{"names-singly", 200, "such runs, each event settled", nil, singly(hourly(newInput))},
 	{"words-singly", 200, "runs with another alias in their SQL, each settled", nil, singly(hourly(newAlias))},
@@ -145,6 +146,13 @@ func (r *growthRun) read(table string) {
 }
 
 func datedInput(r *growthRun, _ int) { r.read("raw.orders_" + r.start.Format("2006010215")) }
+
+// taggedJoin also reads a column that withTags marks, and has a time in its SQL.
+func taggedJoin(r *growthRun, number int) {
+	datedInput(r, number)
+	r.sql += " union all select a from raw.users where ts > '" + r.start.Format(time.DateTime) + "'"
+	r.inputs = append(r.inputs, dataset("raw.users", "a", "ts")...)
+}
 
 func newInput(r *growthRun, number int) { r.read(fmt.Sprintf("raw.upload%dx", number)) }
 
