@@ -170,11 +170,17 @@ var snapshotOnly = Definition{Name: "snapshot", Compute: func(ctx context.Contex
 // Snapshot returns the snapshot that the reports share, by the rules of Get: that of a large graph may lack the latest changes, and
 // it is nil if there is none when ctx ends.
 func (s *Service) Snapshot(ctx context.Context) (*snapshot.Snapshot, error) {
+	shared, _, err := s.SnapshotAndGaps(ctx)
+	return shared, err
+}
+
+// SnapshotAndGaps is Snapshot with what that lacks now, which includes the regions that have fallen silent since.
+func (s *Service) SnapshotAndGaps(ctx context.Context) (*snapshot.Snapshot, []view.Gap, error) {
 	r, _, err := s.Get(ctx, &snapshotOnly, nil, "")
 	if r == nil {
-		return nil, err
+		return nil, nil, err
 	}
-	return r.scanned.Snapshot, nil
+	return r.scanned.Snapshot, r.Gaps, nil
 }
 
 // isQuick reports whether a request can wait for the report to be computed again.

@@ -246,3 +246,15 @@ func TestSearchesRepeatHeatOnceItsRegionIsBack(t *testing.T) {
 		}
 	})
 }
+
+func TestSnapshotLacksARegionThatHasFallenSilent(t *testing.T) {
+	inService(t, 0, func(g *fakeGraph, s *Service, _ func(int, bool) *Result) {
+		for _, want := range []int{0, 1} {
+			g.missing.Store(want > 0)
+			time.Sleep(time.Minute)
+			if shared, gaps, err := s.SnapshotAndGaps(t.Context()); shared == nil || len(gaps) != want {
+				t.Errorf("got the gaps %v and the error %v, want %d gaps", gaps, err, want)
+			}
+		}
+	})
+}

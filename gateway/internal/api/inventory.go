@@ -32,7 +32,7 @@ func (a *runAnalysis) snapshot(ctx context.Context, all *extent) (*snapshot.Snap
 	}
 	ctx, cancel := a.readContextFor(ctx, reportShare)
 	defer cancel()
-	s, err := a.untracked().Reports.Snapshot(ctx)
+	s, gaps, err := a.untracked().Reports.SnapshotAndGaps(ctx)
 	if s == nil {
 		all.pending = true
 		return nil, err
@@ -40,7 +40,7 @@ func (a *runAnalysis) snapshot(ctx context.Context, all *extent) (*snapshot.Snap
 	if !graph.SameRevisions(s.Marks, a.view.Marks()) {
 		all.age = max(all.age, time.Since(s.Time))
 	}
-	all.gaps = append(all.gaps, s.Gaps...)
+	all.gaps = append(all.gaps, gaps...)
 	return s, nil
 }
 
