@@ -281,7 +281,7 @@ func newAPI(o Options, walk walkFunc) *api {
 	srv.Use(extension.AutomaticPersistedQuery{Cache: smallValueCache{lru.New[string](maxCachedQueries)}})
 	srv.Use(queryLimits{checked: queries}) // after persisted queries, which it needs the text of
 	srv.Use(emptyStrings{schema.Schema(), queries})
-	srv.Use(nullConditions{})
+	srv.Use(nullVariables{})
 	srv.Use(extension.FixedComplexityLimit(a.options.MaxComplexity))
 	if a.options.Authorize != nil {
 		srv.AroundOperations(a.authorize)

@@ -37,56 +37,83 @@ func isForClient(err error) bool {
 // goTypes replaces the Go types in gqlgen's messages.
 var goTypes = strings.NewReplacer("map[string]interface {}", "an object", "[]interface {}", "a list")
 
-// nullConditions is an extension of gqlgen that rejects null as the condition of @skip or @include. Validation allows
-// a nullable variable there if it has a default.
-type nullConditions struct{}
+// nullVariables is an extension of gqlgen for variables that are null where the schema allows no null. Validation lets
+// them through if the variable or the argument has a default, and gqlgen would then use zero, false or an empty string.
+// The default applies instead, since many clients send null for what they have not set. As the condition of @skip or
+// @include, null is an error.
+type nullVariables struct{}
 
 // ExtensionName implements graphql.HandlerExtension.
-func (nullConditions) ExtensionName() string { return "NullConditions" }
+func (nullVariables) ExtensionName() string { return "NullVariables" }
 
 // Validate implements graphql.HandlerExtension.
-func (nullConditions) Validate(graphql.ExecutableSchema) error { return nil }
+func (nullVariables) Validate(graphql.ExecutableSchema) error { return nil }
 
 // MutateOperationContext implements graphql.OperationContextMutator.
-func (nullConditions) MutateOperationContext(_ context.Context, op *graphql.OperationContext) *gqlerror.Error {
+func (nullVariables) MutateOperationContext(_ context.Context, op *graphql.OperationContext) *gqlerror.Error {
 	for _, v := range op.Operation.VariableDefinitions {
-		if v.DefaultValue == nil || op.Variables[v.Variable] != nil {
+		if value, isGiven := op.Variables[v.Variable]; !isGiven || value != nil {
 			continue
 		}
-		if isCondition(v.Variable, op.Operation.SelectionSet, map[string]bool{}) {
+		uses := variableUses{name: v.Variable, visited: map[string]bool{}}
+		uses.addSelections(op.Operation.SelectionSet)
+		switch {
+		case uses.isCondition:
 			path := ast.Path{ast.PathName("variable"), ast.PathName(v.Variable)}
 			err := gqlerror.ErrorPathf(path, "cannot be null, because @skip or @include uses it")
 			errcode.Set(err, errcode.ValidationFailed)
 			return err
+		case !uses.isRequired:
+		case v.DefaultValue == nil:
+			delete(op.Variables, v.Variable)
+		default:
+			op.Variables[v.Variable], _ = v.DefaultValue.Value(nil) // validation has checked it
 		}
 	}
 	return nil
 }
 
-// isCondition reports whether a @skip or @include within a selection uses a variable. visited has names of fragments.
-func isCondition(variable string, set ast.SelectionSet, visited map[string]bool) bool {
+// variableUses says how an operation uses one variable.
+type variableUses struct {
+	name string
+	// isCondition is set if @skip or @include uses it, and isRequired if it fills a place that can't be null.
+	isCondition, isRequired bool
+	// visited has names of fragments.
+	visited map[string]bool
+}
+
+func (u *variableUses) addSelections(set ast.SelectionSet) {
 	for _, selection := range set {
 		var directives ast.DirectiveList
 		var inner ast.SelectionSet
 		switch s := selection.(type) {
 		case *ast.Field:
 			directives, inner = s.Directives, s.SelectionSet
+			for _, argument := range s.Arguments {
+				u.addValue(argument.Value)
+			}
 		case *ast.InlineFragment:
 			directives, inner = s.Directives, s.SelectionSet
 		case *ast.FragmentSpread:
 			directives = s.Directives
-			if !visited[s.Name] {
-				visited[s.Name], inner = true, s.Definition.SelectionSet
+			if !u.visited[s.Name] {
+				u.visited[s.Name], inner = true, s.Definition.SelectionSet
 			}
 		}
 		for _, d := range append(directives.ForNames("skip"), directives.ForNames("include")...) {
-			if v := d.Arguments.ForName("if").Value; v.Kind == ast.Variable && v.Raw == variable {
-				return true
-			}
+			u.isCondition = u.isCondition || u.is(d.Arguments.ForName("if").Value)
 		}
-		if isCondition(variable, inner, visited) {
-			return true
-		}
+		u.addSelections(inner)
 	}
-	return false
 }
+
+func (u *variableUses) addValue(v *ast.Value) {
+	if u.is(v) && v.ExpectedType != nil && v.ExpectedType.NonNull {
+		u.isRequired = true
+	}
+	for _, child := range v.Children {
+		u.addValue(child.Value)
+	}
+}
+
+func (u *variableUses) is(v *ast.Value) bool { return v.Kind == ast.Variable && v.Raw == u.name }

@@ -1,6 +1,10 @@
 package api
 
-import "testing"
+import (
+	"fmt"
+	"reflect"
+	"testing"
+)
 
 func TestValuesThatCannotBeConvertedAreBadInput(t *testing.T) {
 	s := serve(t, Options{}, samplePlatform()...)
@@ -12,6 +16,18 @@ func TestValuesThatCannotBeConvertedAreBadInput(t *testing.T) {
 
 	const literal = `query($of: NodeRef!) { lineage(of: $of, asOf: {a: 1}) { complete } }`
 	wantText(t, s.wantError("BAD_INPUT", literal, "of", ref(sales)), "asOf: an object is not a string")
+}
+
+func TestNullStandsForTheDefaultOfARequiredArgument(t *testing.T) {
+	s := serve(t, Options{}, samplePlatform()...)
+	for definition, literal := range map[string]string{"$v: Int": "3", "$v: Int = 1": "1"} {
+		const selection = `{ lineage(of: $of, direction: UPSTREAM, depth: %s) { nodes { distance } } }`
+		got := s.ask(fmt.Sprintf("query($of: NodeRef!, %s) "+selection, definition, "$v"), "of", ref(sales), "v", nil)
+		want := s.ask(fmt.Sprintf("query($of: NodeRef!) "+selection, literal), "of", ref(sales))
+		if !reflect.DeepEqual(got, want) {
+			t.Errorf("%s: got %v, want %v", definition, got, want)
+		}
+	}
 }
 
 func TestNullIsNoCondition(t *testing.T) {
