@@ -27,3 +27,15 @@ func TestResponsesForbidSharedCaching(t *testing.T) {
 		}
 	})
 }
+
+func TestAnswersOfToolsAreNotStored(t *testing.T) {
+	t.Parallel()
+	forEachDeployment(t, func(t *testing.T, c *policyCluster) {
+		const call = `{"jsonrpc": "2.0", "id": 1, "method": "tools/list"}`
+		response := c.open("admin", http.MethodPost, c.url+"/mcp", "application/json, text/event-stream", call)
+		response.Body.Close()
+		if got := response.Header.Get("Cache-Control"); response.StatusCode != http.StatusOK || got != "no-store" {
+			t.Errorf("status %d with Cache-Control %q", response.StatusCode, got)
+		}
+	})
+}

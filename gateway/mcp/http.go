@@ -16,7 +16,7 @@ const maxRequest = 1 << 20
 //
 // The server must refuse requests from web pages of other origins, and under foreign host names.
 func Handler(graphql http.Handler) http.Handler {
-	return sdk.NewStreamableHTTPHandler(func(r *http.Request) *sdk.Server {
+	tools := sdk.NewStreamableHTTPHandler(func(r *http.Request) *sdk.Server {
 		return NewServer(func(_ context.Context, body []byte) ([]byte, error) {
 			query, err := http.NewRequestWithContext(r.Context(), http.MethodPost, "/graphql", bytes.NewReader(body))
 			if err != nil {
@@ -29,7 +29,24 @@ func Handler(graphql http.Handler) http.Handler {
 			return w.Bytes(), nil
 		})
 	}, &sdk.StreamableHTTPOptions{Stateless: true, JSONResponse: true, DisableLocalhostProtection: true, MaxRequestBodyBytes: maxRequest})
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { tools.ServeHTTP(unstored{w}, r) })
 }
+
+// unstored forbids caches to store a response. The SDK sets no-cache, which only makes them ask before they use it.
+type unstored struct{ http.ResponseWriter }
+
+func (w unstored) WriteHeader(status int) {
+	w.Header().Set("Cache-Control", "no-store")
+	w.ResponseWriter.WriteHeader(status)
+}
+
+func (w unstored) Write(p []byte) (int, error) {
+	w.Header().Set("Cache-Control", "no-store")
+	return w.ResponseWriter.Write(p)
+}
+
+// Unwrap is for http.ResponseController.
+func (w unstored) Unwrap() http.ResponseWriter { return w.ResponseWriter }
 
 // A responseBuffer keeps the body of a response. The errors of GraphQL are in the body, whatever the status.
 type responseBuffer struct {
