@@ -212,7 +212,8 @@ func compareFacts(was, now *view.Node) (changes []Change) {
 		ifAny(lost, phrase.New("LOST", "lost {0}", theTags(lost))),
 		ifAny(got, phrase.New("GOT", "gained {0}", theTags(got))))
 	var own phrase.Phrase
-	if a.Description != b.Description {
+	wasMerged := a.Kind == "QUERY" && b.Kind != a.Kind // a log's note on a statement is not the description of its job
+	if a.Description != b.Description && !wasMerged {
 		own = phrase.New("NEW_DESCRIPTION", "has a new description")
 	}
 	add(Description, append(descriptions, b.Description), nil, own,

@@ -63,4 +63,8 @@ func TestCompareFacts(t *testing.T) {
 	if got := compareFacts(&view.Node{}, &view.Node{Facts: graph.Facts{Columns: now.Columns}}); len(got) > 0 {
 		t.Errorf("a schema that becomes known: %+v", got)
 	}
+	statement := graph.Facts{Kind: "QUERY", Description: "From a query log."}
+	if got := compareFacts(&view.Node{Facts: statement}, &view.Node{Facts: graph.Facts{Kind: "AIRFLOW"}}); len(got) > 0 {
+		t.Errorf("a statement that is merged into its job: %+v", got)
+	}
 }
