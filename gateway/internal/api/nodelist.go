@@ -96,7 +96,7 @@ func newNodeList(ctx context.Context, s *session, v *sharedView, sel selection, 
 		if err != nil {
 			return nil, nil, err
 		}
-		if sel.has("columns") {
+		if sel.has(columnFields...) {
 			if gaps, err = l.dropOutlivedColumns(ctx, nodes); err != nil {
 				return nil, nil, err
 			}

@@ -75,16 +75,19 @@ func (s selection) union(o selection) selection {
 	return selection{op: s.op, sets: slices.Concat(s.sets, o.sets)}
 }
 
-// listsPlainColumns reports whether a field may be DataStore.columns without nested.
+// columnFields are the fields of a data store that need all its columns, also those that only flows refer to.
+var columnFields = []string{"columns"}
+
+// listsPlainColumns reports whether a field may be one of columnFields without nested.
 func listsPlainColumns(f graphql.CollectedField) bool {
 	nested := f.Arguments.ForName("nested")
-	return f.Name == "columns" && (nested == nil || nested.Value.String() != "true")
+	return slices.Contains(columnFields, f.Name) && (nested == nil || nested.Value.String() != "true")
 }
 
 // want returns the details of nodes that have to be read for the selection.
 func (s selection) want() view.Want {
 	var w view.Want
-	if s.has("columns") {
+	if s.has(columnFields...) {
 		w |= view.WantColumns
 	}
 	if s.has("partitions") {
