@@ -8,6 +8,8 @@ import (
 	"headwater/region/internal/derivation"
 )
 
+// This file keeps released names available. The code behind them is in region/internal/derivation.
+
 // A Deriver derives lineage from what a process reports, such as its SQL.
 type Deriver = derivation.Deriver
 

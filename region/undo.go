@@ -13,8 +13,8 @@ import (
 
 // This file has the calls that guard against bad input: a preview before it is stored, and a retraction afterwards.
 
-// Preview returns what events would change, and changes nothing. s is a state that is discarded afterwards, and name
-// takes the place of Options.Name, which learns from what it sees. isListing is set for the events of a scan.
+// Preview returns what events would change, and changes nothing. s is a state that is discarded afterwards. name does
+// what Options.Name does, but must not remember the names that it sees. isListing is set for the events of a scan.
 func (n *Node) Preview(ctx context.Context, s ingest.State, events [][]graph.Delta,
 	name func(context.Context, []graph.Delta) []graph.Delta, isListing bool) (diff undo.Difference, err error) {
 	if err := n.WaitApplied(ctx, n.Receipt()); err != nil {

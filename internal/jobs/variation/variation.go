@@ -1,5 +1,8 @@
-// Package variation splits the spans of a job's variants at a time, and joins them again. A long history keeps the
-// spans that have ended apart, so that a new run neither reads nor writes them.
+// Package variation splits a [graph.Variation] at a time, and joins it again.
+//
+// A job has variants if its runs differ, such as a nightly run and a Sunday run with one more input. Runs that read and
+// write the same have one shape. A span is a period in which a shape counts for the job's lineage, and a variation has
+// all spans of a job. A long history stores the ended ones apart, so that a new run neither reads nor writes them.
 //
 // All functions accept a nil variation, and leave their arguments as they are.
 package variation
