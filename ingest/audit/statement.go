@@ -56,6 +56,8 @@ type statement struct {
 	// changes are the tables that it creates, alters, drops or renames, given the schemas that it was analyzed with.
 	changes []graph.Dataset
 	schemas map[graph.Name][]string
+	// mayExist are the tables that it creates only if they are missing, or over existing files.
+	mayExist []graph.Name
 	// renamedColumns has pairs of a new name and an old one.
 	renamedColumns [][2]string
 	// changesSchema is set if it renames or drops a whole schema, and commits if it ends a transaction implicitly.
@@ -317,6 +319,9 @@ func (t *translator) addOutcomes() {
 			for i, name := range o.Table.Columns {
 				d.Facts.Columns = append(d.Facts.Columns, graph.Field{Path: name, Ordinal: i + 1})
 			}
+		}
+		if o.Verb == "CREATE" && !o.Replaces {
+			t.mayExist = append(t.mayExist, d.Name)
 		}
 		d.Aliases = derive.Folder(d.Name, o.Location)
 		t.changes = append(t.changes, d)

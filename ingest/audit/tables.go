@@ -85,7 +85,10 @@ func (x sessionCatalog) fields(n graph.Name) []graph.Field {
 	if table, ok := x.recent(n); ok && (table.IsGone || len(table.Columns) > 0) {
 		return table.Columns
 	}
-	return x.graph.table(n).schema
+	if table := x.graph.table(n); !table.isDeleted {
+		return table.schema
+	}
+	return nil
 }
 
 func (x sessionCatalog) columns(n graph.Name) []string { return columntype.Paths(x.fields(n)) }
@@ -152,6 +155,9 @@ func (t *turn) reportCatalog(r reading, x sessionCatalog, at int64) (after []rec
 		if slices.Contains(r.unknown, change.Name) || slices.Contains(r.unknown, change.RenamedFrom) {
 			continue
 		}
+		if slices.Contains(r.mayExist, change.Name) && len(x.fields(change.Name)) > 0 {
+			continue // applications run CREATE TABLE IF NOT EXISTS at each start, long after the table was altered
+		}
 		table := recentTable{Name: change.Name, IsGone: change.Lifecycle == graph.LifecycleDrop}
 		before := x.fields(cmp.Or(change.RenamedFrom, change.Name))
 		switch {
@@ -185,8 +191,11 @@ func (x sessionCatalog) needsSchema(r reading, change graph.Dataset, columns []g
 	_, isRecent := x.recent(cmp.Or(change.RenamedFrom, change.Name))
 	switch {
 	case change.Lifecycle == "CREATE": // the region derives those of a query's result, but others may be in their way
+		if len(current) == 0 {
+			current = x.graph.table(change.Name).schema // a dropped table's schema returns with its name
+		}
 		return !slices.Contains(r.writes, change.Name) || len(current) > 0 && !sameNames(current, columns)
-	case x.query.Arrival == arrival.Seconded && !isRecent: // the graph shows what the first copy has made of the table
+	case x.query.Arrival == arrival.Seconded && !isRecent: // the graph already shows the result of the first copy
 		return false
 	case change.RenamedFrom.IsZero():
 		return true

@@ -70,6 +70,10 @@ func TestEffectsOfSessions(t *testing.T) {
 			postgres, "CREATE TABLE s.t (a int); BEGIN; ALTER TABLE s.t ADD b int; ROLLBACK; ALTER TABLE s.t ADD c int",
 			"shop.s.t CREATE; shop.s.t(a int); shop.s.t(a int, c int)",
 		},
+		"columns_of_an_existing_table": {
+			mysql, "CREATE TABLE t (a int); CREATE TABLE IF NOT EXISTS t (b int); ALTER TABLE t ADD c int",
+			"shop.t CREATE; shop.t(a int); shop.t CREATE; shop.t(a int, c int)",
+		},
 		"unknown_columns": {mysql, "ALTER TABLE t ADD b int", ""},
 		"schema": {
 			postgres, "CREATE TABLE s.a AS SELECT x FROM r.t; ALTER SCHEMA s RENAME TO n; DROP SCHEMA n CASCADE",

@@ -163,9 +163,8 @@ type Analysis struct {
 	Statements []*Statement
 	// Targets are the writes of all statements, in order.
 	Targets []*Target
-	// Flows are the Targets that count when the script ends, under the last names of their tables and
-	// columns. Tables that are temporary, dropped or replaced are contracted. If the script has no such
-	// tables, renames nothing and rolls nothing back, Flows equals Targets.
+	// Flows are the Targets that count when the script ends, under the last names of their tables and columns.
+	// Tables that are temporary, dropped or replaced are contracted. If none of this matters, Flows equals Targets.
 	Flows []*Target
 	// Inputs are all tables that are read, including those read only in EXISTS or IN. Outputs are
 	// all tables that are written. Both are in the order of first use and include temporary tables.
