@@ -157,7 +157,7 @@ var layout = map[string][]string{
 	"internal/cluster/touched":      {"graph", "graph/plan", "internal/cluster/call"},
 	"internal/cluster/shared":       {"graph/plan", "graph", "internal/cluster/call", "internal/doubt"},
 	// Previews and retractions.
-	"internal/arrival":        {"ingest", "internal/cluster/undo"},
+	"internal/arrival":        {"graph", "ingest", "internal/cluster/undo"},
 	"internal/cluster/undo":   {"graph", "internal/cluster/call"},
 	"region/internal/journal": {"graph", "graph/codec", "ingest", "internal/cluster/undo"},
 

@@ -252,7 +252,7 @@ func TestSnapshotLacksARegionThatHasFallenSilent(t *testing.T) {
 		for _, want := range []int{0, 1} {
 			g.missing.Store(want > 0)
 			time.Sleep(time.Minute)
-			if shared, gaps, err := s.SnapshotAndGaps(t.Context()); shared == nil || len(gaps) != want {
+			if shared, gaps, err := s.SnapshotAndGaps(context.Background()); shared == nil || len(gaps) != want {
 				t.Errorf("got the gaps %v and the error %v, want %d gaps", gaps, err, want)
 			}
 		}
