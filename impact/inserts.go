@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"headwater/ingest/sql"
 	"headwater/ingest/sql/syntax"
 )
 
@@ -34,8 +35,8 @@ func (c *comparison) ranBefore(r Reader, change *Change) bool {
 func (c *comparison) findMisfits(was, now *table) {
 	for _, w := range now.writes {
 		surplus := w.target.Surplus
-		// These databases fill the last columns with their defaults, and SQL of no particular dialect may be theirs.
-		padded := surplus < 0 && slices.Contains([]string{"postgres", "redshift", "ansi"}, w.file.Analysis.Dialect)
+		dialect := w.file.Analysis.Dialect
+		padded := surplus < 0 && (sql.PadsInserts(dialect) || dialect == "ansi") // which may be any dialect
 		generated := surplus < 0 && generator.MatchString(w.target.Statement.In(w.file.SQL))
 		if surplus == 0 || padded || generated ||
 			slices.ContainsFunc(was.writes, func(o write) bool { return o.file.Path == w.file.Path && o.target.Surplus != 0 }) {

@@ -275,8 +275,9 @@ func (h *history) check() {
 	}
 
 	past := daysAgo(h.days + 0.003).Format(time.RFC3339)
-	for id, name := range visible {
-		if strings.HasPrefix(name, "raw.t") || strings.HasPrefix(name, "bulk.") {
+	for i, id := range slices.Sorted(maps.Keys(visible)) {
+		isFiller := strings.HasPrefix(visible[id], "raw.t") || strings.HasPrefix(visible[id], "bulk.")
+		if isFiller || !longtest.Includes(i+len(h.steps), 4) {
 			continue
 		}
 		h.ask(strings.NewReplacer("OF", fmt.Sprintf("of: {id: %q}", id), "DOUBTS", historyDoubts).Replace(`{

@@ -72,8 +72,11 @@ type Rule struct {
 // selects reports whether Stores selects a data store with some tags by any of its names.
 func (r *Rule) selects(n *view.Node, tags []string) bool {
 	for name := range reported.Names(n) {
-		name.Name = earlier.FormerTable(name.Name)
 		if r.Stores == nil || r.Stores(name, tags) {
+			return true
+		}
+		former := name
+		if former.Name = earlier.FormerTable(name.Name); former != name && r.Stores(former, tags) {
 			return true
 		}
 	}

@@ -154,8 +154,11 @@ func withEarlierColumns(tags []graph.Tag, columns []graph.Field) []graph.Tag {
 	for i := 0; len(tags) > 0 && i < len(columns); i++ {
 		path := columns[i].Path
 		former := earlier.FormerColumn(path)
+		if former == path {
+			continue
+		}
 		for _, t := range tags {
-			if former != path && strings.EqualFold(t.Column, former) {
+			if strings.EqualFold(t.Column, former) {
 				t.Column = path
 				all = append(all, t)
 			}

@@ -79,17 +79,10 @@ func (r *chainReader) table(ctx context.Context, of apiclient.NodeRef) (*rewrite
 		return nil, err
 	}
 	n := data.Node
-	t := &rewrite.Table{ID: n.ID, Name: n.Name, Kind: n.Kind}
+	t := &rewrite.Table{ID: n.ID, Name: n.Name, Kind: n.Kind, Columns: schemaOf(n)}
 	for _, alias := range n.Aliases {
 		_, name, _ := strings.Cut(alias, " ")
 		t.Aliases = append(t.Aliases, name)
-	}
-	for _, c := range n.Columns.Nodes {
-		// Columns without a position are only mentioned by flows, and a dotted path may be a field of the column before it.
-		parent, _, nested := strings.Cut(c.Path, ".")
-		if c.Ordinal > 0 && !(nested && slices.Contains(t.Columns, parent)) && n.Columns.TotalCount == len(n.Columns.Nodes) {
-			t.Columns = append(t.Columns, c.Path)
-		}
 	}
 	r.tables[t.ID], r.places[t] = t, n.Namespace
 	return t, nil

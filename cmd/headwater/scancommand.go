@@ -182,7 +182,9 @@ func (o *scanOptions) read(ctx context.Context, from []string) (scans []scanned,
 	var sources []*pull.Source
 	configs, known := map[string]pull.Config{}, pull.Described{}
 	if o.Known = known; o.server != nil {
-		o.Known = newServerSchemas(ctx, *o.server, known)
+		schemas := newServerSchemas(ctx, *o.server, known)
+		defer schemas.warn(o.out)
+		o.Known = schemas
 	}
 	for _, name := range from {
 		c := o.Config

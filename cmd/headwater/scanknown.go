@@ -2,6 +2,8 @@ package main
 
 import (
 	"context"
+	"fmt"
+	"io"
 	"slices"
 	"strings"
 	"sync"
@@ -14,15 +16,15 @@ import (
 )
 
 // serverSchemas is the catalog of a scan whose result goes to a server: the tables of the scan's other sources, and
-// then those of the server. A scan works without the latter, so the first failure only ends the questions. A token need
-// not have the right to read.
+// then those of the server. A scan works without the latter, so the first failure only ends the questions.
 type serverSchemas struct {
 	pull.Described
 	ctx context.Context
 
 	mu sync.Mutex // guards the fields below, and is held during a request
-	// api is nil after a failure.
+	// api is nil after a failure, which is kept in err.
 	api     *apiclient.Client
+	err     error
 	columns map[task.Ref][]string
 }
 
@@ -51,17 +53,38 @@ func (s *serverSchemas) Columns(ref task.Ref) []string {
 	of := apiclient.NodeRef{Namespace: name.Namespace, Name: name.Name, Kind: "DATASTORE"}
 	data, err := apiclient.TableWithColumns(s.ctx, s.api, of)
 	if err != nil && !isAboutName(err) {
-		s.api = nil
+		s.api, s.err = nil, err
 	}
-	if all := data.Node.Columns; err == nil && data.Node.DeletedAt.IsZero() && all.TotalCount == len(all.Nodes) {
-		for _, c := range all.Nodes {
-			if c.Ordinal > 0 && !strings.Contains(c.Path, ".") { // the others are fields, or only in flows
-				columns = append(columns, c.Path)
-			}
+	if err == nil && data.Node.DeletedAt.IsZero() {
+		columns = slices.Clip(schemaOf(data.Node))
+	}
+	s.columns[ref] = columns
+	return columns
+}
+
+// schemaOf returns the columns in the schema of a table, or nil if the answer does not have all.
+func schemaOf(table apiclient.Node) (columns []string) {
+	if table.Columns.TotalCount != len(table.Columns.Nodes) {
+		return nil
+	}
+	for _, c := range table.Columns.Nodes {
+		// Columns without a position are only mentioned by flows. A dotted path may be a field of an earlier column.
+		parent, _, isDotted := strings.Cut(c.Path, ".")
+		if c.Ordinal > 0 && !(isDotted && slices.Contains(columns, parent)) {
+			columns = append(columns, c.Path)
 		}
 	}
-	s.columns[ref] = slices.Clip(columns)
-	return s.columns[ref]
+	return columns
+}
+
+// warn says why schemas may be missing, if a request has failed.
+func (s *serverSchemas) warn(out io.Writer) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.err != nil {
+		fmt.Fprintf(out, "The server's schemas could not be read, so the scan went on without them: %s\n\n",
+			escapeControls(s.err.Error()))
+	}
 }
 
 // isAboutName reports whether a lookup has failed only because of the name that it was for.

@@ -1,6 +1,8 @@
 package main
 
 import (
+	"net/http"
+	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"strings"
@@ -26,5 +28,20 @@ func TestScanUsesTheSchemasOfTheServer(t *testing.T) {
 		certain nodes { node { ... on Column { path } } } } }`)
 	if !strings.Contains(answer, `"certain":true`) || !strings.Contains(answer, `"fine"`) {
 		t.Errorf("fee does not certainly come from fine: %s", answer)
+	}
+}
+
+func TestScanSaysThatTheSchemasOfTheServerAreMissing(t *testing.T) {
+	t.Parallel()
+	server := httptest.NewServer(http.NotFoundHandler())
+	defer server.Close()
+	dir := t.TempDir()
+	if err := os.WriteFile(filepath.Join(dir, "load.sql"), []byte("INSERT INTO s.a TABLE s.b"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	var out strings.Builder
+	run(t.Context(), []string{"scan", dir, "--server", server.URL, "--server-schemas", "--dry-run"}, &out, &out)
+	if !strings.Contains(out.String(), "schemas could not be read") {
+		t.Errorf("there is no warning:\n%s", out.String())
 	}
 }

@@ -183,6 +183,7 @@ func StoredNames(ctx context.Context, v View, ids []graph.ID) (map[graph.ID]grap
 }
 
 // StoredTablesIn returns the names of data stores that begin with a prefix, also deleted ones and aliases, in order.
+// If the prefix has no namespace, it may be anywhere in a name.
 func StoredTablesIn(ctx context.Context, v View, prefix graph.Name) (tables []graph.Name, _ error) {
 	own, ok := v.(*rowView)
 	if !ok {
@@ -200,7 +201,8 @@ func StoredTablesIn(ctx context.Context, v View, prefix graph.Name) (tables []gr
 	}
 	names, err := StoredNames(ctx, v, ids)
 	for _, n := range names {
-		if n.Region == prefix.Region && n.Namespace == prefix.Namespace && strings.HasPrefix(n.Name, prefix.Name) {
+		begins := n.Namespace == prefix.Namespace && strings.HasPrefix(n.Name, prefix.Name)
+		if n.Region == prefix.Region && (begins || prefix.Namespace == "") {
 			tables = append(tables, n)
 		}
 	}

@@ -41,6 +41,8 @@ const (
 	viewPrefix    = "audit/view/"
 	// tablePrefix has the tables that statements have created or changed, by the day on which these have arrived.
 	tablePrefix = "audit/table/"
+	// clockPrefix has the clocks of sessions, by the day on which their statements have arrived.
+	clockPrefix = "audit/clock/"
 	// succeededPrefix has the processes by the days on which they have run, and tables by those on which they were created.
 	succeededPrefix = "audit/succeeded/"
 	// listedPrefix has the tables that an engine has listed for a statement and its user, by the day of the run.
@@ -246,6 +248,7 @@ func (d *Decoder) Expire(s ingest.State, now time.Time) ingest.Expired {
 	t := turn{Decoder: d, state: s, now: now}
 	events := t.settle()
 	ingest.ExpireDays(s, viewPrefix, now.Add(-24*time.Hour))
+	ingest.ExpireDays(s, clockPrefix, now)
 	ingest.ExpireDays(s, tablePrefix, now.AddDate(0, 0, -recentDays))
 	ingest.ExpireDays(s, seenPrefix, now.Add(-max(d.options.Retention.Counts, d.options.Retention.Reads)))
 	ingest.ExpireDays(s, succeededPrefix, now.AddDate(0, 0, -succeededDays))

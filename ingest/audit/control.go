@@ -1,46 +1,33 @@
 package audit
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"headwater/ingest/internal/namescope"
 	"headwater/ingest/internal/pgsession"
+	"headwater/ingest/sql"
+	"headwater/ingest/sql/syntax"
 )
 
-// A control is what a statement does to its session, or to another statement.
-type control uint8
-
-const (
-	noControl control = iota
-	setsContext
-	discardsTemporary
-	prepares
-	executes
-	deallocates
-	// explains runs the inner statement.
-	explains
-)
-
-// controls match statements, and have the name and the inner statement as their groups.
-var controls = map[control]*regexp.Regexp{
-	discardsTemporary: regexp.MustCompile(`(?i)^discard\s+temp`),
-	prepares:          regexp.MustCompile(`(?is)^prepare\s+([^\s(]+)\s*(?:\(.*?\))?\s*(?:as|from)\s+([^'@\s].*)`),
-	executes:          regexp.MustCompile(`(?i)^execute\s+([^\s(]+)`),
-	deallocates:       regexp.MustCompile(`(?i)^deallocate\s+(?:prepare\s+)?(\S+)`),
-	explains:          regexp.MustCompile(`(?is)^explain\s*(analy[sz]e(?:\s+verbose)?\s|\([^)]*\banaly[sz]e(?:\s+(?:true|on))?\s*(?:,[^)]*)?\))\s*(.*)`),
-}
-
-// controlOf returns the control of a statement, with the name and the text of the one that it refers to.
-func controlOf(text string) (c control, name, inner string) {
-	for c, pattern := range controls {
-		if m := pattern.FindStringSubmatch(text); m != nil {
-			m = append(m, "", "")
-			return c, strings.ToLower(m[1]), m[2]
+// readSession sets what a statement does to its session, or to another statement.
+func (s *statement) readSession(parsed *sql.Statement, script *syntax.Script) {
+	if e := syntax.SessionEffectOf(s.text, script.Dialect); e != nil {
+		s.control, s.command = *e, pgsession.CommandOf(e)
+	}
+	s.effect = namescope.EffectOf(script.Dialect.Name, s.text)
+	s.setsContext = s.isContext(parsed.Verb)
+	switch x := parsed.Tree.Body.(type) {
+	case *syntax.Explain:
+		if x.Runs {
+			s.explained = x.Inner.Range().In(script.Text)
+		}
+	case *syntax.CreateTable:
+		if s.dropsOnCommit = x.DropsOnCommit; len(x.Prepared.Parts) > 0 {
+			inner := syntax.Span{Start: x.Prepared.Start - parsed.Start, End: x.Prepared.End - parsed.Start}
+			s.control = syntax.Effect{Verb: syntax.Executes, Name: x.Prepared, Inner: inner}
 		}
 	}
-	return noControl, "", ""
 }
 
 // isContext reports whether all that a statement of some kind does is to set the current database, schema or search
@@ -54,13 +41,6 @@ func (s *statement) isContext(kind string) bool {
 
 // maxContext is how many statements that set the context are kept.
 const maxContext = 4
-
-var (
-	localSetting     = regexp.MustCompile(`(?i)^set\s+local\s`)
-	createsAsExecute = regexp.MustCompile(`(?i)^(create .* as )execute ([^\s(]+)`)
-	droppedOnCommit  = regexp.MustCompile(`(?i)\bon commit drop\b`)
-	setSchema        = regexp.MustCompile(`(?i)^(set (?:local )?)schema '`)
-)
 
 // addContext makes a statement the last of the context.
 func (s *session) addContext(next, dialect string) {
@@ -105,7 +85,7 @@ func (s *session) run(c pgsession.Command, dialect string) {
 		s.endLocalSettings()
 		var dropped []string
 		for _, made := range s.Steps {
-			if droppedOnCommit.MatchString(made.Text) {
+			if made.DropsOnCommit {
 				dropped = append(dropped, made.Written...)
 			}
 		}
@@ -117,7 +97,8 @@ func (s *session) run(c pgsession.Command, dialect string) {
 }
 
 func (s *session) endLocalSettings() {
-	s.Context, s.Names.Values = slices.DeleteFunc(s.Context, localSetting.MatchString), s.Names.Lasting
+	isLocal := func(text string) bool { return pgsession.Parse(text).Local }
+	s.Context, s.Names.Values = slices.DeleteFunc(s.Context, isLocal), s.Names.Lasting
 }
 
 // abort records that a query has failed. A COMMIT that fails ends its transaction all the same.
@@ -136,51 +117,54 @@ func (s *session) abort(statements []*statement, dialect string) {
 func (s *session) obey(done *statement, dialect string) (runs string) {
 	s.run(done.command, dialect)
 	s.Doubts.Apply(done.effect)
-	switch done.control {
-	case noControl:
-		if done.command.Verb != pgsession.None {
-			return ""
+	e := &done.control
+	var name string
+	if len(e.Name.Parts) > 0 {
+		name = strings.ToLower(e.Name.Parts[0].Text)
+	}
+
+	// Most controls change only the session, so nothing runs.
+	switch {
+	case done.setsContext:
+		next := done.text
+		if word := e.Name.Span; dialect == "postgres" && word.End > 0 { // its SET SCHEMA is no USE
+			next = next[:word.Start] + "search_path =" + next[word.End:]
 		}
+		s.addContext(next, dialect)
+	case done.explained != "":
+		return done.explained
+	case e.Verb == syntax.DiscardsTemporary:
+		s.Steps = nil
+	case e.Verb == syntax.Prepares:
+		return s.prepare(name, e.Inner.In(done.text))
+	case e.Verb == syntax.Deallocates:
+		if delete(s.Prepared, name); name == "" {
+			s.Prepared = nil
+		}
+	case e.Verb == syntax.Executes && s.Prepared[name] != "":
+		return done.text[:e.Inner.Start] + s.Prepared[name] + done.text[e.Inner.End:]
+	case done.command.Verb == pgsession.None:
 		if done.effect.Use != "" && done.effect.Doubts == 0 {
 			s.addContext(done.effect.Use, dialect)
 		}
-		if len(s.Prepared) > 0 {
-			if m := createsAsExecute.FindStringSubmatch(done.text); m != nil && s.Prepared[strings.ToLower(m[2])] != "" {
-				return m[1] + s.Prepared[strings.ToLower(m[2])]
-			}
-		}
 		return done.text
-	case setsContext:
-		next := done.text
-		if dialect == "postgres" {
-			next = setSchema.ReplaceAllString(next, "${1}search_path = '")
-		}
-		s.addContext(next, dialect)
-	case discardsTemporary:
-		s.Steps = nil
-	case prepares:
-		size := len(done.text)
-		for name, text := range s.Prepared {
-			size += len(name) + len(text)
-		}
-		if size > maxSessionBytes {
-			return done.inner // its executions will be missing, so it counts for them
-		}
-		if s.Prepared == nil {
-			s.Prepared = map[string]string{}
-		}
-		s.Prepared[done.name] = done.inner
-	case deallocates:
-		if delete(s.Prepared, done.name); done.name == "all" {
-			s.Prepared = nil
-		}
-	case executes:
-		if prepared, ok := s.Prepared[done.name]; ok {
-			return prepared
-		}
-		return done.text
-	case explains:
-		return done.inner
 	}
+	return ""
+}
+
+// prepare keeps a statement for EXECUTE. If there is no room, it returns the statement, which then counts in place of
+// its executions.
+func (s *session) prepare(name, text string) (runs string) {
+	size := len(text)
+	for name, text := range s.Prepared {
+		size += len(name) + len(text)
+	}
+	if size > maxSessionBytes {
+		return text
+	}
+	if s.Prepared == nil {
+		s.Prepared = map[string]string{}
+	}
+	s.Prepared[name] = text
 	return ""
 }

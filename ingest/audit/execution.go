@@ -149,7 +149,7 @@ func (t *turn) execute(e *execution, statements []*statement, s *session) {
 		if logged.statement == nil {
 			continue
 		}
-		at := e.Time.UnixNano() + int64(i)
+		at := t.timeOf(e, logged.statement, e.Time.UnixNano()+int64(i))
 		best, plain := t.bestReading(e, logged, c), t.plainReading(e, logged)
 		if len(s.overruled) > 0 {
 			plain = t.inSession(e, done, &session{settings: s.settings}, len(statements) > 1)

@@ -176,9 +176,7 @@ func readDelta(table graph.Name) graph.Delta {
 // replayReads takes the place of count in a replay. It reports the tables that owe their nodes to reads, once a day.
 func (t *turn) replayReads(e *execution, reads []read, c *catalog) {
 	outer := *t
-	if inner, ok := t.state.(readOnly); ok {
-		outer.state = inner.State
-	}
+	outer.state = t.lastingState()
 	for _, r := range t.resolve(reads, c) {
 		key := ingest.DayKey(seenPrefix, e.Time) + "read " + r.Table.ID().String() + outer.replayID()
 		if c.err != nil || outer.state.Get(key) != nil {

@@ -68,6 +68,8 @@ type step struct {
 	// Qualified is Text with full names. It counts once the session has other values than Under.
 	Qualified string           `json:",omitempty"`
 	Under     pgsession.Values `json:",omitzero"`
+	// DropsOnCommit is set if Written last for one transaction.
+	DropsOnCommit bool `json:",omitempty"`
 }
 
 const (
@@ -77,9 +79,14 @@ const (
 	maxSessionBytes = 1 << 20
 )
 
-// sessionKey returns the key of a query's session on a day. A log without sessions has one for each user.
+// sessionID identifies the session of a query. A log without sessions has one for each user.
+func (e *execution) sessionID() string {
+	return e.Namespace + "\x00" + cmp.Or(e.Scope, e.Session, "\x00"+e.User)
+}
+
+// sessionKey returns the key of a query's session on a day.
 func sessionKey(e *execution, t time.Time) string {
-	return ingest.DayKey(sessionPrefix, t) + e.Namespace + "\x00" + cmp.Or(e.Scope, e.Session, "\x00"+e.User)
+	return ingest.DayKey(sessionPrefix, t) + e.sessionID()
 }
 
 // updateSession calls f with the session of a query, and stores what has changed. replay is empty, or a replayID.
@@ -192,7 +199,8 @@ func (s *session) add(done *statement) bool {
 		}
 	}
 	if s.Steps = slices.DeleteFunc(s.Steps, func(earlier step) bool { return len(earlier.Tables) == 0 }); len(written) > 0 && !repeated {
-		s.Steps = append(s.Steps, step{done.text, written, slices.Clone(written), done.qualified(), s.Names.Values})
+		next := step{done.text, written, slices.Clone(written), done.qualified(), s.Names.Values, done.dropsOnCommit}
+		s.Steps = append(s.Steps, next)
 	}
 	for i, kept := range slices.Backward(s.Steps) {
 		if size += len(kept.Text) + len(strings.Join(kept.Tables, "")); size > maxSessionBytes {

@@ -28,11 +28,14 @@ type statement struct {
 	text string
 	// mentions are the last parts of the names of its tables, in lower case. makes, fills and drops are those of temporary tables.
 	mentions, makes, fills, drops []string
-	// control is what it does to its session. name and inner are the name and the text of the statement that it refers to.
-	control     control
-	name, inner string
-	command     pgsession.Command
-	effect      namescope.Effect
+	// control is what it does to its session. command and effect are the parts of that on which names depend.
+	control syntax.Effect
+	command pgsession.Command
+	effect  namescope.Effect
+	// setsContext is the result of isContext, and dropsOnCommit is set if the table that it makes lasts no longer.
+	setsContext, dropsOnCommit bool
+	// explained is the statement that it runs, if it is EXPLAIN ANALYZE.
+	explained string
 
 	// shortNames and fullNames are those of its lasting tables.
 	shortNames []shortName
@@ -98,20 +101,18 @@ func (c *catalog) analyze(in database, text string, columnsOf func(graph.Name) [
 		return result.schemas[n], len(result.schemas[n]) > 0
 	}, tablesIn)
 	var end int32
+	hasPath := false
 	references := sortedReferences(a)
 	for _, s := range a.Statements {
 		if s.Start >= end || len(result.statements) == 0 { // the others are parts of a block
 			next := &statement{text: strings.TrimRight(s.In(a.Text), "; "), schemas: result.schemas, commits: a.Commits(s)}
-			next.control, next.name, next.inner = controlOf(next.text)
-			next.command = pgsession.Parse(next.text)
-			next.effect = namescope.EffectOf(a.Dialect, next.text)
-			if next.isContext(s.Verb) {
-				next.control = setsContext
-			}
+			next.readSession(s, a.Script)
 			references = next.takeShortNames(references, s.Span, names)
 			result.statements, end = append(result.statements, next), s.End
 		}
 		t := translator{statement: result.statements[len(result.statements)-1], analysis: a, names: names, catalog: c, in: in}
+		hasPath = hasPath || t.command.Verb == pgsession.SetPath && t.command.Value != ""
+		t.parsed, t.hasPath = s, hasPath
 		t.add(s)
 		if s == a.Statements[len(a.Statements)-1] {
 			t.addOutcomes()
@@ -130,17 +131,17 @@ type translator struct {
 	names    *derive.Names
 	catalog  *catalog
 	in       database
+	// parsed is the one that is added. hasPath is set if an earlier one has set the search path.
+	parsed  *sql.Statement
+	hasPath bool
 }
 
 var (
 	dataStatement = regexp.MustCompile(`(?i)^[( ]*(select|with|insert|upsert|update|merge|replace|copy|unload|from|do|create\b.*\bas)\b`)
-	returning     = regexp.MustCompile(`(?i)\b(returning|output (inserted|deleted))\b`)
-	upsert        = regexp.MustCompile(`(?i)\bon conflict\b.*\bdo update\b`)
 	// foldedRoutine matches a definition whose body is a string, and so has been removed. It runs nothing.
 	foldedRoutine = regexp.MustCompile(`(?i)^create (or replace )?(procedure|function)\b.*\bas ?'\?'`)
 	// wholeRow matches the functions that take all columns.
 	wholeRow  = regexp.MustCompile(`(?i)\b(?:object_construct\w*|hash\w*|struct|tuple|to_json\w*) ?\( ?(?:\w+\.)?\*|\bcolumns ?\(`)
-	setsPath  = regexp.MustCompile(`(?im)^set (?:\w+ )?search_path`)
 	afterFrom = regexp.MustCompile("(?i)\\b(?:from|join) ([\\pL\\pN_$.\"`]+)")
 )
 
@@ -229,10 +230,17 @@ var readsFiles = regexp.MustCompile(`(?i)\b(?:from|join) (?:s3|gcs|url|file|hdfs
 
 // isSearched reports whether the statement names a table without a schema, or with that of temporary tables.
 func (t *translator) isSearched(table *sql.Table) bool {
-	text, name := strings.ToLower(strings.ReplaceAll(t.text, `"`, "")), strings.ToLower(table.Name)
-	schema := strings.ToLower(table.Database)
-	return !strings.Contains(text, schema+"."+name) || strings.Contains(text, "pg_temp."+name) || slices.ContainsFunc(
-		afterFrom.FindAllStringSubmatch(text, maxMentions), func(m []string) bool { return m[1] == name })
+	isQualified := false
+	for _, r := range t.analysis.References {
+		if r.Table != table || r.Name.Start < t.parsed.Start || r.Name.Start >= t.parsed.End {
+			continue
+		}
+		if len(r.Name.Parts) < 2 || strings.EqualFold(r.Name.Parts[0].Text, "pg_temp") {
+			return true
+		}
+		isQualified = true
+	}
+	return !isQualified
 }
 
 // table returns the name of a table, or false if it is temporary, internal or no data store.
@@ -257,11 +265,10 @@ func (t *translator) addReads(target *sql.Target) {
 	for i := range target.Outputs {
 		sources = append(sources, target.Outputs[i].Sources...)
 	}
-	changesRows := slices.Contains([]string{"UPDATE", "DELETE", "MERGE"}, target.Mode) || upsert.MatchString(t.text)
-	if name, ok := t.table(target.Table); ok && changesRows && returning.MatchString(t.text) {
+	if name, ok := t.table(target.Table); ok && target.Mode != "QUERY" && returnsChangedRows(t.parsed.Tree) {
 		t.read(name).partial = true
 	}
-	pathUnknown := t.in.dialect == "postgres" && !setsPath.MatchString(t.analysis.Text)
+	pathUnknown := t.in.dialect == "postgres" && !t.hasPath
 	mayReadMore := !t.problem.IsZero() || wholeRow.MatchString(t.text)
 	for _, input := range target.Inputs {
 		name, ok := t.table(input)
@@ -282,6 +289,26 @@ func (t *translator) addReads(target *sql.Target) {
 		slices.Sort(r.columns)
 		r.columns, r.partial = slices.Compact(r.columns), r.partial || mayReadMore
 	}
+}
+
+// returnsChangedRows reports whether a statement returns rows that it updates or deletes.
+func returnsChangedRows(tree *syntax.Statement) (returns bool) {
+	syntax.Inspect(tree, func(n syntax.Node) bool {
+		switch x := n.(type) {
+		case *syntax.Insert:
+			returns = returns || x.Returning != nil && x.Update != nil
+		case *syntax.Update:
+			returns = returns || x.Returning != nil
+		case *syntax.Delete:
+			returns = returns || x.Returning != nil
+		case *syntax.Merge:
+			returns = returns || x.Returning != nil
+		case syntax.Expr:
+			return false
+		}
+		return !returns
+	})
+	return returns
 }
 
 // read returns the read of a table, which it adds if necessary.
@@ -312,6 +339,9 @@ func (t *translator) addMentionedReads() {
 func (t *translator) addChange(c *sql.Change) {
 	last := strings.ToLower(c.Table.Name)
 	t.mentions = append(t.mentions, last)
+	if c.Verb == "LIKE" {
+		t.mentions = append(t.mentions, strings.ToLower(c.To.Name))
+	}
 	name, ok := t.table(c.Table)
 	switch {
 	case c.Table.Temporary && c.Verb == "DROP":

@@ -26,7 +26,8 @@ type recentTable struct {
 	Columns []graph.Field `json:",omitempty"`
 	IsGone  bool          `json:",omitempty"`
 	// Creator is the checksum of the statement that has created it, or 0 if that is not known.
-	Creator uint32 `json:",omitempty"`
+	Creator uint32       `json:",omitempty"`
+	History tableHistory `json:",omitzero"`
 }
 
 // recentDays is for how many days before today the state has recent tables.
@@ -46,14 +47,17 @@ func (t *turn) tableKey(scope string, n graph.Name, daysAgo int) string {
 	return day + scope + "\x00" + n.Namespace + "\x00" + n.Name
 }
 
-// rememberTable stores a recent table, even in a replay that stores nothing else.
-func (t *turn) rememberTable(scope string, table recentTable) {
-	state := t.state
-	if inner, ok := state.(readOnly); ok {
-		state = inner.State
+// lastingState returns a state that can be written even in a replay that stores nothing else.
+func (t *turn) lastingState() ingest.State {
+	if inner, ok := t.state.(readOnly); ok {
+		return inner.State
 	}
+	return t.state
+}
+
+func (t *turn) rememberTable(scope string, table recentTable) {
 	value, _ := json.Marshal(table) // it has only strings and numbers
-	state.Set(t.tableKey(scope, table.Name, 0), value)
+	t.lastingState().Set(t.tableKey(scope, table.Name, 0), value)
 }
 
 // A sessionCatalog has the tables as a query sees them: with the uncommitted changes of its session, and those of
@@ -180,37 +184,71 @@ func (t *turn) reportCatalog(r reading, x sessionCatalog, at int64) (after []rec
 		if slices.Contains(r.mayExist, change.Name) && len(x.fields(change.Name)) > 0 {
 			continue // applications run CREATE TABLE IF NOT EXISTS at each start, long after the table was altered
 		}
-		table := recentTable{Name: change.Name, IsGone: change.Lifecycle == graph.LifecycleDrop}
-		before := x.fields(cmp.Or(change.RenamedFrom, change.Name))
-		if earlier, ok := x.recent(cmp.Or(change.RenamedFrom, change.Name)); ok && !table.IsGone {
-			table.Creator = earlier.Creator
+		in := x.query.database()
+		step := columnStep{at, r.script, in.Database, in.dialect}
+		isAlteration := change.Lifecycle == "" && change.RenamedFrom.IsZero()
+		present, _ := x.recent(change.Name)
+
+		// What arrives late leaves the present table as it is, unless it is a part of that table's history.
+		isLate := present.History.isLate(at)
+		isOwn := at >= present.History.Since && (isAlteration || change.Lifecycle == "CREATE")
+		if isLate && isOwn {
+			after = append(after, x.insertLate(present, change, step))
+			continue
 		}
-		switch {
-		case table.IsGone:
-		case change.Lifecycle == "CREATE":
-			table.Columns, table.Creator = change.Facts.Columns, r.checksum()
-		case len(change.Facts.Columns) == 0:
-			table.Columns = before
-		default:
-			table.Columns = columntype.WithDefinitions(change.Facts.Columns, before, r.renamedColumns)
+		table := x.changed(r, change, at)
+		if isAlteration {
+			table.History = present.History.with(step, x.fields(change.Name))
 		}
 		if from := change.RenamedFrom; !from.IsZero() {
-			after = slices.Insert(after, 0, recentTable{Name: from, IsGone: true}) // another table may take the name
-		}
-		after = append(after, table)
-
-		if len(table.Columns) > 0 && x.needsSchema(r, change, table.Columns) {
-			schema := graph.Dataset{Name: change.Name, Facts: graph.Facts{Columns: table.Columns}}
-			if change.Lifecycle == "" {
-				schema.Facts.Deleted = []string{graph.FactAltered}
+			// It comes first, since another table may take the name.
+			if former, _ := x.recent(from); !former.History.isLate(at) {
+				after = slices.Insert(after, 0, recentTable{Name: from, IsGone: true, History: tableHistory{Since: at}})
 			}
-			t.result.Deltas = append(t.result.Deltas, graph.Delta{
-				Subject: change.Name, Origin: graph.LoggedSchemaOrigin, Time: at,
-				Content: graph.Content{Writes: []graph.Dataset{schema}},
-			})
+		}
+		if !isLate {
+			after = append(after, table)
+		}
+		if len(table.Columns) > 0 && x.needsSchema(r, change, table.Columns) {
+			t.reportSchema(change.Name, table.Columns, at, change.Lifecycle == "")
 		}
 	}
 	return after
+}
+
+// changed returns what a change of a statement leaves of a table.
+func (x sessionCatalog) changed(r reading, change graph.Dataset, at int64) recentTable {
+	table := recentTable{Name: change.Name, IsGone: change.Lifecycle == graph.LifecycleDrop}
+	table.History.Since = at
+	before := x.fields(cmp.Or(change.RenamedFrom, change.Name))
+	if earlier, ok := x.recent(cmp.Or(change.RenamedFrom, change.Name)); ok && !table.IsGone {
+		table.Creator = earlier.Creator
+	}
+	switch {
+	case table.IsGone:
+	case change.Lifecycle == "CREATE":
+		table.Columns, table.Creator = change.Facts.Columns, r.checksum()
+	case len(change.Facts.Columns) == 0:
+		table.Columns = before
+	default:
+		table.Columns = columntype.WithDefinitions(change.Facts.Columns, before, r.renamedColumns)
+	}
+	return table
+}
+
+// reportSchema adds the delta for the columns that a statement leaves, if they are known.
+func (t *turn) reportSchema(table graph.Name, columns []graph.Field, at int64, isAltered bool) {
+	if len(columns) == 0 {
+		return
+	}
+	schema := graph.Dataset{Name: table, Facts: graph.Facts{Columns: columns}}
+	if isAltered {
+		schema.Facts.Deleted = []string{graph.FactAltered}
+	}
+	t.result.Deltas = append(t.result.Deltas, graph.Delta{
+		Subject: table, Origin: graph.LoggedSchemaOrigin, Time: at,
+		Content: graph.Content{Writes: []graph.Dataset{schema}},
+	})
 }
 
 // needsSchema reports whether the graph lacks the columns that a change leaves, unless they are reported.

@@ -59,6 +59,7 @@ func TestEffectsOfSessions(t *testing.T) {
 		"error":     {postgres, "BEGIN; " + a + "; fail; COMMIT", ""},
 		"no_end":    {postgres, "BEGIN; " + a + "; BEGIN", "INSERT shop.s.a"},
 
+		"sql_server":      {"mssql://db:1433", "BEGIN TRAN; " + a + "; ROLLBACK TRAN; " + b, "INSERT shop.s.b"},
 		"error_in_mysql":  {mysql, "BEGIN; " + a + "; fail; COMMIT", "INSERT s.a"},
 		"implicit_commit": {mysql, "BEGIN; " + a + "; DROP TABLE s.t; ROLLBACK", "INSERT s.a; s.t DROP"},
 		"columns": {
@@ -79,6 +80,9 @@ func TestEffectsOfSessions(t *testing.T) {
 		"columns_of_an_existing_table": {
 			mysql, "CREATE TABLE t (a int); CREATE TABLE IF NOT EXISTS t (b int); ALTER TABLE t ADD c int",
 			"shop.t CREATE; shop.t(a int); shop.t CREATE; shop.t(a int, c int)",
+		},
+		"columns_of_a_temporary_table": {
+			postgres, "CREATE TEMP TABLE t (a int); CREATE TABLE s.u (LIKE t)", "shop.s.u CREATE; shop.s.u(a int)",
 		},
 		"unknown_columns": {mysql, "ALTER TABLE t ADD b int", ""},
 		"schema": {

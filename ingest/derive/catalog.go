@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"headwater/graph"
 	"headwater/ingest/naming"
 )
 
@@ -31,16 +32,26 @@ func (c catalog) TablesIn(schema []string) (tables [][]string) {
 	if c.deriver.TablesIn == nil {
 		return nil
 	}
-	known := len(c.names.unresolved)
-	prefix, ok := c.names.resolve(append(slices.Clip(schema), anyTable))
-	c.names.unresolved = c.names.unresolved[:known] // it is no real table
+	prefix, ok := c.names.probe(append(slices.Clip(schema), anyTable))
 	if !ok {
-		c.names.missing(schema)
-		return nil
+		return c.findTablesIn(schema)
 	}
 	prefix.Name = strings.TrimSuffix(prefix.Name, anyTable)
 	for _, n := range c.deriver.TablesIn(prefix) {
 		tables = append(tables, slices.Concat(schema, naming.Parts(n.Name[len(prefix.Name):])))
+	}
+	return tables
+}
+
+// findTablesIn is TablesIn for a process that does not say where its SQL runs. The schema then shows that.
+func (c catalog) findTablesIn(schema []string) (tables [][]string) {
+	end := graph.Name{Kind: graph.DataStoreKind, Region: c.names.subject.Region, Name: strings.Join(schema, ".") + "."}
+	for _, n := range c.deriver.TablesIn(end) {
+		parts := naming.Parts(n.Name)
+		c.names.neighbor, tables = n, append(tables, append(slices.Clip(schema), parts[len(parts)-1]))
+	}
+	if tables == nil {
+		c.names.missing(schema)
 	}
 	return tables
 }
@@ -78,12 +89,18 @@ func (c catalog) Has(table []string) bool {
 	if !known && c.names.find != nil {
 		_, known = c.names.find(table)
 	}
-	if !known { // a search misses what is not stored yet
-		unresolved := len(c.names.unresolved)
-		_, known = c.Columns(table)
-		c.names.unresolved = c.names.unresolved[:unresolved]
+	if !known && c.columns != nil { // a search misses what is not stored yet
+		if n, ok := c.names.probe(table); ok {
+			_, known = c.columns(n)
+		}
 	}
 	return known
+}
+
+// probe is resolve for a table that the SQL may not mean, and that must not count as unresolved.
+func (x *Names) probe(table []string) (graph.Name, bool) {
+	defer func(before int) { x.unresolved = x.unresolved[:before] }(len(x.unresolved))
+	return x.resolve(table)
 }
 
 // HasOnlyName reports whether a table that Has has found lacks a schema, and is not reported by the process itself.

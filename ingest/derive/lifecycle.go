@@ -54,7 +54,7 @@ func Folder(table graph.Name, location string) []graph.Alias {
 func (m *contentBuilder) addOutcomes() {
 	for _, o := range m.analysis.Outcomes() {
 		d, ok := m.names.Outcome(o)
-		alters := m.names.alters && o.AltersColumns && !o.IsCreated && o.From == nil
+		alters := m.names.alters && o.AltersColumns && !o.IsCreated
 		if !ok || o.Verb == "ALTER" && !alters && len(o.RenamedColumns) == 0 {
 			continue
 		}
@@ -62,7 +62,10 @@ func (m *contentBuilder) addOutcomes() {
 		w.Lifecycle, w.RenamedFrom = d.Lifecycle, d.RenamedFrom
 
 		if alters {
-			w.Lifecycle, w.Facts.Columns = graph.LifecycleAlter, d.Facts.Columns
+			w.Facts.Columns, w.Facts.Deleted = d.Facts.Columns, []string{graph.FactAltered}
+			if o.From == nil {
+				w.Lifecycle = graph.LifecycleAlter
+			}
 		}
 		if o.IsCreated && len(o.Columns) > 0 {
 			if m.declared == nil {

@@ -31,6 +31,8 @@ type Names struct {
 	// find finds tables that neither the process nor a rule names. If it is nil, they are named like the process's other
 	// datasets, or else in its own namespace.
 	find Find
+	// neighbor, unless zero, is a table of the database in which the SQL has been found to run.
+	neighbor graph.Name
 	// tags are those of the process. columns may be nil.
 	tags    []graph.Tag
 	columns Columns
@@ -114,7 +116,7 @@ func (x *Names) Table(t *sql.Table) (graph.Name, bool) {
 func (x *Names) findResult(a *sql.Analysis, c *graph.Content) {
 	var query *sql.Target
 	for _, f := range a.Flows {
-		if f.Table.Kind == sql.QueryTable {
+		if f.Table.Kind == sql.QueryTable && !isSetting(a, f.Statement) {
 			query = f
 		}
 	}
@@ -123,7 +125,8 @@ func (x *Names) findResult(a *sql.Analysis, c *graph.Content) {
 	}
 	written := x.tables(a.Outputs)
 	for i := range a.Changes {
-		if change := &a.Changes[i]; change.Verb == "REFRESH" { // a view gets the rows of its own query
+		// A view gets the rows of its own query, and a former name gets none.
+		if change := &a.Changes[i]; change.Verb == "REFRESH" || change.Verb == "RENAME" {
 			written = append(written, x.tables([]*sql.Table{change.Table})...)
 		}
 	}
@@ -140,6 +143,15 @@ func (x *Names) findResult(a *sql.Analysis, c *graph.Content) {
 	if result != nil {
 		x.query, x.result = query, result
 	}
+}
+
+// isSetting reports whether a query only changes a setting of its session.
+func isSetting(a *sql.Analysis, s *sql.Statement) bool {
+	if s == nil {
+		return false
+	}
+	e := syntax.SessionEffectOf(s.In(a.Text), a.Script.Dialect)
+	return e != nil && e.Verb != syntax.Prepares
 }
 
 // tables returns the names of those tables that are data stores of the graph.
@@ -221,6 +233,12 @@ func (x *Names) resolve(table []string) (graph.Name, bool) {
 		if r.Name != "" {
 			name.Name = strings.NewReplacer("{catalog}", catalog, "{database}", database, "{table}", table[len(table)-1]).Replace(r.Name)
 		}
+		return x.inSeries(folded(name)), true
+	}
+	if !x.neighbor.IsZero() && len(table) > 1 {
+		parts := naming.Parts(x.neighbor.Name)
+		parts = append(parts[:max(0, len(parts)-len(table))], x.storedCase(x.neighbor.Namespace, table)...)
+		name.Namespace, name.Name = x.neighbor.Namespace, strings.Join(parts, ".")
 		return x.inSeries(folded(name)), true
 	}
 	if x.find != nil {

@@ -148,7 +148,7 @@ func (s *scanner) analyzeJob(j *job) {
 		for _, t := range analyzed.targets {
 			if n, ok := names.Table(t.Table); ok && t.Table.Kind == sql.BaseTable && !t.Table.Temporary && !t.NoFlow {
 				declared, start := s.catalog.declared[n], t.Statement.Start
-				if reason := misfit(t); !reason.IsZero() {
+				if reason := misfit(t, a.Dialect); !reason.IsZero() {
 					report(start, reason, analyzed.reachOfColumns(start))
 				} else if columns := undeclaredColumns(t, declared); columns != nil {
 					reason = problem.DefinitionLacksColumn.New(t.Table, columns[0], declared.file, declared.line)
@@ -170,12 +170,12 @@ func (s *scanner) analyzeJob(j *job) {
 }
 
 // misfit returns why what a statement writes may not fit its table, or an empty string.
-func misfit(t *sql.Target) problem.Value {
+func misfit(t *sql.Target, dialect string) problem.Value {
 	insert, ok := t.Statement.Tree.Body.(*syntax.Insert)
 	switch {
 	case t.Surplus > 0:
 		return problem.TooManyValues.New(plural(t.Surplus, "value"), t.Table)
-	case t.Surplus < 0:
+	case t.Surplus < 0 && !sql.PadsInserts(dialect):
 		return problem.TooFewValues.New(plural(-t.Surplus, "value"), t.Table)
 	case ok && len(insert.Columns) == 0 && !insert.ByName && !t.Table.Known && !t.Table.Connected:
 		return problem.TargetWithoutDefinition.New(t.Table)

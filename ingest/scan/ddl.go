@@ -13,6 +13,7 @@ import (
 	"headwater/ingest"
 	"headwater/ingest/metadata"
 	"headwater/ingest/sql"
+	"headwater/internal/columntype"
 	"headwater/internal/problem"
 )
 
@@ -167,13 +168,7 @@ func (c *catalog) create(d outcome) {
 
 // alter takes over what an outcome says. The types and descriptions that it leaves out remain.
 func (t *table) alter(d outcome) {
-	before := map[string]metadata.Column{}
-	for _, c := range t.Columns {
-		before[strings.ToLower(c.Name)] = c
-	}
-	for _, names := range d.RenamedColumns {
-		before[strings.ToLower(names[0])] = before[strings.ToLower(names[1])]
-	}
+	before := columntype.ByLaterName(t.Columns, func(c metadata.Column) string { return c.Name }, d.RenamedColumns)
 
 	// Partition columns stay last.
 	if len(d.Columns) > 0 {

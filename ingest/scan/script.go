@@ -201,6 +201,11 @@ func usedBy(a *sql.Analysis) map[mention.Word]mention.Use {
 		if x, ok := s.Tree.Body.(*syntax.Alter); ok && x.Table != nil {
 			used[mention.Named(x.Table.Name.In(a.Text), 0).Name] |= mention.Writes
 		}
+		if x, ok := s.Tree.Body.(*syntax.Explain); ok {
+			for _, t := range mention.Find(x.In(a.Text), mention.SQL).Tables {
+				used[t.Name] |= t.Use
+			}
+		}
 		if x, ok := s.Tree.Body.(*syntax.Block); ok {
 			for _, name := range x.Transitions {
 				used[mention.Named(name.Text, 0).Name] |= mention.Reads

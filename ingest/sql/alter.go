@@ -156,6 +156,9 @@ func (r *resolver) exchangePartition(id int32, t *syntax.Table, a *syntax.AlterA
 	}
 	r.addChange(Change{Verb: "EXCHANGE PARTITION", Table: r.tables[id], To: r.tables[to], Span: a.Span})
 	r.appendTable(id, a)
+	if r.rules.name != "hive" && r.rules.name != "spark" { // there, the rows only move to the altered table
+		r.appendTable(to, &syntax.AlterAction{Span: a.Span, To: t})
+	}
 }
 
 // appendTable writes the rows of a.To to a table.

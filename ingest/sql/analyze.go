@@ -124,7 +124,11 @@ func (r *resolver) resolveRecovering(tree *syntax.Statement) {
 	if len(r.savepoints) > 0 && r.rules.commits(tree.Body) {
 		r.savepoints, r.control.transactions = nil, 0
 	}
-	r.resolveBody(tree.Body, nil)
+	if r.prepare(tree) {
+		r.resolveDry(tree.Body, nil)
+	} else {
+		r.resolveBody(tree.Body, nil)
+	}
 	r.resolveUnreadCTEs()
 	r.reportGuesses(tree)
 	r.followSession(tree)

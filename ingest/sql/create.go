@@ -21,6 +21,12 @@ func (r *resolver) resolveCreateTable(x *syntax.CreateTable, outer *scope) {
 	if x.IfNotExists && r.exists(id) {
 		defer r.withoutEffect(id)()
 	}
+	if x.DropsOnCommit {
+		r.session.untilCommit = append(r.session.untilCommit, id)
+	}
+	if len(x.Prepared.Parts) > 0 {
+		x = r.withPrepared(x, id)
+	}
 	c := Change{Verb: "CREATE", Table: t, Location: x.Location, Options: x.Options, Span: x.Span}
 	c.Columns = r.appendSchema(x.Columns, c.Columns)
 	names := declaredNames(x.Columns)
@@ -111,8 +117,13 @@ type CreatedCatalog interface {
 // ones, it may be a copy of this script, which must not take its lineage away.
 func (r *resolver) isAnothers(id int32, columns []string) bool {
 	catalog, ok := r.schemas.(CreatedCatalog)
-	if !ok || r.tables[id].Temporary || len(r.infos[id].tenures) > 0 {
+	if !ok || r.tables[id].Temporary || r.isGone(id) {
 		return false
+	}
+	if o := r.holder(id); o != nil && o.isCreated {
+		return false
+	} else if o != nil {
+		id = o.first
 	}
 	var created []string
 	r.stopwatch.ask(func() { created = catalog.Created(r.tables[id].Parts) })

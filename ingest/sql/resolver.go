@@ -41,6 +41,7 @@ type resolver struct {
 	defaultsQuoted                  bool
 	searchPath                      searchPath
 	nameScope                       nameScope
+	session                         sessionObjects
 	guards                          []guard
 	savepoints                      []savepoint // of the open transaction, from its start on
 	hasUndone                       bool        // some events have been taken back
@@ -170,7 +171,7 @@ func (r *resolver) startScript(a *Analysis, o Options) {
 	r.nestedFields, r.listsReferences, r.hasAlternatives = 0, o.References, o.Alternatives
 	r.currentCatalog, r.currentDatabase = o.Defaults.Catalog, o.Defaults.Database
 	r.nameScope, r.savepoints, r.hasUndone = nameScope{}, nil, false
-	r.quotedWords = nil
+	r.quotedWords, r.session = nil, sessionObjects{}
 	if r.rules == nil || r.rules.name != a.Dialect {
 		r.rules = rulesOf(a.Dialect)
 	}

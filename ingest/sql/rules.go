@@ -160,6 +160,10 @@ func (r *dialectRules) fold(text string, quoted bool) string {
 // BindsViews reports whether the views of a dialect stay with their tables and columns when these are renamed.
 func BindsViews(dialect string) bool { return rulesOf(dialect).bindsViews }
 
+// PadsInserts reports whether an INSERT of a dialect may have fewer values than its table has columns. The last ones
+// then get their defaults.
+func PadsInserts(dialect string) bool { return dialect == "postgres" || dialect == "redshift" }
+
 // Fold returns the form of a part of a table name under which names are compared in a dialect. Two
 // parts name the same thing if their forms are equal.
 func Fold(dialect, part string, quoted bool) string {

@@ -110,12 +110,7 @@ func (r *resolver) resolveBody(b syntax.Body, outer *scope) {
 		r.setDefaultDataset(x)
 		r.setSubstitution(x)
 	case *syntax.Explain:
-		// EXPLAIN does not run the statement, so that it has neither inputs nor outputs.
-		dry := r.dryRun
-		r.dryRun = true
-		r.resolveBody(x.Inner, outer)
-		r.resolveUnreadCTEs()
-		r.dryRun = dry
+		r.resolveExplain(x, outer)
 	case *syntax.Block:
 		r.resolveBlock(x, outer)
 	case *syntax.CreateFunction:
@@ -124,6 +119,7 @@ func (r *resolver) resolveBody(b syntax.Body, outer *scope) {
 	case *syntax.Other:
 		r.recordCallStatement(x)
 		r.resolveEffect(x)
+		r.resolveSessionEffect(x)
 		r.deallocate(x)
 		if r.flink != nil && r.analysis.Dialect == "doris" {
 			r.followExternalCatalogs(x)

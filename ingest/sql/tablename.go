@@ -80,5 +80,8 @@ func (r *resolver) resolvePartitionFunction(q *syntax.Query) bool {
 		return false
 	}
 	r.appendTable(r.resolveTable(to), &syntax.AlterAction{Span: call.Span, To: from})
+	if strings.HasPrefix(strings.ToUpper(lastPartOr(call.Name, call.Func)), "SWAP") {
+		r.appendTable(r.resolveTable(from), &syntax.AlterAction{Span: call.Span, To: to})
+	}
 	return true
 }

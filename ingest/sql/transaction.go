@@ -124,6 +124,7 @@ func (r *resolver) resolveTransaction(e syntax.Effect) {
 		c.transactions = max(c.transactions-1, 0)
 		if c.transactions == 0 {
 			r.savepoints = nil
+			r.dropOnCommit()
 		}
 	case syntax.RollsBack:
 		r.rollBack(name)

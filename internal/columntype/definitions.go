@@ -10,15 +10,7 @@ import (
 // WithDefinitions returns the columns of an altered table with the types and descriptions that they have had. renamed
 // has pairs of a new name and an old one.
 func WithDefinitions(columns, before []graph.Field, renamed [][2]string) []graph.Field {
-	old := map[string]graph.Field{}
-	for _, c := range before {
-		old[strings.ToLower(c.Path)] = c
-	}
-	for _, names := range renamed {
-		if was, ok := old[strings.ToLower(names[1])]; ok {
-			old[strings.ToLower(names[0])] = was
-		}
-	}
+	old := ByLaterName(before, func(c graph.Field) string { return c.Path }, renamed)
 
 	// A field that only a type spells out is no column.
 	var all []graph.Field
@@ -31,4 +23,18 @@ func WithDefinitions(columns, before []graph.Field, renamed [][2]string) []graph
 		}
 	}
 	return all
+}
+
+// ByLaterName returns the columns of a table by their names in lower case. A renamed one is also under its new name.
+func ByLaterName[C any](columns []C, nameOf func(C) string, renamed [][2]string) map[string]C {
+	byName := make(map[string]C, len(columns))
+	for _, c := range columns {
+		byName[strings.ToLower(nameOf(c))] = c
+	}
+	for _, names := range renamed {
+		if was, ok := byName[strings.ToLower(names[1])]; ok {
+			byName[strings.ToLower(names[0])] = was
+		}
+	}
+	return byName
 }

@@ -78,7 +78,11 @@ func Conclude(h view.NameHistory, replaces Replaces, related bool) (Conclusion, 
 		if reused {
 			c.Related = t.renamedFrom
 		}
-		c.Reports = append(c.Reports, t.carry()...)
+		carried, err := t.carry()
+		if err != nil {
+			return c, err
+		}
+		c.Reports = append(c.Reports, carried...)
 		if t.endOf(t.present).renamed() {
 			t.present = len(t.ends)
 		}
@@ -167,7 +171,8 @@ func (t *timeline) join() {
 	for i := range t.tables {
 		t.tables[i] = i
 	}
-	t.present = slices.Max(append(t.filled(), 0))
+	t.lastFilled = slices.Max(append(t.filled(), 0))
+	t.present = t.lastFilled
 	for _, u := range t.users {
 		if len(u.writes) == 0 {
 			continue
@@ -186,7 +191,8 @@ func (t *timeline) join() {
 			// The other may have written this lifetime in a run that is no longer known.
 			unknown := o.sparseFrom != 0 && o.sparseFrom <= last.end && last.end < o.writes[0].start && end.at-last.end > maxStaging
 			next := o.lastWrite()
-			echo := !end.dropped && o.kind != u.kind && last.end <= next.end && next.end-last.end < maxEcho && last.sharesInput(next)
+			isOtherSource := o.kind != u.kind && !(o.isLogged() && u.isLogged())
+			echo := !end.dropped && isOtherSource && last.end <= next.end && next.end-last.end < maxEcho && last.sharesInput(next)
 			if unknown || echo || o.job == u.job {
 				t.unite(t.at(last.end), t.at(next.end))
 			}
@@ -212,11 +218,13 @@ func (t *timeline) filled() []int {
 			set[t.at(w.end)] = true
 		}
 	}
-	// The name stops being an alias of a renamed table as soon as it is created again, even empty. After a drop, its
-	// writers will probably fill it again, unless one of them has made the dropped table itself, and only once.
-	wasSnapshot := slices.ContainsFunc(t.users, func(u *user) bool { return u.isSnapshot() && len(u.writes) > 0 })
+	// The name stops being an alias of a renamed table as soon as it is created again, even empty. Otherwise, its
+	// writers will probably fill it again, unless the earlier table came by a rename, or from a job that ran once.
+	isSnapshot := func(u *user) bool { return u.isSnapshot() && len(u.writes) > 0 }
+	wasSnapshot := len(t.arrivals) > 0 || slices.ContainsFunc(t.users, isSnapshot)
+	first := slices.Min(slices.AppendSeq([]int{len(t.ends)}, maps.Keys(set)))
 	for _, at := range t.created {
-		if i := t.at(at - 1); i > 0 && (t.ends[i-1].renamed() || t.ends[i-1].dropped && wasSnapshot) {
+		if i := t.at(at - 1); i > 0 && t.ends[i-1].renamed() || t.at(at) > first && wasSnapshot {
 			set[t.at(at)] = true
 		}
 	}
@@ -230,7 +238,7 @@ func (t *timeline) renameUnder(u *user) end {
 	}
 	scheme, _, _ := strings.Cut(t.name.Namespace, ":")
 	lifetime := t.at(u.reads[len(u.reads)-1].end)
-	if lifetime >= slices.Max(append(t.filled(), 0)) || !sql.BindsViews(scheme) {
+	if lifetime >= t.lastFilled || !sql.BindsViews(scheme) {
 		return end{}
 	}
 	return t.endOf(lifetime)
@@ -309,21 +317,24 @@ const carriedOrigin = "/renamed/"
 
 // datasetsBefore returns those of a write as they were before a time. Its SQL may since have been analyzed with the
 // columns of the next table that has the name.
-func (t *timeline) datasetsBefore(u *user, w use, at int64) []graph.Dataset {
+func (t *timeline) datasetsBefore(u *user, w use, at int64) ([]graph.Dataset, error) {
 	if len(u.contributions) == 1 {
-		return w.datasets
+		return w.datasets, nil
 	}
 	derived, err := u.contributions[1].PeriodAt(at - 1)
+	if err != nil {
+		return nil, err
+	}
 	then := use{datasets: slices.Clone(w.datasets[:w.reported])}
-	for i := 0; err == nil && derived.Content != nil && i < len(derived.Content.Writes); i++ {
+	for i := 0; derived.Content != nil && i < len(derived.Content.Writes); i++ {
 		if d := derived.Content.Writes[i]; t.is(d.Name) && !d.Drops() {
 			t.addOutput(&then, derived.Content, d)
 		}
 	}
 	if len(then.datasets) == w.reported {
-		return w.datasets
+		return w.datasets, nil
 	}
-	return then.datasets
+	return then.datasets, nil
 }
 
 // withOwnColumnsIn returns a content in which the columns that the table takes from itself have its new name.
@@ -338,7 +349,7 @@ func (t *timeline) withOwnColumnsIn(to graph.Name, c *graph.Content) *graph.Cont
 
 // carry returns reports that each writer of a renamed table has written it under its new name. There is one for each
 // rename, so that it does not matter whether the name was examined between two.
-func (t *timeline) carry() (reports []graph.Delta) {
+func (t *timeline) carry() (reports []graph.Delta, _ error) {
 	// A logged statement is retired as soon as the name that it wrote is dropped, which may be before this has run.
 	for _, u := range slices.Concat(t.users, t.retired) {
 		done := map[int64]bool{}
@@ -350,8 +361,15 @@ func (t *timeline) carry() (reports []graph.Delta) {
 			}
 			done[end.at] = true
 			var contents []*graph.Content
-			altered := t.alteredBetween(w.end, end.at)
-			for _, d := range t.datasetsBefore(u, w, end.at) {
+			altered, err := t.alteredBetween(w.end, end.at)
+			if err != nil {
+				return nil, err
+			}
+			datasets, err := t.datasetsBefore(u, w, end.at)
+			if err != nil {
+				return nil, err
+			}
+			for _, d := range datasets {
 				output := graph.Dataset{Name: end.to, Lineage: d.Lineage, Facts: graph.Facts{Columns: d.Facts.Columns}}
 				if altered != nil {
 					output.Facts.Columns = altered
@@ -364,5 +382,5 @@ func (t *timeline) carry() (reports []graph.Delta) {
 		}
 	}
 	slices.Reverse(reports) // the oldest of each writer comes first
-	return reports
+	return reports, nil
 }

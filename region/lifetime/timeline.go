@@ -29,9 +29,10 @@ type timeline struct {
 	created []int64
 	// alterations are the runs that have changed its columns.
 	alterations []alteration
-	// tables is a union-find forest over the lifetimes. present is the last one that was filled.
-	tables  []int
-	present int
+	// tables is a union-find forest over the lifetimes. lastFilled is the last one that was filled, and present
+	// the same unless its table has been renamed.
+	tables              []int
+	lastFilled, present int
 }
 
 // An end is the first moment after a lifetime. Unless its table was dropped or renamed, it was replaced.
@@ -89,9 +90,10 @@ type alteration struct {
 }
 
 // isSnapshot reports whether a job has run only once, and is a logged statement or has created its output.
-func (u *user) isSnapshot() bool {
-	isLogged := graph.AuthorityOf(u.contributions[0].Record.Origin, "") == graph.ByObservation
-	return u.runs == 1 && !u.declared && (u.creates || isLogged)
+func (u *user) isSnapshot() bool { return u.runs == 1 && !u.declared && (u.creates || u.isLogged()) }
+
+func (u *user) isLogged() bool {
+	return graph.AuthorityOf(u.contributions[0].Record.Origin, "") == graph.ByObservation
 }
 
 func (u *user) lastWrite() use { return u.writes[len(u.writes)-1] }
@@ -106,18 +108,23 @@ func (t *timeline) at(time int64) int {
 }
 
 // alteredBetween returns the schema that the last change of columns in a period has left, or nil.
-func (t *timeline) alteredBetween(from, to int64) (columns []graph.Field) {
+func (t *timeline) alteredBetween(from, to int64) (columns []graph.Field, _ error) {
 	for _, x := range t.alterations {
-		if from <= x.end && x.end < to {
-			from = x.end
-			for _, d := range t.datasetsBefore(x.by, x.use, to) {
-				if d.Facts.IsAltered() {
-					columns = d.Facts.Columns
-				}
+		if x.end < from || x.end >= to {
+			continue
+		}
+		from = x.end
+		datasets, err := t.datasetsBefore(x.by, x.use, to)
+		if err != nil {
+			return nil, err
+		}
+		for _, d := range datasets {
+			if d.Facts.IsAltered() {
+				columns = d.Facts.Columns
 			}
 		}
 	}
-	return columns
+	return columns, nil
 }
 
 func (t *timeline) endOf(lifetime int) end {

@@ -1,8 +1,8 @@
 // Package pgsession models how a session of PostgreSQL finds a table that is named without its schema. Scripts,
 // routines, logs and spans share it.
 //
-// [Parse] turns a statement into a [Command]. [Settings] hold the search path and the role, a [Transaction] undoes
-// changes to them, and a [Timeline] replays the commands of a script.
+// [CommandOf] turns a statement's effect into a [Command]. [Settings] hold the search path and the role, a
+// [Transaction] undoes changes to them, and a [Timeline] replays the commands of a script.
 package pgsession
 
 import (
@@ -10,6 +10,8 @@ import (
 	"net/url"
 	"regexp"
 	"strings"
+
+	"headwater/ingest/sql/syntax"
 )
 
 // A Verb is what a command does.
@@ -45,91 +47,62 @@ type Command struct {
 // Hidden is the value of a setting that a statement computes, or takes from a parameter.
 const Hidden = "?"
 
-var (
-	setting = regexp.MustCompile(`(?is)^(?:re)?set\s+(?:session\s+|(local)\s+)?` +
-		`"?(search_path|schema|role|session[\s_]+authorization)\b"?\s*(?:to\b|=)?\s*([^;]*)`)
-	setConfig = regexp.MustCompile(`(?is)^(?:select|perform)\s+(?:pg_catalog\.)?set_config\s*\(\s*` +
-		`'(search_path|role|session_authorization)'\s*,\s*(?:'([^';]*)'(?:::text)?|([^;]*?))\s*,\s*'?(\w+)'?\s*\)` +
-		`(?:\s+(?:as|into)\s+\w+)?$`)
-	control = regexp.MustCompile(`(?i)^(begin|start|commit|end|rollback|abort)(?:\s+(?:work|transaction))?` +
-		`(?:$|\s+(?:isolation|read|deferrable|not)\b|\s+and\s+(?:no\s+chain|(chain))$|\s+to\s+(?:savepoint\s+)?(\S+)$)`)
-	savepoint = regexp.MustCompile(`(?i)^(savepoint|release)\s+(?:savepoint\s+)?(\S+)$`)
-	reset     = regexp.MustCompile(`(?i)^(reset|discard)\s+all$`)
-	parameter = regexp.MustCompile(`\?|%s|%\(|(?:^|[\s,])\$\d`)
+// parameter matches one of a driver in a value.
+var parameter = regexp.MustCompile(`\?|%s|%\(|(?:^|[\s,])\$\d`)
 
-	verbs = map[string]Verb{
-		"search_path": SetPath, "schema": SetPath, "role": SetRole, "reset": ResetAll, "discard": DiscardAll,
-		"begin": Begin, "start": Begin, "commit": Commit, "end": Commit, "rollback": Rollback, "abort": Rollback,
-		"savepoint": Savepoint, "release": Release,
-	}
-)
-
-// maxCommand is the length of the longest statement that is taken for a command.
-const maxCommand = 4096
-
-// Parse returns the command of one statement. Its verb is None for all other statements.
-func Parse(statement string) Command {
-	statement = strings.Trim(statement, "; \t\r\n")
-	if len(statement) > maxCommand {
-		return Command{}
-	}
-	if m := setting.FindStringSubmatch(statement); m != nil {
-		if strings.EqualFold(m[2], "schema") && !strings.HasPrefix(m[3], "'") { // that of another database
-			return Command{}
-		}
-		return set(m[2], m[3], m[1] != "")
-	}
-	if m := setConfig.FindStringSubmatch(statement); m != nil {
-		value, local := cmp.Or(m[2], "''"), strings.ToLower(m[4])
-		if m[3] != "" {
-			value = Hidden
-		}
-		return set(m[1], value, local[0] == 't' || local[0] == 'y' || local == "1" || local == "on")
-	}
-	if m := control.FindStringSubmatch(statement); m != nil {
-		if m[3] != "" {
-			return Command{Verb: RollbackTo, Value: stored(m[3])}
-		}
-		return Command{Verb: verbs[strings.ToLower(m[1])], Chain: m[2] != ""}
-	}
-	if m := savepoint.FindStringSubmatch(statement); m != nil {
-		return Command{Verb: verbs[strings.ToLower(m[1])], Value: stored(m[2])}
-	}
-	if m := reset.FindStringSubmatch(statement); m != nil {
-		return Command{Verb: verbs[strings.ToLower(m[1])]}
-	}
-	return Command{}
+var verbs = map[syntax.EffectVerb]Verb{
+	syntax.SetsPath: SetPath, syntax.SetsRole: SetRole, syntax.SetsUser: SetUser, syntax.ResetsSettings: ResetAll,
+	syntax.DiscardsAll: DiscardAll, syntax.BeginsTransaction: Begin, syntax.Commits: Commit, syntax.RollsBack: Rollback,
+	syntax.SetsSavepoint: Savepoint, syntax.ReleasesSavepoint: Release,
 }
 
-func set(name, value string, local bool) Command {
-	c := Command{Verb: cmp.Or(verbs[strings.ToLower(name)], SetUser), Local: local}
-	value = strings.Join(elements(value), ", ")
+var postgres = syntax.Lookup("postgres")
+
+// Parse returns the command of one statement of PostgreSQL. Its verb is None for all other statements.
+func Parse(statement string) Command { return CommandOf(syntax.SessionEffectOf(statement, postgres)) }
+
+// CommandOf returns the command for an effect, which may be nil.
+func CommandOf(e *syntax.Effect) Command {
+	if e == nil || verbs[e.Verb] == None {
+		return Command{}
+	}
+	c := Command{Verb: verbs[e.Verb], Local: e.IsLocal, Chain: e.Chains}
+	value := strings.Join(elements(strings.Join(e.Values, ", ")), ", ")
 	switch {
+	case len(e.Name.Parts) > 0:
+		if c.Value = storedIdent(e.Name.Parts[0]); c.Verb == Rollback {
+			c.Verb = RollbackTo
+		}
+	case e.Values == nil && !e.IsComputed:
 	case strings.EqualFold(value, "default"), c.Verb == SetRole && stored(value) == "none":
-	case parameter.MatchString(value):
+	case e.IsComputed || parameter.MatchString(value):
 		c.Value = Hidden
 	case c.Verb == SetPath:
-		c.Value = value
+		c.Value = cmp.Or(value, "''")
 	default:
 		c.Value = stored(value)
 	}
 	return c
 }
 
+var settingNames = map[Verb]string{SetPath: "search_path", SetRole: "role", SetUser: "session_authorization"}
+
 // AsSet returns the SET statement that does the same as a call of set_config, and any other statement unchanged.
 func AsSet(statement string) string {
-	m := setConfig.FindStringSubmatch(strings.Trim(statement, "; \t\r\n"))
-	if m == nil {
+	if !strings.Contains(statement, "set_config") && !strings.Contains(statement, "SET_CONFIG") {
 		return statement
 	}
 	c, verb := Parse(statement), "SET "
+	if settingNames[c.Verb] == "" {
+		return statement
+	}
 	if c.Local {
 		verb += "LOCAL "
 	}
 	if c.Value == Hidden {
 		c.Value = "'?'"
 	}
-	return verb + m[1] + " = " + cmp.Or(c.Value, "DEFAULT")
+	return verb + settingNames[c.Verb] + " = " + cmp.Or(c.Value, "DEFAULT")
 }
 
 var element = regexp.MustCompile(`--.*|/\*(?s:.*?)\*/|"(?:[^"]|"")*"|'[^']*'|[^\s,;]+`)

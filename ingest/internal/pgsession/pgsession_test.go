@@ -23,6 +23,9 @@ func TestSession(t *testing.T) {
 		"begin; set local role ann; commit":                            "me public",
 		a + "begin; select set_config('search_path', 'b', 'yes'); end": "a",
 		a + "begin; select set_config('search_path', 'b', '1'); end":   "a",
+		"set search_path to a /* first */, -- second\n b":              "a b",
+		a + "begin not deferrable;" + b + "rollback":                   "a",
+		a + "set role.limit = 1; set search_path.x = b":                "a",
 		"set role ann; discard all":                                    "me public",
 	} {
 		var s Session

@@ -2,7 +2,6 @@ package pgsession
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -17,9 +16,6 @@ type placed struct {
 	offset int32
 }
 
-// routinePath matches the clause with which a routine sets its own path.
-var routinePath = regexp.MustCompile(`(?i)\bset\s+search_path\s*(?:to\b|=)\s*[^\s,;]+(?:\s*,\s*[^\s,;]+)*`)
-
 // Applies reports whether the engines of a dialect may have PostgreSQL's search path. KingbaseES is parsed as Oracle.
 func Applies(dialect string) bool {
 	return slices.Contains([]string{"postgres", "redshift", "duckdb", "vertica", "ansi", "oracle"}, dialect)
@@ -28,28 +24,28 @@ func Applies(dialect string) bool {
 // TimelineOf returns that of a script. It is empty in a dialect without a search path.
 func TimelineOf(script *syntax.Script) (t Timeline) {
 	if Applies(script.Dialect.Name) {
-		t.add(script.Statements, script.Text)
+		t.add(script.Statements, script)
 	}
 	return t
 }
 
-func (t *Timeline) add(statements []*syntax.Statement, text string) {
+func (t *Timeline) add(statements []*syntax.Statement, script *syntax.Script) {
 	for _, s := range statements {
 		b, isBlock := s.Body.(*syntax.Block)
 		switch {
 		case !isBlock || len(b.Statements) == 0:
-			if c := Parse(s.In(text)); c.Verb != None {
+			if c := CommandOf(syntax.SessionEffectOf(s.In(script.Text), script.Dialect)); c.Verb != None {
 				*t = append(*t, placed{c, s.End})
 			}
 		case b.Kind == "FUNCTION" || b.Kind == "PROCEDURE":
 			start := max(s.Start, b.Statements[0].Start)
 			end := min(s.End, b.Statements[len(b.Statements)-1].End)
-			own := Parse(routinePath.FindString(text[s.Start:start] + ";" + text[end:s.End]))
+			own := CommandOf(script.OwnPathOf(s, syntax.Span{Start: start, End: end}))
 			*t = append(*t, placed{Command{Verb: enterRoutine}, start}, placed{own, start})
-			t.add(b.Statements, text)
+			t.add(b.Statements, script)
 			*t = append(*t, placed{Command{Verb: leaveRoutine}, s.End})
 		default:
-			t.add(b.Statements, text)
+			t.add(b.Statements, script)
 		}
 	}
 }
@@ -74,9 +70,6 @@ type Script struct {
 	short []syntax.Ident
 }
 
-var createsTemporary = regexp.MustCompile(`(?i)\b(?:create\s+(?:or\s+replace\s+|local\s+|global\s+)?|into\s+)` +
-	`temp(?:orary)?\s+(?:table\s+|view\s+)?(?:if\s+not\s+exists\s+)?("[^"]+"|[\pL\w$]+)`)
-
 func storedIdent(id syntax.Ident) string {
 	if id.Quoted {
 		return id.Text
@@ -86,12 +79,16 @@ func storedIdent(id syntax.Ident) string {
 
 // NewScript parses SQL.
 func NewScript(text string) *Script {
-	tree := syntax.Parse(text, syntax.Lookup("postgres"))
+	tree := syntax.Parse(text, postgres)
 	s := &Script{text: text, timeline: TimelineOf(tree)}
 	local := map[string]bool{}
-	define := func(t *syntax.Table) {
-		if t != nil && len(t.Name.Parts) == 1 {
-			local[storedIdent(t.Name.Parts[0])] = true
+	define := func(t *syntax.Table, isTemporary bool) {
+		if t == nil || len(t.Name.Parts) != 1 {
+			return
+		}
+		name := storedIdent(t.Name.Parts[0])
+		if local[name] = true; isTemporary {
+			s.Temporary = append(s.Temporary, name)
 		}
 	}
 	for _, statement := range tree.Statements {
@@ -100,11 +97,11 @@ func NewScript(text string) *Script {
 			case *syntax.CTE:
 				local[storedIdent(n.Name)] = true
 			case *syntax.CreateTable:
-				define(n.Name)
+				define(n.Name, n.Temporary)
 			case *syntax.CreateView:
-				define(n.Name)
+				define(n.Name, n.Temporary)
 			case *syntax.Select:
-				define(n.Into)
+				define(n.Into, n.IntoTemp)
 			case *syntax.Table:
 				if len(n.Name.Parts) == 1 {
 					s.short = append(s.short, n.Name.Parts[0])
@@ -112,11 +109,6 @@ func NewScript(text string) *Script {
 			}
 			return true
 		})
-	}
-	for _, m := range createsTemporary.FindAllStringSubmatch(text, -1) {
-		if name := stored(m[1]); local[name] {
-			s.Temporary = append(s.Temporary, name)
-		}
 	}
 	slices.SortFunc(s.short, func(a, b syntax.Ident) int { return cmp.Compare(a.Start, b.Start) })
 	s.short = slices.DeleteFunc(slices.Compact(s.short), func(id syntax.Ident) bool { return local[storedIdent(id)] })

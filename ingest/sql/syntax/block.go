@@ -45,23 +45,14 @@ func (p *parser) statements(b *Block) {
 
 // begin parses BEGIN … END, or the BEGIN of a transaction.
 func (p *parser) begin(start int32) Body {
-	next := p.ahead(1)
-	switch p.wordAhead(1) {
-	case "TRANSACTION", "TRAN", "WORK", "ISOLATION", "READ", "DEFERRED", "IMMEDIATE", "EXCLUSIVE", "DISTRIBUTED",
-		"NAME":
-		p.next()
+	if p.beginsTransaction() {
+		if p.ahead(1).kind == tWord {
+			p.next()
+		}
 		return p.knownStatement(start, "BEGIN")
-	case "STATEMENT":
-		if p.isAhead(2, "SET") {
-			p.step(3)
-			return p.beginBody(start, "STATEMENT SET")
-		}
 	}
-	// In T-SQL, only BEGIN TRAN begins a transaction.
-	if next.kind == tEnd || next.kind == tSemi && !p.d.TSQLSyntax || next.kind == tDelimiter {
-		if p.blocks > 0 && next.kind == tSemi && !p.isAhead(2, "END") || !(next.kind == tSemi && p.isAhead(2, "END")) {
-			return p.knownStatement(start, "BEGIN")
-		}
+	if p.take("BEGIN", "STATEMENT", "SET") {
+		return p.beginBody(start, "STATEMENT SET")
 	}
 	p.next()
 	catches := p.is("CATCH")
@@ -76,6 +67,22 @@ func (p *parser) begin(start int32) Body {
 		b.Handlers = len(b.Statements)
 	}
 	return b
+}
+
+// beginsTransaction reports whether the BEGIN here is that of a transaction, and not that of a block.
+func (p *parser) beginsTransaction() bool {
+	switch p.wordAhead(1) {
+	case "TRANSACTION", "TRAN", "WORK", "ISOLATION", "READ", "DEFERRED", "IMMEDIATE", "EXCLUSIVE", "DISTRIBUTED",
+		"NAME", "DEFERRABLE":
+		return true
+	case "NOT":
+		return p.isAhead(2, "DEFERRABLE")
+	}
+	next := p.ahead(1).kind
+	if next == tSemi { // in T-SQL, only BEGIN TRAN begins a transaction
+		return !p.d.TSQLSyntax && !p.isAhead(2, "END")
+	}
+	return next == tEnd || next == tDelimiter
 }
 
 // beginBody parses the statements after BEGIN up to END, including exception

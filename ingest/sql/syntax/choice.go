@@ -55,9 +55,14 @@ func ChoiceOf(statement string, d *Dialect) *Choice {
 	return l.choiceAt(0)
 }
 
+// parserAt returns a parser that begins with a token.
+func (l *lexer) parserAt(i int) *parser {
+	return &parser{text: l.text, d: l.d, toks: l.toks, tokens: l.tally.total, i: i}
+}
+
 // choiceAt returns the choice of the statement that begins with a token, or nil.
 func (l *lexer) choiceAt(i int) *Choice {
-	p := parser{text: l.text, d: l.d, toks: l.toks, tokens: l.tally.total, i: i}
+	p := l.parserAt(i)
 	switch {
 	case p.is("USE"), p.setsCatalog():
 		return p.useChoice()

@@ -313,7 +313,7 @@ func (p *parser) createTable(start int32, h createModifiers) Body {
 	}
 	c.Location, c.Using, c.Options, c.Query = t.location, t.using, t.options, t.query
 	c.Like, c.Clone, c.PartitionedBy, c.Parent = t.like, t.clone, t.partitioned, t.parent
-	c.Excluding = t.excluding
+	c.Excluding, c.Prepared, c.DropsOnCommit = t.excluding, t.prepared, t.dropsOnCommit
 	c.Span = p.spanFrom(start)
 	return c
 }

@@ -5,11 +5,11 @@ import (
 	"strings"
 )
 
-// An Effect is what an Other does to its session or to the catalog.
+// An Effect is what a statement does to its session or to the catalog.
 type Effect struct {
 	Verb EffectVerb
-	// Name is the savepoint, or the schema or database. To is the second one of a rename or a swap.
-	// For a comment, Name is the table.
+	// Name is the savepoint, the prepared statement, or the schema or database. To is the second one of a rename or a
+	// swap. For a comment, Name is the table. For SET SCHEMA, it has only the span of the word SCHEMA.
 	Name, To Name
 	// Routines are the functions, procedures or triggers that are dropped.
 	Routines []Name
@@ -21,6 +21,13 @@ type Effect struct {
 	OfDatabase bool
 	// Chains is set if a new transaction follows a commit or a rollback at once.
 	Chains bool
+	// Values are those of a setting as they are written. There are none for its default, or if it IsComputed.
+	Values     []string
+	IsComputed bool
+	// IsLocal is set if a setting ends with its transaction.
+	IsLocal bool
+	// Inner is the statement that is prepared, or the text in whose place a prepared one runs.
+	Inner Span
 }
 
 // An EffectVerb is the type of an Effect.
@@ -40,6 +47,20 @@ const (
 	DropsRoutines
 	// ChangesTables is any effect on tables that is not interpreted; see unfollowed.go.
 	ChangesTables
+
+	// Only [SessionEffectOf] returns the following.
+
+	ReleasesSavepoint
+	SetsPath
+	SetsRole
+	SetsUser
+	ResetsSettings
+	DiscardsAll
+	DiscardsTemporary
+	Prepares
+	Executes
+	// Deallocates removes all prepared statements, unless the Effect has a Name.
+	Deallocates
 )
 
 // IsOnSchema reports whether an effect, which may be nil, is on all tables of a schema.

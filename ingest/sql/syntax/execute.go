@@ -97,26 +97,32 @@ func (p *parser) executeImmediate(start int32) *Block {
 // prepare parses PREPARE p AS statement and PREPARE p FROM statement. It returns
 // nil if the statement is not known.
 func (p *parser) prepare() Body {
-	n := 2
-	if at := p.ahead(2); at.ch == '(' && at.closer != 0 {
-		n = int(at.closer) - p.i + 1
-	}
-	if !p.isAhead(n, "AS") && !p.isAhead(n, "FROM") {
-		return nil
-	}
-	switch {
-	case p.hasClassAhead(n+1, statementWord):
-		p.step(n + 1)
+	switch n := p.preparedAhead(); {
+	case n == 0:
+	case p.hasClassAhead(n, statementWord):
+		p.step(n)
 		return p.body()
-	case p.ahead(n+1).kind == tString:
+	case p.ahead(n).kind == tString:
 		b := &Block{Kind: "PREPARE"}
 		start := p.pos()
-		p.step(n + 1)
+		p.step(n)
 		p.immediateText(b)
 		b.Span = p.spanFrom(start)
 		return b
 	}
 	return nil
+}
+
+// preparedAhead returns how far the statement of the PREPARE here is ahead, or 0 if it has none.
+func (p *parser) preparedAhead() int {
+	n := 2
+	if at := p.ahead(2); at.ch == '(' && at.closer != 0 {
+		n = int(at.closer) - p.i + 1
+	}
+	if !p.isAhead(n, "AS") && !p.isAhead(n, "FROM") {
+		return 0
+	}
+	return n + 1
 }
 
 // immediateText parses the text of EXECUTE IMMEDIATE: statements in a string,

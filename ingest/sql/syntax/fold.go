@@ -108,17 +108,12 @@ func (l *lexer) isName(i int) bool {
 		storageURL.MatchString(l.text[l.toks[i].start:l.toks[i].end])
 }
 
-var (
-	// nameSetting matches the beginning of a statement that sets the catalog, the search path or the role.
-	nameSetting = regexp.MustCompile(`(?i)^set\s+(?:local\s+|session\s+)*` +
-		`(?:search_path|schema|catalog|role|authorization|@@dataset_(?:project_)?id)\b`)
-	pathConfig = regexp.MustCompile(`(?i)^set_config\s*\(\s*'search_path'\s*,`)
-)
+var nameSettings = wordSet(`search_path schema catalog role authorization @@dataset_id @@dataset_project_id`)
 
 // isInNameSetting reports whether the string at i is part of a change of the schema, the search path or the role.
 func (l *lexer) isInNameSetting(i int) bool {
 	for _, call := range []int{i - 2, i - 4} {
-		if l.isAnyWord(call, "SET_CONFIG") && pathConfig.MatchString(l.text[l.toks[call].start:]) {
+		if l.isAnyWord(call, "SET_CONFIG") && l.parserAt(call).calledSetting() == SetsPath {
 			return true
 		}
 	}
@@ -135,5 +130,11 @@ func (l *lexer) isInNameSetting(i int) bool {
 	if c := l.choiceAt(first); c != nil {
 		return c.Target.Start <= l.toks[i].start && l.toks[i].end <= c.Target.End
 	}
-	return nameSetting.MatchString(l.text[l.toks[first].start:])
+	p := l.parserAt(first)
+	if !p.take("SET") {
+		return false
+	}
+	for p.takeOne("LOCAL", "SESSION") {
+	}
+	return nameSettings[strings.ToLower(p.textOf(p.tok()))]
 }

@@ -175,7 +175,9 @@ func (p *parser) explain(start int32) Body {
 		}
 	}
 	p.next()
+	analyzes := false
 	for !p.failed && !p.atEnd() {
+		analyzes = analyzes || p.analyzesAhead()
 		switch {
 		case p.at('(') && !p.startsParenQuery(p.i):
 			p.skip()
@@ -201,6 +203,8 @@ func (p *parser) explain(start int32) Body {
 			return p.knownStatement(start, "EXPLAIN")
 		case p.hasClass(statementWord) || p.at('('):
 			e.Inner = p.body()
+			_, isQuery := e.Inner.(*QueryStatement)
+			e.Runs = analyzes && (isQuery || analyzingWrites[p.d.Name])
 			e.Span = p.spanFrom(start)
 			return e
 		default:
@@ -210,4 +214,22 @@ func (p *parser) explain(start int32) Body {
 	e.Span = p.spanFrom(start)
 	e.Inner = &Other{Span: e.Span, Verb: "EXPLAIN", Known: true}
 	return e
+}
+
+// analyzingWrites are the dialects in which EXPLAIN ANALYZE keeps the changes of its statement.
+var analyzingWrites = wordSet(`postgres trino duckdb ansi`)
+
+// analyzesAhead reports whether the option ANALYZE is here, or is on in the parentheses here.
+func (p *parser) analyzesAhead() bool {
+	last := 0
+	if p.at('(') && !p.startsParenQuery(p.i) {
+		last = int(p.tok().closer) - p.i
+	}
+	for n := 0; n <= last; n++ {
+		if p.isAhead(n, "ANALYZE") || p.isAhead(n, "ANALYSE") {
+			value := strings.ToLower(strings.Trim(p.textOf(p.ahead(n+1)), "'"))
+			return value != "false" && value != "off" && value != "0"
+		}
+	}
+	return false
 }

@@ -4,21 +4,23 @@ import "headwater/internal/problem"
 
 // A definition collects what follows the name in CREATE TABLE and CREATE VIEW.
 type definition struct {
-	table       *CreateTable // set in CREATE TABLE
-	view        *CreateView
-	columns     []ColumnDef // of the view
-	options     []Option
-	partitioned []ColumnDef
-	location    string
-	using       string
-	like        *Table
-	excluding   []string
-	parent      *Table
-	to          *Table
-	clone       bool
-	metrics     bool   // a metric view, whose definition is YAML
-	source      *Table // that the engine of the table reads
-	query       *Query
+	table         *CreateTable // set in CREATE TABLE
+	view          *CreateView
+	columns       []ColumnDef // of the view
+	options       []Option
+	partitioned   []ColumnDef
+	location      string
+	using         string
+	like          *Table
+	excluding     []string
+	parent        *Table
+	to            *Table
+	clone         bool
+	metrics       bool   // a metric view, whose definition is YAML
+	source        *Table // that the engine of the table reads
+	query         *Query
+	prepared      Name
+	dropsOnCommit bool
 }
 
 // definition parses columns, options and the query, in any order.
@@ -52,11 +54,12 @@ func (p *parser) definition(t *definition) {
 		case p.take("AS", "REPLICA", "OF"):
 			t.query = tableQuery(p.tableName())
 		case p.is("AS") && p.isAhead(1, "EXECUTE"): // a prepared query
-			p.step(2)
-			p.name()
-			if p.at('(') {
-				p.skip()
-			}
+			p.next()
+			start := p.pos()
+			p.next()
+			t.prepared = p.name()
+			p.skipBracket('(')
+			t.prepared.Span = p.spanFrom(start)
 		case (p.is("IGNORE") || p.is("REPLACE")) &&
 			(p.startsQuery(p.i+1) || p.startsParenQuery(p.i+1) || p.isAhead(1, "AS")):
 			p.next()

@@ -201,6 +201,7 @@ func (p *parser) option(t *definition) bool {
 			p.next()
 		case p.take("ON", "COMMIT", "DROP"):
 			p.take("DEFINITION")
+			t.dropsOnCommit = true
 		case p.take("ON", "PREBUILT", "TABLE"):
 			if p.takeOne("WITH", "WITHOUT") {
 				return p.take("REDUCED", "PRECISION")

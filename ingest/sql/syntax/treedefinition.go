@@ -25,6 +25,9 @@ type (
 		// option. Inspect does not visit them, because they are inside other
 		// children.
 		References []*Table
+		// Prepared is the statement of AS EXECUTE. Its span includes that word and the arguments.
+		Prepared      Name
+		DropsOnCommit bool
 	}
 
 	// A CreateView is a view, a materialized view, a dynamic table, or CACHE

@@ -156,10 +156,11 @@ type (
 		Assignments []Assignment
 	}
 
-	// An Explain shows the plan of a statement without running it.
+	// An Explain shows the plan of a statement without running it, unless Runs is set.
 	Explain struct {
 		Span
 		Inner Body
+		Runs  bool
 	}
 
 	// A Block contains statements: BEGIN … END, the body of a procedure,

@@ -12,6 +12,9 @@ import (
 
 const tableMark, columnMark = " (of ", " (until "
 
+// timeLayout has no dot, which would begin a field.
+const timeLayout = "2006-01-02 15:04:05,000"
+
 // Table returns the name of an earlier table, which is called after one of its writers.
 func Table(name string, writer graph.Name) string {
 	return fmt.Sprintf("%.2000s%s%.400s %.400s)", name, tableMark, writer.Namespace, writer.Name)
@@ -26,15 +29,18 @@ func FormerTable(name string) string {
 // Column returns the path of a column that has lost its name at a time, or that of a field in it.
 func Column(path string, until time.Time) string {
 	column := graph.OutermostColumn(path)
-	// A dot would begin a field.
-	return column + columnMark + until.UTC().Format("2006-01-02 15:04:05,000") + ")" + path[len(column):]
+	return column + columnMark + until.UTC().Format(timeLayout) + ")" + path[len(column):]
 }
 
 // FormerColumn reverses Column. It returns any other path as it is.
 func FormerColumn(path string) string {
-	column, rest, _ := strings.Cut(path, columnMark)
-	if _, field, ok := strings.Cut(rest, ")"); ok {
-		return column + field
+	i := strings.LastIndex(path, columnMark)
+	if i < 0 {
+		return path
 	}
-	return path
+	until, field, _ := strings.Cut(path[i+len(columnMark):], ")")
+	if _, err := time.Parse(timeLayout, until); err != nil {
+		return path
+	}
+	return path[:i] + field
 }

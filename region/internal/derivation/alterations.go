@@ -104,7 +104,7 @@ func nextAlteration(outputs []*outputHistory, after int64) int64 {
 func (x *Engine) pastsOf(ctx context.Context, derived *graph.Content, m *moment) (map[graph.ID]tablePast, error) {
 	var altered []graph.ID
 	for i := range derived.Writes {
-		if w := &derived.Writes[i]; w.Lifecycle == graph.LifecycleAlter {
+		if w := &derived.Writes[i]; w.Facts.IsAltered() {
 			id, err := x.resolve(ctx, x.ids.ID(m.turn.bound(w.Name)))
 			if err != nil {
 				return nil, err
@@ -155,7 +155,7 @@ func (x *Engine) addLearned(found map[graph.ID][]string, m *moment) (map[graph.I
 	if m.turn.recurs || m.turn.isDefinition {
 		return found, nil
 	}
-	for _, id := range m.tables {
+	for _, id := range graph.SortedSet(slices.Clone(m.tables)) {
 		columns, err := x.LearnedBefore(id, m.turn.end+Instant, m.seenAt())
 		if err != nil {
 			return nil, err
@@ -182,9 +182,10 @@ func (x *Engine) applyPasts(
 	for i := range derived.Writes {
 		w := &derived.Writes[i]
 		id, p := pastOf(w.Name)
-		if w.Lifecycle == graph.LifecycleAlter {
-			left := columntype.Paths(w.Facts.Columns)
-			if x.completeSchema(d, w, id, p, m) {
+		if w.Facts.IsAltered() {
+			// The columns of a table that has lost its name no longer matter.
+			left, hasName := columntype.Paths(w.Facts.Columns), m.turn.bound(w.Name) == w.Name
+			if x.completeSchema(d, w, id, p, m) && hasName {
 				err = cmp.Or(err, x.doubtUnapplied(ctx, derived, w.Name, id, left, m))
 			}
 		}
@@ -224,8 +225,8 @@ func (x *Engine) completeSchema(d *graph.Delta, w *graph.Dataset, id graph.ID, p
 		w.Facts.Columns = nil
 	}
 	w.Facts.Columns = columntype.WithDefinitions(w.Facts.Columns, slices.Concat(p.found, p.defined), renamedColumns(w))
-	if len(w.Facts.Columns) > 0 {
-		w.Facts.Deleted = []string{graph.FactAltered}
+	if len(w.Facts.Columns) == 0 {
+		w.Facts.Deleted = nil
 	}
 	return isLost
 }

@@ -187,7 +187,7 @@ func (x *Engine) deriveContent(ctx context.Context, d *graph.Delta, content *gra
 	if early := x.ahead.take(d, content, columns); early != nil {
 		derived, unresolved, hasSought = early.derived, early.unresolved, early.hasSought
 	} else {
-		deriver := x.deriverAt(ctx, d, m, func(err error) { failed = errors.Join(failed, err) })
+		deriver := x.deriverAt(ctx, d, content.Dialect, m, func(err error) { failed = errors.Join(failed, err) })
 		derived, unresolved = x.deriveFolded(deriver, d.Subject, content, columns, find)
 		m.turn.withoutListedDrops(derived)
 	}

@@ -33,7 +33,7 @@ func FindTable(ctx context.Context, v view.View, job graph.Name, dialect string,
 	}
 	best, most, several := graph.Name{}, -1, false
 	for _, n := range names {
-		near, err := nearness(ctx, v, job, n.ID())
+		near, err := nearness(ctx, v, job, n.ID(), false)
 		if err != nil {
 			return graph.Name{}, false, err
 		}
@@ -47,6 +47,44 @@ func FindTable(ctx context.Context, v view.View, job graph.Name, dialect string,
 		}
 	}
 	return best, most >= 0 && !several, nil
+}
+
+// findSchema returns the prefix of the tables in the schema that a job means by the end of such a prefix. Jobs close
+// to it must use that schema, and no other of its name. Otherwise it returns false.
+func findSchema(
+	ctx context.Context, v view.View, job graph.Name, dialect string, end graph.Name,
+) (prefix graph.Name, ok bool, _ error) {
+	tables, err := view.StoredTablesIn(ctx, v, end)
+	if err != nil {
+		return prefix, false, err
+	}
+	schema := naming.Parts(strings.TrimSuffix(end.Name, "."))
+	most, tried := 0, map[graph.Name]int{}
+	for _, table := range tables {
+		parts, candidate := naming.Parts(table.Name), table
+		candidate.Name = table.Name[:strings.LastIndexByte(table.Name, '.')+1]
+		fits := endsWith(parts[:len(parts)-1], schema) && runsOn(table.Namespace, dialect)
+		if !fits || tried[candidate] == maxCandidates {
+			continue
+		}
+		tried[candidate]++
+
+		// After the statement, the name is an alias of the table in its new schema.
+		id, err := v.Resolve(ctx, table.ID())
+		if err != nil {
+			return prefix, false, err
+		}
+		near, err := nearness(ctx, v, job, id, true)
+		if err != nil {
+			return prefix, false, err
+		}
+		if near > most {
+			prefix, most, ok = candidate, near, true
+		} else if near == most && candidate != prefix {
+			ok = false
+		}
+	}
+	return prefix, ok, nil
 }
 
 // endsWith reports whether the name of a data store ends with the parts of a table's name.
@@ -72,10 +110,11 @@ func runsOn(namespace, dialect string) bool {
 
 // nearness says how close the jobs that use a data store are to another job: 2 if one of them has the same parent, 1 if one
 // is in the same namespace, otherwise 0. The names of jobs with a common parent begin with its name: shop.load, shop.report.
-func nearness(ctx context.Context, v view.View, job graph.Name, store graph.ID) (near int, err error) {
+func nearness(ctx context.Context, v view.View, job graph.Name, store graph.ID, mayBeDeleted bool) (near int, err error) {
 	var users []graph.ID
 	for _, dir := range [...]graph.Direction{graph.Upstream, graph.Downstream} {
-		_, err := v.Flows(ctx, []graph.ID{store}, view.FlowQuery{Layer: graph.UseLayer, Dir: dir}, func(flows []view.Flow) error {
+		query := view.FlowQuery{Layer: graph.UseLayer, Dir: dir, FromDeleted: mayBeDeleted}
+		_, err := v.Flows(ctx, []graph.ID{store}, query, func(flows []view.Flow) error {
 			for _, f := range flows {
 				if users = append(users, f.To); len(users) >= maxCandidates {
 					return errStop

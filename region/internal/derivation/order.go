@@ -64,8 +64,8 @@ func withPast(d Deriver, tablesIn func(graph.Name) []graph.Name, created func(gr
 	return d
 }
 
-// deriverAt returns the deriver for a moment of a job. It reports errors to fail.
-func (x *Engine) deriverAt(ctx context.Context, d *graph.Delta, m *moment, fail func(error)) Deriver {
+// deriverAt returns the deriver for a moment of a job whose SQL has a dialect. It reports errors to fail.
+func (x *Engine) deriverAt(ctx context.Context, d *graph.Delta, dialect string, m *moment, fail func(error)) Deriver {
 	// What is planned but not yet written can't be seen, so a new report is derived again afterwards.
 	lookAgain := func(id graph.ID) {
 		m.turn.dependsOn = append(m.turn.dependsOn, id)
@@ -74,6 +74,11 @@ func (x *Engine) deriverAt(ctx context.Context, d *graph.Delta, m *moment, fail 
 		}
 	}
 	tablesIn := func(prefix graph.Name) []graph.Name {
+		if prefix.Namespace == "" {
+			if prefix = x.schemaOf(ctx, d, dialect, prefix, fail); prefix.IsZero() {
+				return nil
+			}
+		}
 		lookAgain(prefix.ID())
 		tables, err := x.tablesAt(ctx, prefix, m.turn.start-Instant)
 		fail(err)
@@ -101,6 +106,24 @@ func (x *Engine) deriverAt(ctx context.Context, d *graph.Delta, m *moment, fail 
 		return columns
 	}
 	return withPast(x.Deriver, tablesIn, created)
+}
+
+// schemaOf returns the result of findSchema for a job, or the zero name.
+func (x *Engine) schemaOf(
+	ctx context.Context, d *graph.Delta, dialect string, end graph.Name, fail func(error),
+) graph.Name {
+	if err := x.openView(ctx); err != nil {
+		fail(err)
+		return graph.Name{}
+	}
+	prefix, ok, err := findSchema(ctx, x.view, d.Subject, dialect, end)
+	if fail(err); ok {
+		return prefix
+	}
+	if d.Task == graph.Report { // its tables may be among what is planned but not yet written
+		x.schedule(graph.Delta{Task: graph.Rederive, Subject: d.Subject, Origin: d.Origin, Time: d.Time})
+	}
+	return graph.Name{}
 }
 
 // tablesAt returns the tables whose names begin with a prefix, and that had been written and not dropped at a time.

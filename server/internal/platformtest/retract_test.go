@@ -218,7 +218,7 @@ func retract(t *testing.T, url, format string, arguments ...any) retracted {
 
 func TestRetractionEqualsNeverHavingGotTheEvents(t *testing.T) {
 	longtest.SkipShortRace(t)
-	for seed := range uint64(longtest.Size(40, 5)) {
+	for seed := range uint64(longtest.Sizes(40, 5, 2)) {
 		t.Run(fmt.Sprint("pebble/", seed), func(t *testing.T) { checkRetraction(t, seed, newSite(t)) })
 	}
 	for seed := range uint64(longtest.Size(5, 1)) {

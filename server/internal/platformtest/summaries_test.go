@@ -134,7 +134,7 @@ func TestSummariesFollowRandomChanges(t *testing.T) {
 	change := func(call string, arguments ...any) { // it may be rejected
 		servertest.Ask(t, g.url, "mutation { "+fmt.Sprintf(call, arguments...)+" { changed } }", nil, nil)
 	}
-	for step := range longtest.Size(200, 50) {
+	for step := range longtest.Sizes(200, 50, 20) {
 		at, now := regions[r.IntN(2)], time.Now()
 		columns := []string{"id", "mail", "fare"}[r.IntN(2) : 2+r.IntN(2)]
 		statement := fmt.Sprintf("insert into %s (id) select %s from %s", table(), columns[0], table())

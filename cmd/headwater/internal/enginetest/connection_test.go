@@ -34,7 +34,7 @@ func (c driverConnection) close() { check(c.t, c.conn.Close()) }
 
 func (c driverConnection) query(text string, args ...any) (all [][]string, err error) {
 	// PostgreSQL logs a statement in the usual form only if it is not prepared.
-	if !strings.HasPrefix(text, "SELECT") || strings.Contains(text, " INTO ") {
+	if !strings.HasPrefix(text, "SELECT") || strings.Contains(text, " INTO ") || strings.Contains(text, "set_config") {
 		_, err := c.conn.ExecContext(c.t.Context(), text)
 		return nil, err
 	}

@@ -59,6 +59,9 @@ type script struct {
 	statements []statement
 	// arrived has the markers in each column at the end. allowed also has those that were overwritten.
 	arrived, allowed map[column][]string
+	// skipsSchema is set if it creates a table while the first schema of the search path does not exist. No route shows
+	// that.
+	skipsSchema bool
 }
 
 var (
@@ -115,12 +118,17 @@ func generate(e *engine, seed uint64, choices []statement) *script {
 			for _, name := range read {
 				g.wasRead[name] = true
 			}
+			g.skipsSchema = g.skipsSchema || slices.ContainsFunc(g.tables, g.isBesideSources)
 		}
 	}
 	if c.inTransaction {
 		g.statements = append(g.statements, statement{"session", "COMMIT", "COMMIT", "COMMIT"})
 	}
 	return g.script
+}
+
+func (g *generator) isBesideSources(t table) bool {
+	return t.schema == g.rawSchema() && !slices.Contains(sourceTables, strings.TrimPrefix(t.name, g.prefix))
 }
 
 // pick returns a random element, or the zero value of an empty list.

@@ -69,6 +69,9 @@ type product struct {
 	program, url, repository string
 	// logged has the lines of the engine's log for the prefix of each script.
 	logged map[string][]string
+	// started is the time of the records that are made up, and queries counts these.
+	started time.Time
+	queries int
 }
 
 func (p *product) command(args ...string) *exec.Cmd {
@@ -81,6 +84,7 @@ func (p *product) command(args ...string) *exec.Cmd {
 func startProduct(t *testing.T, e *engine, program string, scripts []*script) *product {
 	address := freeport.Address(t)
 	p := &product{engine: e, t: t, program: program, url: "http://" + address}
+	p.started = time.Now().Add(-time.Minute).Truncate(time.Second)
 	p.repository = filepath.Join(t.TempDir(), "warehouse")
 	server := p.command("serve", "--listen", address, "--data", t.TempDir(), "--timeout", "10m")
 	check(t, server.Start())
@@ -205,7 +209,8 @@ func (p *product) sendEvents(pieces []piece) {
 
 var qualifiedTarget = regexp.MustCompile(`(?:TABLE|VIEW|INTO|UPDATE|EXISTS|DELETE FROM) (\w+\.\w+)`)
 
-// loadLog loads the engine's own log, or else a record for each query.
+// loadLog loads the engine's own log, or else a record for each query. These all have one time, as if the log had
+// only seconds.
 func (p *product) loadLog(pieces []piece) {
 	if p.logFile != "" {
 		var lines []string
@@ -217,11 +222,11 @@ func (p *product) loadLog(pieces []piece) {
 	}
 	var records []object
 	for _, piece := range pieces {
-		for i, text := range piece.texts {
-			at := time.Now().Add(time.Duration(piece.first+i)*time.Second - time.Minute)
+		for _, text := range piece.texts {
+			p.queries++
 			records = append(records, object{"query": object{
-				"namespace": p.namespace, "time": at, "user": "etl", "session": piece.prefix, "statement": text,
-				"database": p.database, "dialect": p.dialect,
+				"namespace": p.namespace, "time": p.started, "user": "etl", "session": piece.prefix, "statement": text,
+				"database": p.database, "dialect": p.dialect, "id": fmt.Sprint(p.queries),
 			}})
 		}
 	}

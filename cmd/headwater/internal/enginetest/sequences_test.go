@@ -29,7 +29,7 @@ import (
 )
 
 // exactKinds are the kinds in statements.txt whose lineage meets the targets on every route.
-const exactKinds = "copy"
+const exactKinds = "copy,insert,indirect,overwrite,column,session"
 
 var (
 	scriptCount = flag.Int("scripts", 2, "how many scripts each engine runs")
@@ -95,8 +95,8 @@ func (p *product) compare(answers, first map[column]string) {
 // It returns the sources, without those that may be listed or not.
 func (p *product) score(scripts []*script) map[column]string {
 	found := map[column]string{}
-	var answers, exact, doubted, silent int
-	examples := map[uint64]string{}
+	var answers, exact, doubted, silent, unknowable int
+	examples, lacksSource := map[uint64]string{}, map[uint64]bool{}
 	byName := func(a, b column) int { return strings.Compare(a.String(), b.String()) }
 	for _, s := range scripts {
 		for _, c := range slices.SortedFunc(maps.Keys(s.arrived), byName) {
@@ -111,22 +111,30 @@ func (p *product) score(scripts []*script) map[column]string {
 			if isExact {
 				exact++
 			}
+			isSilent := len(doubts) == 0 && !isComplete
 			if len(doubts) > 0 {
 				doubted++
-			} else if !isComplete {
+			} else if isSilent {
 				silent++
 			}
-			if isExact && len(doubts) == 0 {
+			if isSilent && s.skipsSchema {
+				unknowable++
+			}
+
+			// A script's example is its worst answer.
+			if isExact && len(doubts) == 0 || lacksSource[s.seed] {
 				continue
 			}
+			lacksSource[s.seed] = isSilent
 			text := fmt.Sprintf("seed %d: %s holds %v, but has the sources %v and the doubts %q\n%s",
 				s.seed, c, s.arrived[c], sources, doubts, strings.Join(s.texts(), ";\n"))
 			examples[s.seed] = strings.ReplaceAll(text, s.prefix, "")
 		}
 	}
 	percent := func(n int) float64 { return 100 * float64(n) / float64(max(answers, 1)) }
-	p.t.Logf("%d answers: %.1f%% exact, %.1f%% with a doubt, %d lack a source without a doubt",
-		answers, percent(exact), percent(doubted), silent)
+	p.t.Logf("%d answers: %.1f%% exact, %.1f%% with a doubt, "+
+		"%d lack a source without a doubt (%d after a missing schema)",
+		answers, percent(exact), percent(doubted), silent, unknowable)
 	if silent > 0 || percent(exact) < 98 || percent(doubted) > 5 {
 		shortest := slices.SortedFunc(maps.Values(examples), func(a, b string) int { return len(a) - len(b) })
 		p.t.Error(strings.Join(shortest[:min(len(shortest), *maxExamples)], "\n\n"))
