@@ -49,3 +49,14 @@ func TestMatches(t *testing.T) {
 		}
 	}
 }
+
+func TestRulesSelectPresentAndFormerNames(t *testing.T) {
+	n := &view.Node{Name: graph.Name{Kind: graph.DataStoreKind, Namespace: "file", Name: "list (of staff)"}}
+	n.ID = n.Name.ID()
+	for _, wanted := range []string{"list (of staff)", "list"} {
+		rule := Rule{Stores: func(name graph.Name, _ []string) bool { return name.Name == wanted }}
+		if len((&Matcher{Rules: []Rule{rule}}).Matches(n)) != 1 {
+			t.Errorf("a rule for %q does not match", wanted)
+		}
+	}
+}

@@ -267,9 +267,10 @@ func (x sessionCatalog) needsSchema(r reading, change graph.Dataset, columns []g
 		return true
 	}
 
-	// The old name becomes an alias, and so brings its schema along. That only matters if the new one has had another.
+	// The old name brings its schema along while it is an alias, and afterwards the columns that a query has given it.
 	_, wasUsed := x.recent(change.Name)
-	return wasUsed || x.graph.table(change.Name).known
+	isDeclared := isRecent && slices.ContainsFunc(columns, func(c graph.Field) bool { return c.Type != "" })
+	return wasUsed || isDeclared || x.graph.table(change.Name).known
 }
 
 func sameNames(a, b []graph.Field) bool {

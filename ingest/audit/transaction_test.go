@@ -84,6 +84,10 @@ func TestEffectsOfSessions(t *testing.T) {
 		"columns_of_a_temporary_table": {
 			postgres, "CREATE TEMP TABLE t (a int); CREATE TABLE s.u (LIKE t)", "shop.s.u CREATE; shop.s.u(a int)",
 		},
+		"columns_of_a_renamed_table": {
+			mysql, "CREATE TABLE t (a int); RENAME TABLE t TO u",
+			"shop.t CREATE; shop.t(a int); shop.u RENAME shop.t; shop.u(a int)",
+		},
 		"unknown_columns": {mysql, "ALTER TABLE t ADD b int", ""},
 		"schema": {
 			postgres, "CREATE TABLE s.a AS SELECT x FROM r.t; ALTER SCHEMA s RENAME TO n; DROP SCHEMA n CASCADE",

@@ -98,6 +98,12 @@ writes postgres://db:5432 shop.public.log
 		{"not with two outputs that it may be", "SELECT id FROM orders", database, nil, []graph.Dataset{api, file}, `
 reads postgres://db:5432 shop.public.orders
 `, ""},
+		{"not a setting", "SELECT id FROM orders; SELECT set_config('role', 'ann', false)", database,
+			nil, []graph.Dataset{file}, `
+reads postgres://db:5432 shop.public.orders
+writes s3://exports orders.csv id
+  id ← postgres://db:5432 shop.public.orders#id IDENTITY: id
+`, "orders.csv"},
 		{"not without a query", "INSERT INTO log (id) SELECT id FROM orders", database, nil, []graph.Dataset{file}, `
 reads postgres://db:5432 shop.public.orders
 writes postgres://db:5432 shop.public.log

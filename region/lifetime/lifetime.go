@@ -217,7 +217,20 @@ func (t *timeline) filled() []int {
 		for _, w := range u.writes {
 			set[t.at(w.end)] = true
 		}
+		for _, d := range u.declarations { // its columns may have to be carried
+			if t.endOf(t.at(d.end)).renamed() {
+				set[t.at(d.end)] = true
+			}
+		}
 	}
+	for _, u := range t.retired { // their lineage may still have to be carried
+		for _, w := range u.writes {
+			if end := t.endOf(t.at(w.end)); end.renamed() && end.at < u.retiredAt {
+				set[t.at(w.end)] = true
+			}
+		}
+	}
+
 	// The name stops being an alias of a renamed table as soon as it is created again, even empty. Otherwise, its
 	// writers will probably fill it again, unless the earlier table came by a rename, or from a job that ran once.
 	isSnapshot := func(u *user) bool { return u.isSnapshot() && len(u.writes) > 0 }
@@ -315,6 +328,9 @@ func (t *timeline) nameOf(table int) (name graph.Name, since int64) {
 // carriedOrigin is in the origins of the reports that carry makes, followed by the ID of the new name.
 const carriedOrigin = "/renamed/"
 
+// IsCarried reports whether an origin is that of a write which has followed its table to a new name.
+func IsCarried(origin string) bool { return strings.Contains(origin, carriedOrigin) }
+
 // datasetsBefore returns those of a write as they were before a time. Its SQL may since have been analyzed with the
 // columns of the next table that has the name.
 func (t *timeline) datasetsBefore(u *user, w use, at int64) ([]graph.Dataset, error) {
@@ -347,13 +363,13 @@ func (t *timeline) withOwnColumnsIn(to graph.Name, c *graph.Content) *graph.Cont
 	}}).Content(c)
 }
 
-// carry returns reports that each writer of a renamed table has written it under its new name. There is one for each
-// rename, so that it does not matter whether the name was examined between two.
+// carry returns reports that each writer or creator of a renamed table has written it under its new name. There is one
+// for each rename, so that it does not matter whether the name was examined between two.
 func (t *timeline) carry() (reports []graph.Delta, _ error) {
 	// A logged statement is retired as soon as the name that it wrote is dropped, which may be before this has run.
 	for _, u := range slices.Concat(t.users, t.retired) {
 		done := map[int64]bool{}
-		for _, w := range slices.Backward(u.writes) {
+		for _, w := range slices.Backward(u.contents()) {
 			end := t.endOf(t.at(w.end))
 			wasRetired := u.retiredAt != 0 && u.retiredAt <= end.at
 			if !end.renamed() || done[end.at] || wasRetired {

@@ -61,6 +61,8 @@ type user struct {
 	// view is set if it defines a view, which reads whichever table has the name.
 	view          bool
 	reads, writes []use
+	// declarations are its runs that have created the table empty, with its columns.
+	declarations []use
 	// runs is the number of those that are known. creates is set if its SQL creates a table.
 	runs    int
 	creates bool
@@ -94,6 +96,13 @@ func (u *user) isSnapshot() bool { return u.runs == 1 && !u.declared && (u.creat
 
 func (u *user) isLogged() bool {
 	return graph.AuthorityOf(u.contributions[0].Record.Origin, "") == graph.ByObservation
+}
+
+// contents returns the runs that have given the table rows or columns, in order.
+func (u *user) contents() []use {
+	all := slices.Concat(u.declarations, u.writes)
+	slices.SortStableFunc(all, func(a, b use) int { return cmp.Compare(a.end, b.end) })
+	return all
 }
 
 func (u *user) lastWrite() use { return u.writes[len(u.writes)-1] }
@@ -222,7 +231,7 @@ func (t *timeline) readUser(u *user, replaces Replaces) error {
 		u.kind, u.pipeline = r.Content.Facts.Kind, cmp.Or(r.Content.Parent.Name, prefix)
 		authority := graph.AuthorityOf(record.Origin, u.kind)
 		u.defined = authority == graph.ByDefinition || authority == graph.ByState
-		u.declared = r.Run.Streaming || r.Run.ID == "" && !strings.Contains(record.Origin, carriedOrigin)
+		u.declared = r.Run.Streaming || r.Run.ID == "" && !IsCarried(record.Origin)
 	}
 	return nil
 }
@@ -285,6 +294,9 @@ func (t *timeline) readRun(u *user, r plan.Report, contents []*graph.Content, re
 		u.writes = append(u.writes, x)
 	case len(x.datasets) > 0:
 		t.created = append(t.created, x.end)
+		if len(x.columns) > 0 && !arrived && record.Subject.Kind == graph.ProcessKind {
+			u.declarations = append(u.declarations, x)
+		}
 	case reads && !r.Sparse:
 		u.reads = append(u.reads, x)
 	}

@@ -124,6 +124,9 @@ func (x *Engine) pastsOf(ctx context.Context, derived *graph.Content, m *moment)
 			return nil, err
 		}
 		m.until = min(m.until, nextAlteration(outputs, m.seenAt()))
+		if outputs, err = x.withoutPredecessors(id, outputs); err != nil {
+			return nil, err
+		}
 		if p := m.turn.pastOf(outputs, m.seenAt()); isAltered || len(p.since) > 0 {
 			if pasts == nil {
 				pasts = map[graph.ID]tablePast{}
@@ -132,6 +135,29 @@ func (x *Engine) pastsOf(ctx context.Context, derived *graph.Content, m *moment)
 		}
 	}
 	return pasts, nil
+}
+
+// withoutPredecessors removes the outputs that are about an earlier table, whose name a renamed one has taken.
+func (x *Engine) withoutPredecessors(id graph.ID, outputs []*outputHistory) ([]*outputHistory, error) {
+	var arrived int64 // when the table got its present name
+	for _, o := range outputs {
+		if o.name == id {
+			continue
+		}
+		deletions, err := view.StoredDeletions(x.view, o.name)
+		if err != nil {
+			return nil, err
+		}
+		if d := deletions.At(plan.Forever); d != nil && !d.RenamedTo.IsZero() {
+			arrived = max(arrived, d.Dropped)
+		}
+	}
+	if arrived == 0 {
+		return outputs, nil
+	}
+	return slices.DeleteFunc(slices.Clone(outputs), func(o *outputHistory) bool {
+		return o.name == id && o.facts[len(o.facts)-1].written < arrived-Instant
+	}), nil
 }
 
 // foundColumns returns the schemas that replace the latest ones in the analysis of a turn.

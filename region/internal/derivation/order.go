@@ -14,6 +14,7 @@ import (
 	"headwater/graph/view"
 	"headwater/ingest/derive"
 	"headwater/internal/columntype"
+	"headwater/region/lifetime"
 )
 
 // A turn is the place of a job's last run among the statements of other jobs.
@@ -173,8 +174,9 @@ func (x *Engine) createdBefore(ctx context.Context, id graph.ID, m *moment) ([]s
 	hasCreated := func(o *outputHistory) bool {
 		f := o.at(m.seenAt())
 		_, isDerived := graph.SourceOrigin(o.writer.key.Origin)
+		isOfSQL := isDerived || lifetime.IsCarried(o.writer.key.Origin)
 		isEarlier := f != nil && len(f.Schema()) > 0 && f.written < t.start
-		if !isEarlier || !isDerived || o.writer.key.Subject == t.key.Subject {
+		if !isEarlier || !isOfSQL || o.writer.key.Subject == t.key.Subject {
 			return false
 		}
 		isSince := func(d plan.Deletion) bool { return f.written <= d.Dropped && d.Dropped <= t.end }

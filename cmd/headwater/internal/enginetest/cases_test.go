@@ -1,0 +1,78 @@
+//go:build unix
+
+package enginetest
+
+import (
+	"slices"
+	"strings"
+	"testing"
+)
+
+// A writtenCase is a script in which $ stands for its prefix, with what must be known about the column $next.fees#a.
+type writtenCase struct {
+	name, sql string
+	// source is the column of $raw.orders that arrives there. doubt is a part of the one that it must have, if any.
+	source, doubt string
+	// needsRuns is set if separate tasks, which may run in any order, can't tell.
+	needsRuns bool
+}
+
+var writtenCases = []writtenCase{
+	{
+		name: "statement that is not followed", source: "amount", doubt: "UNDROP TABLE",
+		sql: "CREATE TABLE $next.fees AS SELECT amount AS a FROM $raw.orders; UNDROP TABLE $next.fees",
+	},
+	{
+		name: "renamed schema", source: "amount",
+		sql: "CREATE TABLE $work.fees AS SELECT amount AS a FROM $raw.orders; ALTER SCHEMA $work RENAME TO $next",
+	},
+	{
+		name: "view replaced after a rename", source: "city", needsRuns: true,
+		sql: "CREATE VIEW $next.old AS SELECT amount AS a FROM $raw.orders; " +
+			"ALTER VIEW $next.old RENAME TO $next.fees; " +
+			"CREATE OR REPLACE VIEW $next.fees AS SELECT city AS a FROM $raw.orders",
+	},
+	{
+		name: "former name used and dropped", source: "amount", needsRuns: true,
+		sql: "CREATE TABLE $next.old AS SELECT amount AS a FROM $raw.orders; " +
+			"ALTER TABLE $next.old RENAME TO $next.fees; CREATE VIEW $next.old AS SELECT a FROM $next.fees; " +
+			"CREATE OR REPLACE VIEW $next.old AS SELECT b FROM $next.other; DROP VIEW $next.old",
+	},
+	{
+		name: "declared columns after the name is used again", source: "city", needsRuns: true,
+		sql: "CREATE TABLE $next.old (z text, a text); ALTER TABLE $next.old RENAME TO $next.fees; " +
+			"INSERT INTO $next.fees SELECT amount, city FROM $raw.orders; " +
+			"CREATE TABLE $next.old AS SELECT label FROM $raw.orders",
+	},
+}
+
+// TestWrittenCases sends scripts whose result is known without an engine, one statement at a time.
+func TestWrittenCases(t *testing.T) {
+	e := &engine{t: t, dialect: "snowflake", namespace: "snowflake://org-shop", database: "shop"}
+	p := startProduct(t, e, "", nil)
+	for i, r := range routes {
+		var scripts []*script
+		for j, c := range writtenCases {
+			s := newScript(uint64(100*i + j))
+			for text := range strings.SplitSeq(strings.ReplaceAll(c.sql, "$", s.prefix), "; ") {
+				s.statements = append(s.statements, statement{text: text})
+			}
+			scripts = append(scripts, s)
+		}
+		for _, pieces := range r.rounds(scripts, true) {
+			r.send(p, pieces)
+		}
+
+		for j, c := range writtenCases {
+			if c.needsRuns && r.name == "task" {
+				continue
+			}
+			sources, doubts := p.sourcesOf(column{scripts[j].prefix + "next.fees", "a"})
+			want := column{scripts[j].rawSchema() + ".orders", c.source}.String()
+			hasDoubt := slices.ContainsFunc(doubts, func(text string) bool { return strings.Contains(text, c.doubt) })
+			if !slices.Equal(sources, []string{want}) || hasDoubt != (c.doubt != "") {
+				t.Errorf("%s, as a %s: the sources are %q, and the doubts %q", c.name, r.name, sources, doubts)
+			}
+		}
+	}
+}
