@@ -70,7 +70,8 @@ func CommandOf(e *syntax.Effect) Command {
 	value := strings.Join(elements(strings.Join(e.Values, ", ")), ", ")
 	switch {
 	case len(e.Name.Parts) > 0:
-		if c.Value = storedIdent(e.Name.Parts[0]); c.Verb == Rollback {
+		c.Value = storedIdent(e.Name.Parts[0])
+		if c.Verb == Rollback {
 			c.Verb = RollbackTo
 		}
 	case e.Values == nil && !e.IsComputed:

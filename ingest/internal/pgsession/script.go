@@ -87,7 +87,8 @@ func NewScript(text string) *Script {
 			return
 		}
 		name := storedIdent(t.Name.Parts[0])
-		if local[name] = true; isTemporary {
+		local[name] = true
+		if isTemporary {
 			s.Temporary = append(s.Temporary, name)
 		}
 	}

@@ -89,10 +89,11 @@ func (p *parser) sessionEffect() *Effect {
 
 	// END also closes blocks.
 	isEnd := p.is("END")
-	if e := p.effect(); !isEnd || p.atEnd() {
-		return e
+	e := p.effect()
+	if isEnd && !p.atEnd() {
+		return nil
 	}
-	return nil
+	return e
 }
 
 // settingVerbs has the settings on which the names of tables depend.

@@ -41,18 +41,31 @@ type tablePast struct {
 
 // precedes reports whether a turn has come before an alteration, or has made it.
 func (t *turn) precedes(by graph.Key, f *timedFacts) (precedes, isOwn bool) {
-	source, isDerived := graph.SourceOrigin(by.Origin)
 	switch {
 	case !f.IsAltered():
 		return false, false
 	case by.Subject == t.key.Subject:
 		return true, true
-	case t.isDefinition: // it will run again after any statement that has really run
-		return isDerived && graph.AuthorityOf(source, "") == graph.ByDefinition && f.written > t.end+Instant, false
-	case by.Origin == graph.LoggedSchemaOrigin:
+	case by.Origin == graph.LoggedSchemaOrigin && !t.isDefinition:
 		return f.written >= t.end, f.written == t.end
 	}
-	return f.written > t.end+Instant, false
+	return t.isBefore(by, f.written), false
+}
+
+// isBefore reports whether a turn has come before what a contribution has written at a time.
+func (t *turn) isBefore(by graph.Key, written int64) bool {
+	source, isDerived := graph.SourceOrigin(by.Origin)
+	isDefinition := isDerived && graph.AuthorityOf(source, "") == graph.ByDefinition
+
+	// A definition will run again after any statement that has really run.
+	return written > t.end+Instant && (isDefinition || !t.isDefinition)
+}
+
+// precedesStatement reports whether a job's only turn was before the statement that some facts follow from.
+func (t *turn) precedesStatement(piece view.ReportedFacts) bool {
+	_, isDerived := graph.SourceOrigin(piece.Contribution.Origin)
+	isOfSQL := isDerived || piece.Contribution.Origin == graph.LoggedSchemaOrigin
+	return isOfSQL && !t.recurs && t.isBefore(piece.Contribution, piece.From)
 }
 
 // pastOf returns what a turn has found of a table, as far as that is known at a time.
@@ -72,6 +85,13 @@ func (t *turn) pastOf(outputs []*outputHistory, at int64) (p tablePast) {
 			}
 		}
 	}
+
+	// What later statements have defined counts only if nothing else is known.
+	seen := slices.DeleteFunc(slices.Clone(pieces), t.precedesStatement)
+	if slices.ContainsFunc(seen, func(r view.ReportedFacts) bool { return len(r.Facts.Schema()) > 0 }) {
+		pieces = seen
+	}
+
 	slices.SortStableFunc(p.since, func(a, b alteration) int { return cmp.Compare(a.written, b.written) })
 	slices.SortStableFunc(pieces, func(a, b view.ReportedFacts) int { return cmp.Compare(a.From, b.From) })
 	for _, piece := range pieces {

@@ -44,6 +44,11 @@ var writtenCases = []writtenCase{
 			"INSERT INTO $next.fees SELECT amount, city FROM $raw.orders; " +
 			"CREATE TABLE $next.old AS SELECT label FROM $raw.orders",
 	},
+	{
+		name: "positions before a change of columns", source: "city",
+		sql: "CREATE TABLE $next.old (z text, a text); INSERT INTO $next.old SELECT amount, city FROM $raw.orders; " +
+			"ALTER TABLE $next.old DROP COLUMN z; ALTER TABLE $next.old RENAME TO $next.fees",
+	},
 }
 
 // TestWrittenCases sends scripts whose result is known without an engine, one statement at a time.
