@@ -25,6 +25,7 @@ func (s *statement) readSession(parsed *sql.Statement, script *syntax.Script) {
 	case *syntax.CreateTable:
 		if s.dropsOnCommit = x.DropsOnCommit; len(x.Prepared.Parts) > 0 {
 			inner := syntax.Span{Start: x.Prepared.Start - parsed.Start, End: x.Prepared.End - parsed.Start}
+			inner.End = min(inner.End, int32(len(s.text))) // an unclosed name may have been trimmed
 			s.control = syntax.Effect{Verb: syntax.Executes, Name: x.Prepared, Inner: inner}
 		}
 	}
