@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// A writtenCase is a script in which $ stands for its prefix, with what must be known about the column $next.fees#a.
+// A writtenCase is a script with the expected lineage of the column $next.fees#a. $ is replaced by its prefix.
 type writtenCase struct {
 	name, sql string
 	// source is the column of $raw.orders that arrives there. doubt is a part of the one that it must have, if any.
