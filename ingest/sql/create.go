@@ -225,12 +225,13 @@ func (r *resolver) appendSchema(defs []syntax.ColumnDef, to []SchemaColumn) []Sc
 
 // resolveCreateView resolves CREATE VIEW and CREATE MATERIALIZED VIEW.
 func (r *resolver) resolveCreateView(x *syntax.CreateView, outer *scope) {
-	id := r.resolveCreated(x.Name, x.Temporary)
+	isTemporary := r.isTemporaryView(x)
+	id := r.resolveCreated(x.Name, isTemporary)
 	if r.flink != nil && r.analysis.Dialect == "spark" && r.declareDataSource(id, x) {
 		return
 	}
 	t := r.tables[id]
-	if x.Temporary {
+	if isTemporary {
 		t.Temporary = true
 	}
 	if x.IfNotExists && r.exists(id) {

@@ -28,7 +28,7 @@ func (r *resolver) searchSchema(t *syntax.Table) (_ syntax.Ident, isGuess bool) 
 		return syntax.Ident{}, false
 	}
 	isCreated := r.current != nil && creates(r.current.Tree.Body, t)
-	if isCreated && createsTemporary(r.current.Tree.Body, t) || !isCreated && r.isTemporary(t.Name.Parts[0]) {
+	if isCreated && r.createsTemporary(r.current.Tree.Body, t) || !isCreated && r.isTemporary(t.Name.Parts[0]) {
 		return syntax.Ident{}, false
 	}
 	if len(path) > 1 && !isCreated {
@@ -91,18 +91,47 @@ func creates(b syntax.Body, t *syntax.Table) bool {
 }
 
 // createsTemporary reports whether a statement creates t as a temporary table, which is in no schema of the path.
-func createsTemporary(b syntax.Body, t *syntax.Table) bool {
+func (r *resolver) createsTemporary(b syntax.Body, t *syntax.Table) bool {
 	switch x := b.(type) {
 	case *syntax.CreateTable:
 		return x.Name == t && x.Temporary
 	case *syntax.CreateView:
-		return x.Name == t && x.Temporary
+		return x.Name == t && r.isTemporaryView(x)
 	case *syntax.QueryStatement:
 		into, isTemporary := selectInto(x.Query)
 		return into == t && isTemporary
 	}
 	return false
 }
+
+// isTemporaryView reports whether a view is temporary. In PostgreSQL, it also is if it reads a temporary table.
+func (r *resolver) isTemporaryView(x *syntax.CreateView) bool {
+	mayBeImplicit := r.rules.name == "postgres" && len(x.Name.Name.Parts) == 1 && !x.Materialized
+	if x.Temporary || !mayBeImplicit || x.Query == nil {
+		return x.Temporary
+	}
+	if !slices.ContainsFunc(r.tables, func(t *Table) bool { return t != nil && t.Temporary }) {
+		return false
+	}
+	var names, ctes []syntax.Ident
+	syntax.Inspect(x.Query, func(n syntax.Node) bool {
+		if t, ok := n.(*syntax.Table); ok && len(t.Name.Parts) == 1 {
+			names = append(names, t.Name.Parts[0])
+		} else if c, ok := n.(*syntax.CTE); ok {
+			ctes = append(ctes, c.Name)
+		}
+		return true
+	})
+	return slices.ContainsFunc(names, func(name syntax.Ident) bool {
+		r.steps += (len(r.tables) + len(ctes)) / namesPerStep
+		r.checkDeadline()
+		isCTE := func(c syntax.Ident) bool { return strings.EqualFold(c.Text, name.Text) }
+		return r.isTemporary(name) && !slices.ContainsFunc(ctes, isCTE)
+	})
+}
+
+// namesPerStep is how many comparisons of names count as one step of the analysis.
+const namesPerStep = 16
 
 // isTemporary reports whether the session has a temporary table with a name. It hides the tables of the search path.
 func (r *resolver) isTemporary(name syntax.Ident) bool {
