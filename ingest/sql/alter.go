@@ -121,6 +121,12 @@ func (r *resolver) renamedTable(old, new *syntax.Table, id int32) int32 {
 
 // renameTable records that a table gets another name. The new name takes over its schema.
 func (r *resolver) renameTable(id, to int32, span syntax.Span) {
+	if r.tables[id].Temporary {
+		to = r.temporaryNamed(to)
+		r.infos[to].createdIn, r.infos[to].hasShortName = nil, r.infos[id].hasShortName
+	} else if r.tables[to].Temporary {
+		to = r.hiddenBy(to)
+	}
 	r.addChange(Change{Verb: "RENAME", Table: r.tables[id], To: r.tables[to], Span: span})
 	from := r.loadSchema(id)
 	if from.known || len(r.infos[to].tenures) > 0 {
@@ -129,7 +135,6 @@ func (r *resolver) renameTable(id, to int32, span syntax.Span) {
 		r.infos[to].partitionColumns, r.infos[to].hasTrailingPartitions = from.partitionColumns, from.hasTrailingPartitions
 	}
 	r.tables[to].Kind = r.tables[id].Kind
-	r.tables[to].Temporary = r.tables[id].Temporary
 	r.move(id, to)
 }
 

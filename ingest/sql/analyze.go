@@ -181,6 +181,7 @@ func (r *resolver) addInputTable(id int32) {
 	}
 	info := &r.infos[id]
 	t := r.tables[id]
+	info.isSurelyRead = info.isSurelyRead || r.alwaysRuns()
 	if !info.inInputs {
 		info.inInputs = true
 		r.analysis.Inputs = append(r.analysis.Inputs, t)

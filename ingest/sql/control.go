@@ -133,6 +133,9 @@ func (r *resolver) enterBlock(x *syntax.Block) (leave func()) {
 // maySkip reports whether any statement may be left out, for reasons that the text does not show as branches.
 func (r *resolver) maySkip() bool { return r.hasAlternatives || r.nameScope.clientBranches > 0 }
 
+// alwaysRuns reports whether the current statement is outside of all branches and routines.
+func (r *resolver) alwaysRuns() bool { return r.branches == 0 && r.control.routine == 0 && !r.maySkip() }
+
 // resolveBranches resolves lists of statements of which at most one runs, or exactly one if they are exhaustive.
 // handler is the label of a list that handles errors, or 0.
 func (r *resolver) resolveBranches(branches [][]*syntax.Statement, exhaustive bool, handler int32) {

@@ -15,9 +15,6 @@ func (r *resolver) resolveCreateTable(x *syntax.CreateTable, outer *scope) {
 	}
 	id := r.resolveCreated(x.Name, x.Temporary)
 	t := r.tables[id]
-	if x.Temporary {
-		t.Temporary = true
-	}
 	if x.IfNotExists && r.exists(id) {
 		defer r.withoutEffect(id)()
 	}
@@ -89,22 +86,6 @@ func (r *resolver) resolveCreateTable(x *syntax.CreateTable, outer *scope) {
 			r.resolveCopyInto(files, outer)
 		}
 	}
-}
-
-// resolveCreated returns the ID of a table that a statement creates. A lasting one is not the temporary table that has
-// had its name.
-func (r *resolver) resolveCreated(t *syntax.Table, isTemporary bool) int32 {
-	id := r.resolveTable(t)
-	old := r.tables[id]
-	isTemporaryName := strings.HasPrefix(old.Name, "#") || isTableVariable(old)
-	if isTemporary || isTemporaryName || !old.Temporary {
-		return id
-	}
-	if r.dryRun || r.infos[id].connected != nil {
-		return id
-	}
-	delete(r.byName, string(r.keyOf(old.Parts, r.quotedParts(id))))
-	return r.internTableRef(t)
 }
 
 // A CreatedCatalog is a Catalog that knows which tables other scripts have created before this one runs.
@@ -225,15 +206,11 @@ func (r *resolver) appendSchema(defs []syntax.ColumnDef, to []SchemaColumn) []Sc
 
 // resolveCreateView resolves CREATE VIEW and CREATE MATERIALIZED VIEW.
 func (r *resolver) resolveCreateView(x *syntax.CreateView, outer *scope) {
-	isTemporary := r.isTemporaryView(x)
-	id := r.resolveCreated(x.Name, isTemporary)
+	id := r.resolveCreated(x.Name, r.isTemporaryView(x))
 	if r.flink != nil && r.analysis.Dialect == "spark" && r.declareDataSource(id, x) {
 		return
 	}
 	t := r.tables[id]
-	if isTemporary {
-		t.Temporary = true
-	}
 	if x.IfNotExists && r.exists(id) {
 		defer r.withoutEffect(id)()
 	}

@@ -43,14 +43,11 @@ type reading struct {
 // read returns what a name means from a viewpoint.
 func (r *resolver) read(name int32, from viewpoint) reading {
 	o, contents := r.objectAt(name, from.at), r.infos[name].contents
-	if tenures := r.infos[name].tenures; o == nil && from.isView && len(tenures) > 1 {
-		// The view is broken now, but copies of it have the rows of the table that the script had made.
-		if last := tenures[len(tenures)-2].object; last != nil && last.isCreated {
-			o = last
-		}
-	}
 	if o == nil { // in a Session, another script may have filled it
 		return reading{table: name, contents: contents, isTransient: contents != nil, isListed: contents == nil}
+	}
+	if o.shown != nil && !from.isView {
+		return reading{object: o, table: o.name, contents: o.shown, isTransient: true}
 	}
 	for from.isView && o.successor != nil && r.allowContraction(1) { // CREATE OR REPLACE VIEW keeps the views over it
 		o = o.successor

@@ -38,6 +38,8 @@ type object struct {
 	location string
 	// query is the write that defines it, if it is a view with only one definition.
 	query *Target
+	// shown has the rows of a view while a write is replayed that reads it before its tables are replaced.
+	shown *tableContents
 	// views are those that the script defines over it.
 	views []dependent
 	// children are the partitions, and the tables that inherit from it.
@@ -222,8 +224,7 @@ func (r *resolver) create(name int32, c creation) {
 	}
 	o.isCreated, o.isDropped = true, false
 	o.isFromQuery = o.isFromQuery || c.isFromQuery
-	alwaysRuns := r.branches == 0 && r.control.routine == 0 && !r.maySkip()
-	o.isAlwaysCreated = o.isNew && alwaysRuns
+	o.isAlwaysCreated = o.isNew && r.alwaysRuns()
 	o.declared, o.location, o.isAltered = c.columns, c.location, false
 	o.definition, o.script = r.current, r.sequence.index
 	for _, option := range c.options {

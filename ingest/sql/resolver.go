@@ -177,7 +177,7 @@ func (r *resolver) startScript(a *Analysis, o Options) {
 	}
 	for i := range r.infos {
 		info := &r.infos[i]
-		info.inInputs = false
+		info.inInputs, info.isSurelyRead = false, false
 		info.inOutputs = info.inOutputs && r.tables[i] != nil && r.tables[i].Temporary
 		info.contents = nil
 		if !r.sequence.isOpen {

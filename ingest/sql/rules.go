@@ -61,6 +61,8 @@ type dialectRules struct {
 	transactionalDDL bool
 	// temporaryInTransaction is set if CREATE TEMPORARY TABLE does not commit, although other definitions do.
 	temporaryInTransaction bool
+	// separateTemporaries is set if temporary tables are in no schema, so that a qualified name means a lasting one.
+	separateTemporaries bool
 	// nestedTransactions is set if each BEGIN needs its own COMMIT, and ROLLBACK may name the outermost transaction.
 	nestedTransactions bool
 	// readsLakes is set if t$files may be a metadata table, and dottedSelectors if db.t.files may be one too.
@@ -128,6 +130,7 @@ func rulesOf(dialect string) *dialectRules {
 	r.bindsViews = dialect == "postgres" || dialect == "redshift" || dialect == "sqlite"
 	r.transactionalDDL = r.bindsViews || dialect == "tsql" || dialect == "duckdb"
 	r.temporaryInTransaction, r.nestedTransactions = dialect == "mysql", dialect == "tsql"
+	r.separateTemporaries = r.bindsViews || slices.Contains([]string{"spark", "clickhouse", "bigquery"}, dialect)
 	r.fieldsByName = dialect == "snowflake" || dialect == "duckdb"
 	r.unnestsFields = dialect != "duckdb" && dialect != "doris"
 	r.dollarVariables = dialect == "snowflake" || dialect == "duckdb"

@@ -138,7 +138,7 @@ func (r *resolver) isTemporary(name syntax.Ident) bool {
 	return slices.ContainsFunc(r.tables, func(t *Table) bool {
 		isNamed := t != nil && t.Database == r.currentDatabase && strings.EqualFold(t.Name, name.Text)
 		isOwn := isNamed && r.infos[t.id].script == r.sequence.index
-		return isOwn && t.Temporary && !r.isGone(t.id) && !r.infos[t.id].isUndone
+		return isOwn && r.isLiveTemporary(t.id) && !r.isBeingCreated(t.id)
 	})
 }
 

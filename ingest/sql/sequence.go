@@ -64,11 +64,7 @@ func (r *resolver) endSession() {
 	r.sequence.earlierBytes += len(r.text)
 	r.functions, r.variables, r.variableIDs, r.guards = userFunctions{}, nil, nil, nil
 	r.control = control{labels: r.control.labels}
-	for key, id := range r.byName {
-		if r.tables[id].Temporary {
-			delete(r.byName, key)
-		}
-	}
+	r.forgetTemporaries()
 }
 
 // distributeFlows gives each script its flows, and the inputs that these have.

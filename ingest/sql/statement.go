@@ -169,10 +169,7 @@ func (r *resolver) resolveQueryStatement(x *syntax.QueryStatement, outer *scope)
 	if into != nil && len(into.Name.Parts) == 1 && r.isVariable(into.Name.Parts[0].Text) {
 		r.assignRows([]syntax.Name{into.Name}, rel, x)
 	} else if into != nil {
-		id := r.resolveTable(into)
-		if temp {
-			r.tables[id].Temporary = true
-		}
+		id := r.resolveCreated(into, temp)
 		r.addChange(Change{Verb: "CREATE", Table: r.tables[id], Span: into.Span})
 		r.create(id, creation{isFromQuery: true})
 		r.emitTarget(tableWrite{table: id, mode: "CREATE", rel: rel, names: rel.names, tree: x})
@@ -323,6 +320,12 @@ func (r *resolver) resolveUse(x *syntax.Use) {
 // @t as temporary.
 func (r *resolver) resolveTable(t *syntax.Table) int32 {
 	id := r.internTableRef(t)
+	r.noteReference(t, id)
+	return id
+}
+
+// noteReference records that a name in the text means a table.
+func (r *resolver) noteReference(t *syntax.Table, id int32) {
 	// A table variable has no qualifier, so the @db in @db.s.t is a placeholder.
 	isVariable := r.rules.name == "tsql" && len(t.Name.Parts) <= 1 && strings.HasPrefix(t.In(r.text), "@")
 	if isVariable || strings.HasPrefix(r.tables[id].Name, "#") {
@@ -331,7 +334,6 @@ func (r *resolver) resolveTable(t *syntax.Table) int32 {
 	if r.listsReferences {
 		r.analysis.References = append(r.analysis.References, Reference{t.Name, r.tables[id]})
 	}
-	return id
 }
 
 // addChange adds a Change by the current statement.

@@ -34,6 +34,13 @@ type tableInfo struct {
 	script int
 	// isUndone is set if the only statements that have created the table were rolled back.
 	isUndone bool
+	// isSurelyRead is set if a statement that always runs has read the table.
+	isSurelyRead bool
+	// For a temporary table, hides is the ID of the lasting one with its name, or 0, and createdIn the last statement
+	// that has made it without replacing it. hasShortName is set if that has named no schema.
+	hides        int32
+	createdIn    *Statement
+	hasShortName bool
 	// partitionColumns are the columns that the script partitions the table by.
 	// hasTrailingPartitions is set if they are declared apart from the others, and so come last.
 	partitionColumns      []string
@@ -203,7 +210,7 @@ func (r *resolver) internTableRef(t *syntax.Table) int32 {
 		}
 		return r.internStaged(t, r.internTable(parts, quoted, StageTable))
 	}
-	id := r.internTable(parts, quoted, BaseTable)
+	id := r.visibleTable(t, r.internTable(parts, quoted, BaseTable))
 	if inSession {
 		r.noteGuess(t, r.tables[id], isOffPath)
 	}
