@@ -14,6 +14,9 @@ type Binding struct {
 	Written int64
 }
 
+// MarksReplacement reports whether the binding only says that Name, which a view reads, was replaced at Since.
+func (b Binding) MarksReplacement() bool { return b.To.IsZero() && b.Written == 0 }
+
 // CodeBindings codes bindings, for values of other packages that hold some.
 func CodeBindings(c *codec.Coder, list *[]Binding) {
 	codec.List(c, list, 1, func(c *codec.Coder, b *Binding) {

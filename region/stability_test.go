@@ -71,17 +71,16 @@ func (r *testNode) doubtsStability() bool {
 	}
 	leads := r.node.Doubts(r.t.Context()).Parts[0].Leads
 	return slices.ContainsFunc(leads, func(l doubt.Lead) bool {
-		return l.Detail.Code() == problem.NamesInCycle && slices.Contains(l.Writes, table("t0").ID())
+		return l.Detail.Code() == problem.NamesInCycle && slices.Contains(l.Writes, table("t3").ID())
 	})
 }
 
 func TestUnstableJobsHaveADoubtUntilTheyReportAgain(t *testing.T) {
 	r := start(t, vfs.NewMem(), "data", reconciling())
 	r.tell([]string{
-		"3 j1: CREATE TABLE t0 AS SELECT * FROM t2",
-		"6 j1: CREATE TABLE t1 AS SELECT * FROM t0", "7 j1: CREATE TABLE t0 AS SELECT * FROM t1",
-		"8 rename: > t3=t1", "10 j3: INSERT INTO t0 SELECT * FROM t2", "14 j3: t1 > +t0(c2)",
-		"16 j3: " + swap("t1", "t2"), "17 move: > t1=t0", "18 j3: CREATE TABLE t0 AS SELECT * FROM t1",
+		"5 j0: t0 > +t2(c2)", "6 j3: CREATE TABLE t1 AS SELECT * FROM t2", "8 j3: " + swap("t3", "t1"),
+		"11 j0: CREATE TABLE t3 AS SELECT * FROM t1", "14 j0: CREATE TABLE t1 AS SELECT * FROM t3",
+		"15 j3: CREATE TABLE t2 AS SELECT * FROM t3", "16 j1: " + swap("t2", "t3"),
 	}, 1)
 	if !r.doubtsStability() {
 		t.Fatal("no doubt")
@@ -92,7 +91,7 @@ func TestUnstableJobsHaveADoubtUntilTheyReportAgain(t *testing.T) {
 		t.Fatal("no doubt after a restart")
 	}
 
-	r.tell([]string{"20 j1: t3 > t4", "21 j3: t3 > t4"}, 2)
+	r.tell([]string{"19 j0: t5 > t4", "20 j1: t5 > t4", "21 j3: t5 > t4"}, 3)
 	if r.doubtsStability() {
 		t.Error("the doubt stays")
 	}

@@ -223,7 +223,7 @@ var layout = map[string][]string{
 	"gateway/internal/sharing":   {"gateway/border", "gateway/catalog", "gateway/internal/crossaliases", "gateway/internal/crossjobs", "gateway/internal/fanout", "graph", "graph/view", "ingest/naming", "internal/cluster/call", "internal/cluster/shared", "internal/cluster/tracelink", "internal/columntype", "internal/doubt", "internal/identity/dated", "internal/retry", "region/bus"},
 	"gateway/internal/fanout":    {"gateway/federation", "graph/view"},
 	"region/internal/index":      {"graph", "graph/plan", "graph/view", "region/log"},
-	"region/internal/leads":      {"internal/identity/sametable", "graph", "graph/plan", "graph/view", "ingest/naming", "ingest/redact", "internal/accept", "internal/doubt", "internal/mention", "internal/problem", "internal/retry", "region/internal/derivation", "region/internal/fault", "region/internal/index", "region/internal/variants"},
+	"region/internal/leads":      {"internal/identity/earlier", "internal/identity/sametable", "graph", "graph/plan", "graph/view", "ingest/naming", "ingest/redact", "internal/accept", "internal/doubt", "internal/mention", "internal/problem", "internal/retry", "region/internal/derivation", "region/internal/fault", "region/internal/index", "region/internal/variants"},
 	"internal/sidestore":         {"graph", "graph/codec", "ingest", "ingest/redact", "internal/cluster/undo"},
 	"internal/jobs/variation":    {"graph"},
 	// The check of raft's messages.

@@ -335,10 +335,12 @@ func (t *turn) processOf(e *execution, s *statement, table graph.Name, script st
 			ruled, temporaries = append(ruled, r.table.Name), append(temporaries, temporary.ShortName(r.table))
 		}
 	}
-	// A statement that defines a whole table replaces the one that did before. Others are distinguished by their text.
+	// A statement that defines a whole table replaces the one that did before, unless it reads that table. Others are
+	// distinguished by their text.
+	replaces := slices.Contains(definingModes, s.mode) && !(s.mode == "CREATE" && s.readsTable(table))
 	nameOf := func(table graph.Name, hasDates bool) string {
 		name := cmp.Or(s.mode, "WRITE") + " " + table.Name
-		if !slices.Contains(definingModes, s.mode) {
+		if !replaces {
 			text := strings.ToLower(temporary.Anonymize(script, temporaries) + e.database().Schema + fmt.Sprint(e.Flows))
 			if hasDates {
 				text, _, _ = dated.Replace(text)

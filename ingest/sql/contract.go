@@ -31,6 +31,8 @@ func (r *resolver) contractTarget(t *Target, from viewpoint) *Target {
 		}
 	}
 	f.deps = r.contractDeps(t.deps, from)
+
+	// A transient input passes on its own inputs, its steps and what its rows depend on.
 	f.Inputs = nil
 	for _, in := range t.Inputs {
 		r.steps += len(f.Inputs) + len(f.deps)

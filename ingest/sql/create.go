@@ -207,6 +207,9 @@ func (r *resolver) appendSchema(defs []syntax.ColumnDef, to []SchemaColumn) []Sc
 // resolveCreateView resolves CREATE VIEW and CREATE MATERIALIZED VIEW.
 func (r *resolver) resolveCreateView(x *syntax.CreateView, outer *scope) {
 	id := r.resolveCreated(x.Name, r.isTemporaryView(x))
+	if x.Recursive {
+		r.infos[id].createdIn = nil
+	}
 	if r.flink != nil && r.analysis.Dialect == "spark" && r.declareDataSource(id, x) {
 		return
 	}

@@ -31,7 +31,8 @@ func (r *resolver) temporaryNamed(id int32) int32 {
 	t := r.tables[id]
 	key := string(r.keyOf(t.Parts, r.quotedParts(id)))
 	o := r.holder(id)
-	isInUse := !r.isGone(id) && (o != nil && o.isAlwaysCreated || r.infos[id].isSurelyRead)
+	isCreated := o != nil && o.isAlwaysCreated
+	isInUse := !r.isGone(id) && (isCreated || r.infos[id].isSurelyRead)
 	switch named, ok := r.byName[key]; {
 	case ok && r.infos[named].hides == id:
 		id = named

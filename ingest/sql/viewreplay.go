@@ -99,7 +99,9 @@ func (v *viewReplay) show(t *Target, at int32, depth int) (isOutdated bool) {
 			}
 		}
 		hasLostName := !r.rules.bindsViews && o.name != in.id
-		isOutdated = isOutdated || o.shown != nil || r.isTransient(o) || hasLostName
+		if o.shown != nil || r.isTransient(o) || hasLostName {
+			isOutdated = true
+		}
 	}
 	return isOutdated
 }

@@ -212,9 +212,9 @@ var (
 		"その時点で {0} を報告したソースはありません: まだ存在しなかったか、履歴が残っていません",
 		"当时没有来源报告 {0}：它尚不存在，或服务器没有那么早的历史")
 	ReadLapsed = define("READ_LAPSED", changedJob,
-		"the job %s last read %s on %s: either the job has changed, or only some runs read that table",
-		"ジョブ {0} が最後に {1} を読み取ったのは {2} です。変更されたか、一部の実行でのみ読み取ります",
-		"作业 {0} 最后读取 {1} 是在 {2}：它已被修改，或仅在部分运行中读取")
+		"the job %s last read %s on %s: either the job or the table has changed, or only some runs read it",
+		"ジョブ {0} が最後に {1} を読み取ったのは {2} です。ジョブかテーブルが変更されたか、一部の実行でのみ読み取ります",
+		"作业 {0} 最后读取 {1} 是在 {2}：作业或表已被修改，或仅在部分运行中读取")
 	WithheldLapse = define("WITHHELD_LAPSE", changedJob,
 		"a job recently stopped reading it, but may read it again",
 		"最近読み取りをやめたジョブが、再び読み取る可能性があります",

@@ -9,7 +9,8 @@
 //     whichever table has the name.
 //  3. A table that was renamed takes its lineage and its tags along, as they were at the time. In some databases, it
 //     takes its views too.
-//  4. Of several writers of the present table, the last one's schema counts.
+//  4. A snapshot is also moved if the same job has since given the table other sources (definitions.go).
+//  5. Of several writers of the present table, the last one's schema counts.
 //
 // Nothing that producers have reported is changed, and all is concluded again when one of these jobs runs. Whatever is
 // declared rather than run, or whose runs are no longer known, keeps its lineage.
@@ -24,7 +25,6 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
-	"headwater/ingest/sql"
 	"headwater/internal/identity/earlier"
 )
 
@@ -89,21 +89,24 @@ func Conclude(h view.NameHistory, replaces Replaces, related bool) (Conclusion, 
 	}
 
 	var writers []*user // of the present table
+	var replaced []int64
 	tagged := map[graph.Name]bool{}
 	for _, u := range t.users {
 		if end := t.renameUnder(u); end.renamed() {
 			c.bind(u, func(*plan.Contribution) graph.Binding { return graph.Binding{To: end.to, Since: end.at} })
 			continue
 		}
-		table, isEarlier := t.earlierTable(u)
-		if !isEarlier {
+		name, since := t.earlierName(u)
+		if name.IsZero() {
 			if len(u.writes) > 0 {
 				writers = append(writers, u)
 			}
 			continue
 		}
-		name, since := t.nameOf(table)
 		c.bind(u, func(*plan.Contribution) graph.Binding { return graph.Binding{To: name, Since: since} })
+		if len(u.writes) > 0 {
+			replaced = append(replaced, t.endOf(t.at(u.lastWrite().end)).at)
+		}
 		if !slices.ContainsFunc(c.Reports, func(d graph.Delta) bool { return d.Subject == name }) {
 			dropped := graph.Content{Writes: []graph.Dataset{{Name: name, Lifecycle: graph.LifecycleDrop}}}
 			c.Reports = append(c.Reports, graph.Delta{Subject: name, Origin: Origin, Time: since, Content: dropped})
@@ -117,7 +120,21 @@ func Conclude(h view.NameHistory, replaces Replaces, related bool) (Conclusion, 
 		}
 	}
 	c.preferLastSchema(writers)
-	return c, nil
+	c.markReplacements(t, replaced)
+	definitions, err := t.reportDefinitions(h.Contributions)
+	c.Reports = append(definitions, c.Reports...)
+	return c, err
+}
+
+// earlierName returns the name of the earlier table that a user means and since when it has that, or the zero name.
+func (t *timeline) earlierName(u *user) (name graph.Name, since int64) {
+	if f := t.formerDefinitionOf(u); f != nil {
+		return f.output.Name, f.until
+	}
+	if table, ok := t.earlierTable(u); ok {
+		return t.nameOf(table)
+	}
+	return name, 0
 }
 
 // bind gives a user's contributions a binding for each of the names by which it knows the table.
@@ -246,12 +263,11 @@ func (t *timeline) filled() []int {
 
 // renameUnder returns the rename that a view has followed, if another table has the name now.
 func (t *timeline) renameUnder(u *user) end {
-	if !u.view || u.declared || !u.current || len(u.writes) > 0 || len(u.reads) == 0 {
+	if !u.isViewOver() {
 		return end{}
 	}
-	scheme, _, _ := strings.Cut(t.name.Namespace, ":")
 	lifetime := t.at(u.reads[len(u.reads)-1].end)
-	if lifetime >= t.lastFilled || !sql.BindsViews(scheme) {
+	if lifetime >= t.lastFilled || !t.bindsViews() {
 		return end{}
 	}
 	return t.endOf(lifetime)

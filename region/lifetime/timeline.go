@@ -29,6 +29,10 @@ type timeline struct {
 	created []int64
 	// alterations are the runs that have changed its columns.
 	alterations []alteration
+	// outdated are the definitions with sources that their jobs' last ones lack. former has those that snapshots have
+	// used, by their first run.
+	outdated []definition
+	former   map[int64]*formerDefinition
 	// tables is a union-find forest over the lifetimes. lastFilled is the last one that was filled, and present
 	// the same unless its table has been renamed.
 	tables              []int
@@ -63,9 +67,11 @@ type user struct {
 	reads, writes []use
 	// declarations are its runs that have created the table empty, with its columns.
 	declarations []use
-	// runs is the number of those that are known. creates is set if its SQL creates a table.
-	runs    int
-	creates bool
+	// definitions are the statements with which it has created the table, if it is logged or a view.
+	definitions []definition
+	// runs is the number of those that are known. writesBySQL is set if its SQL has an output.
+	runs        int
+	writesBySQL bool
 	// retiredAt is when it was retired, or 0.
 	retiredAt int64
 	// sparseFrom is the time of a write after which there may have been others that are not known, or 0.
@@ -83,6 +89,8 @@ type use struct {
 	reported int
 	// isAltered is set if the schema results from a change of columns.
 	isAltered bool
+	// copiesItself is set if the table is a source of its own values.
+	copiesItself bool
 }
 
 // An alteration is a run that has changed the columns of the table.
@@ -91,8 +99,16 @@ type alteration struct {
 	by *user
 }
 
-// isSnapshot reports whether a job has run only once, and is a logged statement or has created its output.
-func (u *user) isSnapshot() bool { return u.runs == 1 && !u.declared && (u.creates || u.isLogged()) }
+// isSnapshot reports whether a job has run only once, and is a logged statement or has SQL that writes.
+func (u *user) isSnapshot() bool {
+	return u.runs == 1 && !u.declared && (u.writesBySQL || u.isLogged())
+}
+
+// isViewOver reports whether a job that reports runs has defined a view that reads the name.
+func (u *user) isViewOver() bool {
+	readsOnly := len(u.writes) == 0 && len(u.reads) > 0
+	return u.view && !u.declared && u.current && readsOnly
+}
 
 func (u *user) isLogged() bool {
 	return graph.AuthorityOf(u.contributions[0].Record.Origin, "") == graph.ByObservation
@@ -161,7 +177,7 @@ func (t *timeline) is(n graph.Name) bool {
 }
 
 func readTimeline(h view.NameHistory, replaces Replaces) (*timeline, error) {
-	t := &timeline{name: h.Name, ids: h.IDs}
+	t := &timeline{name: h.Name, ids: h.IDs, former: map[int64]*formerDefinition{}}
 	byKey := map[graph.Key]*plan.Contribution{}
 	for _, c := range h.Contributions {
 		byKey[c.Record.Key()] = c
@@ -169,6 +185,9 @@ func readTimeline(h view.NameHistory, replaces Replaces) (*timeline, error) {
 	for _, c := range h.Contributions {
 		k := c.Record.Key()
 		if _, derived := graph.SourceOrigin(k.Origin); derived || k.Origin == graph.RuleOrigin || k.Origin == existenceOrigin {
+			continue
+		}
+		if t.isOwnDefinition(&c.Record) {
 			continue
 		}
 		u := &user{contributions: []*plan.Contribution{c}, job: cmp.Or(h.Jobs[k.Subject], k.Subject)}
@@ -187,6 +206,13 @@ func readTimeline(h view.NameHistory, replaces Replaces) (*timeline, error) {
 			return nil, err
 		}
 		*list = append(*list, u)
+		if u.retiredAt == 0 {
+			outdated, err := t.outdatedDefinitions(u)
+			if err != nil {
+				return nil, err
+			}
+			t.outdated = append(t.outdated, outdated...)
+		}
 	}
 	// Of the ends at one time, a rename says most.
 	slices.SortStableFunc(t.ends, func(a, b end) int { return cmp.Or(cmp.Compare(a.at, b.at), b.to.Compare(a.to)) })
@@ -207,6 +233,11 @@ func (t *timeline) readUser(u *user, replaces Replaces) error {
 		}
 	}
 	u.runs = len(record.Runs)
+	at, isDefinition := definedAt(record.Origin)
+	if isDefinition && len(reports) > 0 { // it is a snapshot of its sources, however often it was revised
+		reports, u.runs, u.writesBySQL = reports[len(reports)-1:], 1, true
+		reports[0].Run.Start, reports[0].Run.End = at, at
+	}
 	replaced := map[string]bool{} // by SQL without its literals
 	for i, r := range reports {
 		contents := []*graph.Content{r.Content}
@@ -231,7 +262,7 @@ func (t *timeline) readUser(u *user, replaces Replaces) error {
 		u.kind, u.pipeline = r.Content.Facts.Kind, cmp.Or(r.Content.Parent.Name, prefix)
 		authority := graph.AuthorityOf(record.Origin, u.kind)
 		u.defined = authority == graph.ByDefinition || authority == graph.ByState
-		u.declared = r.Run.Streaming || r.Run.ID == "" && !IsCarried(record.Origin)
+		u.declared = r.Run.Streaming || r.Run.ID == "" && !IsCarried(record.Origin) && !isDefinition
 	}
 	return nil
 }
@@ -240,6 +271,7 @@ func (t *timeline) readUser(u *user, replaces Replaces) error {
 func (t *timeline) readRun(u *user, r plan.Report, contents []*graph.Content, replacedBySQL func() bool) {
 	x, after := use{start: r.Run.Start, end: r.Run.End}, r.Run.End+1
 	var reads, created, arrived bool
+	knownEnds := len(t.ends)
 	for i, c := range contents {
 		c.EachName(graph.Name{}, func(n graph.Name, writes bool) {
 			if n.Column == "" && t.is(n) {
@@ -251,7 +283,7 @@ func (t *timeline) readRun(u *user, r plan.Report, contents []*graph.Content, re
 		})
 		for _, w := range c.Writes {
 			u.view = u.view || w.Facts.Kind == "VIEW"
-			u.creates = u.creates || i > 0 && w.Lifecycle == "CREATE"
+			u.writesBySQL = u.writesBySQL || i > 0
 			switch dropped := w.Lifecycle == graph.LifecycleDrop; {
 			case t.is(w.RenamedFrom) && !t.is(w.Name) && !dropped:
 				t.ends = append(t.ends, end{at: after, to: w.Name, by: u})
@@ -272,11 +304,15 @@ func (t *timeline) readRun(u *user, r plan.Report, contents []*graph.Content, re
 		}
 	}
 	switch {
+	case x.copiesItself && len(t.ends) == knownEnds: // the new table has the rows of the old one
 	case arrived:
 		x.start, x.end = after, after
 		t.ends, t.arrivals = append(t.ends, end{at: after, by: u}), append(t.arrivals, after)
 	case r.Run.ID != "" && len(x.datasets) > 0 && (created || replacedBySQL()):
 		t.ends = append(t.ends, end{at: x.start, by: u})
+		if u.isLogged() || u.view {
+			u.addDefinition(x, r.Content.SQL)
+		}
 	}
 	if x.isAltered {
 		t.alterations = append(t.alterations, alteration{x, u})
@@ -311,7 +347,17 @@ func (t *timeline) addOutput(x *use, c *graph.Content, w graph.Dataset) {
 			x.inputs = append(x.inputs, id)
 		}
 	})
+	x.copiesItself = x.copiesItself || copiesItself(&w)
 	if x.datasets = append(x.datasets, w); len(x.columns) == 0 {
 		x.columns, x.isAltered = w.Facts.Schema(), w.Facts.IsAltered()
 	}
+}
+
+// copiesItself reports whether an output with complete lineage takes values from the table that had its name.
+func copiesItself(w *graph.Dataset) bool {
+	isOwn := func(s graph.Source) bool { return s.Name.DataStore() == w.Name }
+	return slices.ContainsFunc(w.Lineage.Inputs, func(s graph.Source) bool { return s.KeepsFields && isOwn(s) }) ||
+		slices.ContainsFunc(w.Lineage.Columns, func(c graph.ColumnLineage) bool {
+			return slices.ContainsFunc(c.Inputs, isOwn)
+		})
 }

@@ -202,7 +202,7 @@ func (p *parser) createStage(start int32) Body {
 
 // The createModifiers are the words between CREATE and the kind of object.
 type createModifiers struct {
-	temporary, external, replace, materialized, dynamic bool
+	temporary, external, replace, materialized, dynamic, recursive bool
 }
 
 // createModifier parses one of the words, or returns false.
@@ -249,11 +249,14 @@ func (p *parser) createModifier(c *createModifiers) bool {
 	case "MATERIALIZED":
 		p.next()
 		c.materialized = true
+	case "RECURSIVE":
+		p.next()
+		c.recursive = true
 	case "DYNAMIC", "LIVE", "STREAMING":
 		p.next()
 		c.dynamic = true
 	case "GLOBAL", "LOCAL", "TRANSIENT", "UNLOGGED", "MULTISET", "SET", "HYBRID", "ICEBERG", "PRIVATE", "SECURE",
-		"RECURSIVE", "FORCE", "NOFORCE", "EDITIONABLE", "NONEDITIONABLE", "INCREMENTAL", "LIVEVIEW", "DIMENSION",
+		"FORCE", "NOFORCE", "EDITIONABLE", "NONEDITIONABLE", "INCREMENTAL", "LIVEVIEW", "DIMENSION",
 		"FACT", "SNAPSHOT", "COLUMN", "ROW", "DEFINER", "ALGORITHM", "SQL", "NO", "TRANSACTIONAL", "MANAGED", "SHARDED",
 		"DUPLICATED", "INTERACTIVE", "VIRTUAL", "IMMUTABLE", "BLOCKCHAIN", "EDITIONING", "CACHED", "MEMORY":
 		if p.is("DEFINER") || p.is("ALGORITHM") || p.is("SQL") {
@@ -322,6 +325,7 @@ func (p *parser) createTable(start int32, h createModifiers) Body {
 // dynamic tables.
 func (p *parser) createView(start int32, h createModifiers) Body {
 	v := &CreateView{Materialized: h.materialized, Temporary: h.temporary, Replace: h.replace, Dynamic: h.dynamic}
+	v.Recursive = h.recursive
 	if p.operandAhead(1) && p.takeOne("TABLE", "VIEW") {
 		v.Dynamic = true
 	}

@@ -39,6 +39,7 @@ type (
 		Materialized         bool
 		Temporary            bool
 		Replace, IfNotExists bool
+		Recursive            bool   // its query may read it
 		Dynamic              bool   // dynamic, live and streaming tables
 		To                   *Table // ClickHouse's MATERIALIZED VIEW … TO
 		PartitionedBy        []Expr

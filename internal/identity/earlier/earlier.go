@@ -20,7 +20,12 @@ func Table(name string, writer graph.Name) string {
 	return fmt.Sprintf("%.2000s%s%.400s %.400s)", name, tableMark, writer.Namespace, writer.Name)
 }
 
-// FormerTable reverses Table. It returns any other name as it is.
+// Definition returns the name of an earlier table that a writer has defined in another way at a time.
+func Definition(name string, writer graph.Name, until time.Time) string {
+	return strings.TrimSuffix(Table(name, writer), ")") + " until " + until.UTC().Format(timeLayout) + ")"
+}
+
+// FormerTable reverses Table and Definition. It returns any other name as it is.
 func FormerTable(name string) string {
 	former, _, _ := strings.Cut(name, tableMark)
 	return former

@@ -17,7 +17,7 @@ func table(name string) graph.Name {
 // parseReport reads a line in one of these forms. parseDataset describes inputs and outputs.
 //
 //	HOUR JOB: INPUTS > OUTPUTS
-//	HOUR JOB: SQL                 the job is a script in a repository if its name ends in .sql
+//	HOUR JOB: SQL                 the job is a script in a repository if its name ends in .sql, and logged with .log
 //	HOUR catalog: > OUTPUT        a description of a table
 //	HOUR APP/JOB: …               a job in the only run of a Spark application, streaming if its name ends in stream
 func parseReport(line string) (d graph.Delta, _ error) {
@@ -46,6 +46,8 @@ func parseReport(line string) (d graph.Delta, _ error) {
 		d.Subject, d.Run, d.State = d.Content.Writes[0].Name, "", graph.Declared
 	} else if strings.HasSuffix(job, ".sql") {
 		d.Subject.Namespace, d.Origin, d.Run, d.State = "repo", "task", "", graph.Declared
+	} else if strings.HasSuffix(job, ".log") {
+		d.Origin = "querylog"
 	} else if application, _, isSpark := strings.Cut(job, "/"); isSpark {
 		d.Content.Parent = d.Subject
 		d.Content.Parent.Name, d.ParentRun = application, application

@@ -229,9 +229,8 @@ func (x *Engine) applyPasts(
 		w := &derived.Writes[i]
 		id, p := pastOf(w.Name)
 		if w.Facts.IsAltered() {
-			// The columns of a table that has lost its name no longer matter.
-			left, hasName := columntype.Paths(w.Facts.Columns), m.turn.bound(w.Name) == w.Name
-			if x.completeSchema(d, w, id, p, m) && hasName {
+			left := columntype.Paths(w.Facts.Columns)
+			if x.completeSchema(d, w, id, p, m) {
 				err = cmp.Or(err, x.doubtUnapplied(ctx, derived, w.Name, id, left, m))
 			}
 		}
@@ -265,7 +264,9 @@ func (x *Engine) completeSchema(d *graph.Delta, w *graph.Dataset, id graph.ID, p
 	}
 
 	// A reader may know only some columns, and a log reports the schemas of its statements itself.
-	isLogged, lacksSchema := graph.AuthorityOf(d.Origin, "") == graph.ByObservation, len(p.found) == 0 && !isUnwritten
+	// An earlier table has no past of its own, but its snapshots need the columns that it had.
+	isLogged := graph.AuthorityOf(d.Origin, "") == graph.ByObservation
+	lacksSchema := len(p.found) == 0 && !isUnwritten && m.turn.bound(w.Name) == w.Name
 	isLost = lacksSchema && !isLogged && len(w.Facts.Columns) > 0
 	if lacksSchema || isLogged {
 		w.Facts.Columns = nil

@@ -64,7 +64,9 @@ func (x *Engine) derive(ctx context.Context, s *plan.State, d *graph.Delta, p pl
 		return err
 	}
 	for _, b := range d.Bindings { // the name now has another schema for the users of this table
-		x.schedule(graph.Delta{Task: graph.RederiveUsers, Node: cmp.Or(b.To, b.Name).ID()})
+		if !b.MarksReplacement() {
+			x.schedule(graph.Delta{Task: graph.RederiveUsers, Node: cmp.Or(b.To, b.Name).ID()})
+		}
 	}
 	if source, is := graph.SourceOrigin(d.Origin); is && d.Task == graph.Rebind { // it may have lost a binding
 		x.schedule(graph.Delta{Task: graph.Rederive, Subject: d.Subject, Origin: source})
@@ -172,8 +174,17 @@ func (x *Engine) deriveContent(ctx context.Context, d *graph.Delta, content *gra
 	columns := func(name graph.Name) ([]string, bool) {
 		bound := m.turn.bound(name)
 		id, columns, err := columnsAt(bound, m.seenAt())
-		if err == nil && columns == nil && bound != name { // the job that has created the earlier table still has the name
-			_, columns, err = columnsAt(name, min(m.turn.end, m.seenAt()))
+
+		// The changes of an earlier table's columns, and the job that has created it empty, still have the name.
+		if err == nil && bound != name && (columns == nil || !m.turn.recurs) {
+			at := min(m.turn.start-Instant, m.seenAt())
+			present, then, failure := columnsAt(name, at)
+			if failure == nil && present != x.ids.ID(name) {
+				then, failure = x.columnsBeforeRename(ctx, present, at)
+			}
+			if err = failure; then != nil {
+				columns = then
+			}
 		}
 		if err != nil {
 			failed = errors.Join(failed, err)

@@ -74,6 +74,17 @@ func (x *Engine) ownColumnsAt(ctx context.Context, name graph.Name, id graph.ID,
 	return columns, plan.Forever, err
 }
 
+// columnsBeforeRename returns the columns that a table had at a time, before it got its present name. The table that
+// had this name then does not count.
+func (x *Engine) columnsBeforeRename(ctx context.Context, id graph.ID, at int64) ([]string, error) {
+	outputs, err := x.outputHistories(ctx, id)
+	if err == nil {
+		outputs, err = x.withoutPredecessors(id, outputs)
+	}
+	fields, _ := writtenColumns(outputs, at)
+	return columntype.Paths(fields), err
+}
+
 // maxSchemaWriters is how many contributions may have written a data store whose past schemas are read.
 const maxSchemaWriters = 64
 

@@ -75,8 +75,8 @@ func (l *Finder) addsDoubt(c *plan.Change) bool {
 	return slices.ContainsFunc(c.Facts, hasTag) || l.UnknownTables(c.Key.Subject) != nil || mayBecomeHalf(c)
 }
 
-// runsAddDoubt reports whether a job's runs make it a candidate: all have failed, some variants may be missing, or
-// they look like the batches of a stream.
+// runsAddDoubt reports whether a job's runs make it a candidate: all have failed, some variants may be missing,
+// the only one has read an earlier table, or they look like the batches of a stream.
 func (l *Finder) runsAddDoubt(subject graph.ID, r *plan.Record) bool {
 	if r == nil || subject.Kind() != graph.ProcessKind {
 		return false
@@ -84,7 +84,10 @@ func (l *Finder) runsAddDoubt(subject graph.ID, r *plan.Record) bool {
 	if r.HasOnlyFailed() {
 		return true
 	}
-	return !l.isCandidate(subject) && (hasDoubtfulVariants(r) || runsInBatches(r))
+	if l.isCandidate(subject) {
+		return false
+	}
+	return hasDoubtfulVariants(r) || mayReadAgain(r) || runsInBatches(r)
 }
 
 // noteTwins notes the changes of which data stores there are, of who uses them, and of the namespaces of jobs.

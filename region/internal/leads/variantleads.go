@@ -1,9 +1,12 @@
 package leads
 
 import (
+	"slices"
+
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/internal/doubt"
+	"headwater/internal/identity/earlier"
 	"headwater/internal/problem"
 	"headwater/region/internal/variants"
 )
@@ -13,11 +16,49 @@ func hasDoubtfulVariants(r *plan.Record) bool {
 	return r.Variation != nil && (r.Variation.Cut || len(r.Variation.Lapsed) > 0) && r.DeletedAt() == 0
 }
 
+// mayReadAgain reports whether a job has run only once, not long ago, and has used an earlier table then.
+func mayReadAgain(r *plan.Record) bool {
+	isActive := r.Activity == graph.Active && r.DeletedAt() == 0
+	return slices.ContainsFunc(r.Bindings, isOnEarlierTable) && len(r.Runs) == 1 && isActive && r.HasOwnRuns()
+}
+
+func isOnEarlierTable(b graph.Binding) bool { return earlier.FormerTable(b.To.Name) != b.To.Name }
+
+// replacedInputs returns the names under which such a job has read earlier tables. Its next run would read these names.
+func replacedInputs(r *plan.Record, all []*plan.Contribution) (inputs []graph.LapsedInput, _ error) {
+	isRead := map[graph.ID]bool{}
+	for _, c := range all {
+		if c.Record.Origin != r.Origin && c.Record.Origin != graph.DerivedOrigin(r.Origin) {
+			continue
+		}
+		if err := c.EachContent(func(content *graph.Content) {
+			for i := range content.Reads {
+				isRead[content.Reads[i].Name.ID()] = true
+			}
+		}); err != nil {
+			return nil, err
+		}
+	}
+	for _, b := range r.Bindings {
+		if isOnEarlierTable(b) && isRead[b.Name.ID()] {
+			inputs = append(inputs, graph.LapsedInput{Name: b.Name, Last: r.Runs[0].Start})
+		}
+	}
+	return inputs, nil
+}
+
 // leadsOfVariants returns the leads for the inputs that a process has lately stopped reading, and for the data stores
 // of the variants that are cut. omitted has the flows of these variants.
 func leadsOfVariants(id graph.ID, all []*plan.Contribution) (leads []doubt.Lead, omitted flowSet, _ error) {
 	omitted = flowSet{}
 	for _, c := range all {
+		if mayReadAgain(&c.Record) {
+			inputs, err := replacedInputs(&c.Record, all)
+			if err != nil {
+				return nil, nil, err
+			}
+			leads = doubt.AppendLapses(leads, id, inputs)
+		}
 		if !hasDoubtfulVariants(&c.Record) {
 			continue
 		}

@@ -70,7 +70,9 @@ func (l *lifetimes) dirty(changes []plan.Change, refreshes []plan.Refresh, mark 
 	for i := range refreshes {
 		if r := &refreshes[i]; r.Record != nil && r.Time != 0 { // a run, not a graph.Rebind
 			for _, binding := range r.Record.Bindings {
-				mark(binding.Name.ID(), reused)
+				if !binding.MarksReplacement() {
+					mark(binding.Name.ID(), reused)
+				}
 			}
 		}
 	}
@@ -166,7 +168,7 @@ func (l *lifetimes) examine(ctx context.Context, b *batch) error {
 	}
 
 	rebinds, postponed := rebindings(x.verdicts, x.reports)
-	for _, it := range postponed {
+	for _, it := range append(postponed, remarkedViews(x.verdicts)...) {
 		b.again(it)
 	}
 	deltas := append(x.reports, b.withoutRepeats(rebinds)...)
@@ -266,12 +268,16 @@ func (l *lifetimes) namesOf(ctx context.Context, v view.View, it item) (names []
 	process, reasons := it.id, map[graph.ID]reason{}
 
 	// What was concluded before it was joined with others may no longer hold.
-	hasChanged := false
+	hasChanged, onWrite := false, newWriter
 	if err := view.StoredHeads(ctx, v, process, func(r *plan.Record) error {
 		for _, binding := range r.Bindings {
 			reasons[binding.Name.ID()] = reused
 		}
 		hasChanged = hasChanged || hasSeveralContents(r)
+		mayRedefine := graph.System(r.Origin) == "querylog" && hasSeveralContents(r)
+		if mayRedefine || slices.ContainsFunc(r.Bindings, graph.Binding.MarksReplacement) {
+			onWrite = reused
+		}
 		return nil
 	}); err != nil {
 		return nil, err
@@ -280,7 +286,7 @@ func (l *lifetimes) namesOf(ctx context.Context, v view.View, it item) (names []
 		if l.isContested(name) {
 			reasons[name] = reused
 		} else if isWritten {
-			reasons[name] = max(reasons[name], newWriter)
+			reasons[name] = max(reasons[name], onWrite)
 		}
 	}
 

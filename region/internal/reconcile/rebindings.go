@@ -77,6 +77,21 @@ func replaceBindings(before []graph.Binding, names []graph.ID, wanted []graph.Bi
 			wanted = append(wanted, b)
 		}
 	}
-	slices.SortFunc(wanted, func(a, b graph.Binding) int { return a.Name.Compare(b.Name) })
+	slices.SortStableFunc(wanted, func(a, b graph.Binding) int { return a.Name.Compare(b.Name) })
 	return wanted
+}
+
+// remarkedViews returns the jobs of the views for which some verdicts change when a table behind them was replaced.
+// The snapshots of these views depend on that.
+func remarkedViews(verdicts []verdict) (jobs []item) {
+	for _, v := range verdicts {
+		isOther := func(b graph.Binding) bool { return !b.MarksReplacement() || !slices.Contains(v.names, b.Name.ID()) }
+		for _, u := range v.users {
+			stored := slices.DeleteFunc(slices.Clone(u.stored), isOther)
+			if !slices.Equal(stored, slices.DeleteFunc(slices.Clone(u.wanted), isOther)) {
+				jobs = append(jobs, item{u.key.Subject, sameNames})
+			}
+		}
+	}
+	return jobs
 }

@@ -45,6 +45,55 @@ var writtenCases = []writtenCase{
 			"CREATE TABLE $next.old AS SELECT label FROM $raw.orders",
 	},
 	{
+		name: "table rebuilt from itself", source: "amount",
+		sql: "CREATE TABLE $next.fees AS SELECT amount AS a FROM $raw.orders; " +
+			"CREATE OR REPLACE TABLE $next.fees AS SELECT DISTINCT a FROM $next.fees",
+	},
+	{
+		name: "copy of a former definition", source: "amount", needsRuns: true,
+		sql: "CREATE VIEW $next.old AS SELECT amount AS a FROM $raw.orders; " +
+			"CREATE TABLE $next.fees AS SELECT a FROM $next.old; " +
+			"CREATE OR REPLACE VIEW $next.old AS SELECT city AS a FROM $raw.orders",
+	},
+	{
+		name: "copy of a former definition of a former source", source: "amount", needsRuns: true,
+		sql: "CREATE TABLE $next.base AS SELECT amount AS a FROM $raw.orders; " +
+			"CREATE TABLE $next.old AS SELECT a FROM $next.base; CREATE TABLE $next.fees AS SELECT a FROM $next.old; " +
+			"CREATE OR REPLACE TABLE $next.old AS SELECT city AS a FROM $raw.orders; " +
+			"CREATE OR REPLACE TABLE $next.base AS SELECT label AS a FROM $raw.orders",
+	},
+	{
+		name: "rows inserted from a table that is replaced", source: "amount", needsRuns: true,
+		sql: "CREATE TABLE $next.old AS SELECT amount AS a FROM $raw.orders; CREATE TABLE $next.fees (a text); " +
+			"INSERT INTO $next.fees SELECT a FROM $next.old; " +
+			"CREATE OR REPLACE TABLE $next.old AS SELECT city AS a FROM $raw.orders",
+	},
+	{
+		name: "rows inserted before a replacement", source: "city", needsRuns: true,
+		sql: "CREATE TABLE $next.fees AS SELECT amount AS a FROM $raw.orders; " +
+			"INSERT INTO $next.fees SELECT label FROM $raw.orders; " +
+			"CREATE OR REPLACE TABLE $next.fees AS SELECT city AS a FROM $raw.orders",
+	},
+	{
+		name: "copy of a renamed column of a renamed table", source: "city", needsRuns: true,
+		sql: "CREATE TABLE $next.old AS SELECT amount AS z FROM $raw.orders; " +
+			"CREATE OR REPLACE TABLE $next.old AS SELECT city AS z FROM $raw.orders; " +
+			"ALTER TABLE $next.old RENAME COLUMN z TO a; CREATE TABLE $next.fees AS SELECT * FROM $next.old; " +
+			"ALTER TABLE $next.old RENAME TO $next.archive",
+	},
+	{
+		name: "column renamed after two renames of its table", source: "city", needsRuns: true,
+		sql: "CREATE TABLE $next.old AS SELECT city AS z FROM $raw.orders; " +
+			"ALTER TABLE $next.old RENAME TO $next.mid; " +
+			"ALTER TABLE $next.mid RENAME TO $next.fees; ALTER TABLE $next.fees RENAME COLUMN z TO a",
+	},
+	{
+		name: "copy through a view whose table is replaced", source: "amount", needsRuns: true,
+		sql: "CREATE TABLE $next.base AS SELECT amount AS a FROM $raw.orders; " +
+			"CREATE VIEW $next.old AS SELECT a FROM $next.base; CREATE TABLE $next.fees AS SELECT a FROM $next.old; " +
+			"CREATE OR REPLACE TABLE $next.base AS SELECT label AS a FROM $raw.orders",
+	},
+	{
 		name: "positions before a change of columns", source: "city",
 		sql: "CREATE TABLE $next.old (z text, a text); INSERT INTO $next.old SELECT amount, city FROM $raw.orders; " +
 			"ALTER TABLE $next.old DROP COLUMN z; ALTER TABLE $next.old RENAME TO $next.fees",
