@@ -123,7 +123,8 @@ func (r *resolver) renamedTable(old, new *syntax.Table, id int32) int32 {
 func (r *resolver) renameTable(id, to int32, span syntax.Span) {
 	if r.tables[id].Temporary {
 		to = r.temporaryNamed(to)
-		r.infos[to].createdIn, r.infos[to].hasShortName = nil, r.infos[id].hasShortName
+		r.infos[to].createdIn = nil
+		r.noteShortName(to, r.infos[id].hasShortName)
 	} else if r.tables[to].Temporary {
 		to = r.hiddenBy(to)
 	}

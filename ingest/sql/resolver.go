@@ -56,7 +56,8 @@ type resolver struct {
 	tables      []*Table
 	infos       []tableInfo // parallel to tables
 	byName      map[string]int32
-	keyBuf      []byte // for the keys of byName
+	temporaries map[string]int32 // those that are in no schema, by their names in lower case
+	keyBuf      []byte           // for the keys of byName
 	baseColumns []baseColumn
 	columns     []column
 	places      []place

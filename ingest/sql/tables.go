@@ -41,6 +41,8 @@ type tableInfo struct {
 	hides        int32
 	createdIn    *Statement
 	hasShortName bool
+	// wasLasting is set if the script has created a lasting table with this name.
+	wasLasting bool
 	// partitionColumns are the columns that the script partitions the table by.
 	// hasTrailingPartitions is set if they are declared apart from the others, and so come last.
 	partitionColumns      []string
@@ -163,6 +165,9 @@ func (r *resolver) internTableRef(t *syntax.Table) int32 {
 		if id, ok := r.inFlinkCatalog(t.Name.Parts); ok {
 			return id
 		}
+	}
+	if id, ok := r.temporaryFromBefore(t); ok && !t.Stage {
+		return id
 	}
 	parts := make([]string, 0, 4)
 	quoted := make([]bool, 0, 4)

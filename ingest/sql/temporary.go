@@ -17,12 +17,38 @@ func (r *resolver) resolveCreated(t *syntax.Table, isTemporary bool) int32 {
 		r.tables[id].Temporary = r.tables[id].Temporary || isTemporary
 	case isTemporary:
 		id = r.temporaryNamed(id)
-		r.infos[id].hasShortName = len(t.Name.Parts) == 1
+		r.noteShortName(id, len(t.Name.Parts) == 1)
 	case r.tables[id].Temporary && !r.dryRun:
 		id = r.hiddenBy(id)
 	}
+	r.infos[id].wasLasting = r.infos[id].wasLasting || !r.tables[id].Temporary
 	r.noteReference(t, id)
 	return id
+}
+
+// noteShortName records whether a temporary table has been named without a schema.
+func (r *resolver) noteShortName(id int32, isShort bool) {
+	r.infos[id].hasShortName = isShort
+	if isShort && r.rules.separateTemporaries {
+		if r.temporaries == nil {
+			r.temporaries = map[string]int32{}
+		}
+		r.temporaries[strings.ToLower(r.tables[id].Name)] = id
+	}
+}
+
+// temporaryFromBefore returns the temporary table that a reference means, if a USE has followed its creation.
+func (r *resolver) temporaryFromBefore(t *syntax.Table) (id int32, ok bool) {
+	if len(r.temporaries) == 0 || len(t.Name.Parts) != 1 || r.current == nil {
+		return 0, false
+	}
+	id, ok = r.temporaries[strings.ToLower(t.Name.Parts[0].Text)]
+	if !ok || r.tables[id].Database == r.currentDatabase {
+		return 0, false
+	}
+	body := r.current.Tree.Body
+	createsLasting := creates(body, t) && !r.createsTemporary(body, t)
+	return id, r.isLiveTemporary(id) && !r.isBeingCreated(id) && !createsLasting
 }
 
 // temporaryNamed returns the ID of a temporary table with the name of a table. It is another one if the script has used
@@ -32,7 +58,10 @@ func (r *resolver) temporaryNamed(id int32) int32 {
 	key := string(r.keyOf(t.Parts, r.quotedParts(id)))
 	o := r.holder(id)
 	isCreated := o != nil && o.isAlwaysCreated
-	isInUse := !r.isGone(id) && (isCreated || r.infos[id].isSurelyRead)
+	isInUse := isCreated || r.infos[id].isSurelyRead
+	if r.isGone(id) {
+		isInUse = r.infos[id].wasLasting
+	}
 	switch named, ok := r.byName[key]; {
 	case ok && r.infos[named].hides == id:
 		id = named
@@ -86,6 +115,7 @@ func (r *resolver) visibleTable(t *syntax.Table, id int32) int32 {
 
 // forgetTemporaries ends the temporary tables of a session.
 func (r *resolver) forgetTemporaries() {
+	clear(r.temporaries)
 	for key, id := range r.byName {
 		if hidden := r.infos[id].hides; hidden != 0 {
 			r.byName[key] = hidden

@@ -28,6 +28,13 @@ func TestFoldLiteralsKeepsColumnsOfClickHouse(t *testing.T) {
 	}
 }
 
+func TestFoldLiteralsKeepsTheNamesOfARename(t *testing.T) {
+	const kept = "EXEC sys.sp_rename @objname = 'dw.t.a', @newname = 'b', @objtype = 'COLUMN' SELECT "
+	if got := FoldLiterals(kept+"'ann'", Lookup("tsql")); got != kept+"'?'" {
+		t.Errorf("got %s", got)
+	}
+}
+
 func TestApplyIsSkippedWithAWarning(t *testing.T) {
 	for _, text := range []string{"SELECT * EXCEPT a, COLUMNS('x') APPLY sum FROM t", "SELECT * APPLY (max) FROM t"} {
 		if w := Parse(text, Lookup("clickhouse")).Statements[0].Warnings; len(w) != 1 || w[0].Reason != "the function of APPLY is not analyzed" {

@@ -90,6 +90,20 @@ func (p *parser) renameArguments() (args [len(renameParameters)]*token, n int) {
 	return none, 0
 }
 
+// maxRenameTokens is how many tokens a call of sp_rename has after the name of the procedure.
+const maxRenameTokens = 4 * len(renameParameters)
+
+// isRenameArgument reports whether the string at i is an argument of sp_rename.
+func (l *lexer) isRenameArgument(i int) bool {
+	for call := i - 1; l.d.TSQLSyntax && call >= max(0, i-maxRenameTokens); call-- {
+		if strings.EqualFold(strings.Trim(l.text[l.toks[call].start:l.toks[call].end], `[]"`), "sp_rename") {
+			_, length := l.parserAt(call).renameArguments()
+			return i < call+length
+		}
+	}
+	return false
+}
+
 // embeddedTable parses the content of a string as the name of a table, or returns nil if it is not exactly one.
 func (p *parser) embeddedTable(t *token) *Table {
 	n := len(p.warnings)
