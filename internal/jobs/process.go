@@ -106,6 +106,8 @@ type output struct {
 	// sources are the other tables that flow into it, and flows the pairs of columns, both sorted.
 	sources []graph.ID
 	flows   [][2]graph.ID
+	// columns are those that get lineage, also from the table itself.
+	columns []graph.ID
 	// kinds has those of the sources that are known by column.
 	kinds map[graph.ID]graph.Kinds
 	// scripts are the current ones, and earlier those that they have replaced.

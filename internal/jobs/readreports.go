@@ -184,6 +184,7 @@ func (x *Examination) addOutputs(p *process, r *report, c *graph.Content, curren
 		add("", lineage.Inputs)
 		for _, column := range lineage.Columns {
 			add(column.Column, column.Inputs)
+			o.columns = append(o.columns, table.Column(column.Column))
 		}
 	}
 }

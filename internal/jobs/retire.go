@@ -181,6 +181,8 @@ func (x *Examination) succession(old, next statement, table graph.ID) int64 {
 	isDue := pause > 0 && later[0] > old.report.last+pause/2
 	related := slices.ContainsFunc(old.sources, func(id graph.ID) bool { return slices.Contains(next.sources, id) })
 	switch {
+	case pause == 0 && !next.creates && fillOtherColumns(old.output, next.output): // such as two backfills
+		return 0
 	case sameJob && isNew && (sameVerb || old.creates || next.creates):
 		return later[0]
 	case next.creates, sameJob && pause > 0:
@@ -193,6 +195,12 @@ func (x *Examination) succession(old, next statement, table graph.ID) int64 {
 		return stopped()
 	}
 	return 0
+}
+
+// fillOtherColumns reports whether two writes of a table are known to have no column in common.
+func fillOtherColumns(a, b *output) bool {
+	isInB := func(column graph.ID) bool { return slices.Contains(b.columns, column) }
+	return len(a.columns) > 0 && len(b.columns) > 0 && !slices.ContainsFunc(a.columns, isInB)
 }
 
 // verb returns the first word of a statement's name, such as INSERT.

@@ -21,6 +21,22 @@ func TestChangedStatementReplacesTheOldOneHoweverSoonItRuns(t *testing.T) {
 	s.expect("kinds:[TRANSFORMATION]", query)
 }
 
+func TestStatementDoesNotReplaceOneForOtherColumns(t *testing.T) {
+	t.Parallel()
+	const query = `{ lineage(of: {name: "ferry.crm.people", column: "contact"}, direction: UPSTREAM,
+		granularity: COLUMN, depth: 5) { nodes { node { ... on Column { path } } } } }`
+	s, p, at := newSite(t), newPlatform("db"), time.Now().Add(-time.Hour)
+	for i, statement := range []string{
+		"insert into crm.people (number) select phone from app.riders",
+		"insert into crm.people (town) select city from app.riders",
+		"alter table crm.people rename column number to contact",
+		"alter table crm.people rename column town to home",
+	} {
+		s.send(batch(p.query(at.Add(time.Duration(i)*time.Minute), "ann", statement)))
+	}
+	s.expect("path:phone", query)
+}
+
 func TestOldRunKeepsNoColumnThatTheCatalogLacks(t *testing.T) {
 	t.Parallel()
 	const (
