@@ -71,16 +71,16 @@ func (r *testNode) doubtsStability() bool {
 	}
 	leads := r.node.Doubts(r.t.Context()).Parts[0].Leads
 	return slices.ContainsFunc(leads, func(l doubt.Lead) bool {
-		return l.Detail.Code() == problem.NamesInCycle && slices.Contains(l.Writes, table("t3").ID())
+		return l.Detail.Code() == problem.NamesInCycle && slices.Contains(l.Writes, table("t2").ID())
 	})
 }
 
 func TestUnstableJobsHaveADoubtUntilTheyReportAgain(t *testing.T) {
 	r := start(t, vfs.NewMem(), "data", reconciling())
 	r.tell([]string{
-		"5 j0: t0 > +t2(c2)", "6 j3: CREATE TABLE t1 AS SELECT * FROM t2", "8 j3: " + swap("t3", "t1"),
-		"11 j0: CREATE TABLE t3 AS SELECT * FROM t1", "14 j0: CREATE TABLE t1 AS SELECT * FROM t3",
-		"15 j3: CREATE TABLE t2 AS SELECT * FROM t3", "16 j1: " + swap("t2", "t3"),
+		"3 j0: CREATE TABLE t2 AS SELECT * FROM t1", "4 j0: CREATE TABLE t0 AS SELECT * FROM t2",
+		"6 j2: t2 > +t1(c2)", "8 j1: > -t1", "12 j2: > t1=t2", "14 j1: > t1=t3", "16 j2: " + swap("t1", "t0"),
+		"17 j1: CREATE TABLE t3 AS SELECT * FROM t2", "19 j2: > t3=t0", "20 j0: t1 > +t2(c2)",
 	}, 1)
 	if !r.doubtsStability() {
 		t.Fatal("no doubt")
@@ -91,7 +91,7 @@ func TestUnstableJobsHaveADoubtUntilTheyReportAgain(t *testing.T) {
 		t.Fatal("no doubt after a restart")
 	}
 
-	r.tell([]string{"19 j0: t5 > t4", "20 j1: t5 > t4", "21 j3: t5 > t4"}, 3)
+	r.tell([]string{"30 j0: t5 > t4", "31 j1: t5 > t4", "32 j2: t5 > t4"}, 3)
 	if r.doubtsStability() {
 		t.Error("the doubt stays")
 	}

@@ -184,7 +184,7 @@ var layout = map[string][]string{
 	"internal/site": {"internal/retry"},
 
 	// What names show.
-	"internal/identity/dated":       {"internal/identity/wildcard", "graph"},
+	"internal/identity/dated":       {"internal/fieldpath", "internal/identity/wildcard", "graph"},
 	"internal/phrase":               {},
 	"internal/identity/environment": {"graph"},
 

@@ -19,6 +19,7 @@ package lifetime
 import (
 	"maps"
 	"slices"
+	"sort"
 	"strings"
 	"time"
 
@@ -200,6 +201,7 @@ func (t *timeline) join() {
 				t.unite(i, t.at(last.end))
 			}
 		}
+		t.joinRebuilt(u)
 		end := t.endOf(t.at(last.end))
 		for _, o := range t.users {
 			if len(o.writes) == 0 {
@@ -212,6 +214,22 @@ func (t *timeline) join() {
 			echo := !end.dropped && isOtherSource && last.end <= next.end && next.end-last.end < maxEcho && last.sharesInput(next)
 			if unknown || echo || o.job == u.job {
 				t.unite(t.at(last.end), t.at(next.end))
+			}
+		}
+	}
+}
+
+// joinRebuilt makes a copy of the table that has then taken its name the same table. u is any writer.
+func (t *timeline) joinRebuilt(u *user) {
+	record := &u.contributions[0].Record
+	for _, w := range u.writes {
+		if !w.copiesItself || !IsCarried(record.Origin) {
+			continue
+		}
+		for _, o := range t.users {
+			before := sort.Search(len(o.reads), func(i int) bool { return o.reads[i].end >= w.end })
+			if before > 0 && o.contributions[0].Record.Subject == record.Subject {
+				t.unite(t.at(o.reads[before-1].end), t.at(w.end))
 			}
 		}
 	}

@@ -2,6 +2,7 @@ package lifetime
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"sort"
 	"strings"
@@ -313,6 +314,10 @@ func (t *timeline) readRun(u *user, r plan.Report, contents []*graph.Content, re
 		if u.isLogged() || u.view {
 			u.addDefinition(x, r.Content.SQL)
 		}
+	case len(x.datasets) > 0 && u.isLogged() && IsCarried(u.contributions[0].Record.Origin):
+		definition := x
+		definition.start-- // before the other writes that the rename has carried
+		u.addDefinition(definition, fmt.Sprint(flowsInto(x.datasets)))
 	}
 	if x.isAltered {
 		t.alterations = append(t.alterations, alteration{x, u})

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"headwater/graph"
+	"headwater/internal/fieldpath"
 )
 
 func TestReplace(t *testing.T) {
@@ -70,6 +71,20 @@ func TestFoldKeepsTheSourcesOfAllDates(t *testing.T) {
 	}).Content.Writes
 	if len(writes) != 1 || writes[0].Lifecycle != "" || len(writes[0].Lineage.Inputs) != 2 {
 		t.Errorf("got %+v", writes)
+	}
+}
+
+func TestRenamedDatePassesOnItsColumns(t *testing.T) {
+	renamed := graph.Dataset{Name: table("now"), Lifecycle: graph.LifecycleRename, RenamedFrom: table("t_20260102")}
+	d := Fold(graph.Delta{Content: graph.Content{Writes: []graph.Dataset{renamed}}}, func(n graph.Name) graph.Name {
+		if pattern, _, ok := Split(n); ok {
+			return pattern
+		}
+		return n
+	})
+	want := []graph.Source{fieldpath.Star{}.Source(table("t_{date}"))}
+	if l := d.Content.Writes[0].Lineage; l == nil || !l.Complete || !slices.Equal(l.Inputs, want) {
+		t.Errorf("got %+v", l)
 	}
 }
 

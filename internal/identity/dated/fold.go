@@ -7,13 +7,14 @@ import (
 	"slices"
 
 	"headwater/graph"
+	"headwater/internal/fieldpath"
 )
 
 // Fold returns a delta in which series replace their dated names. whole returns the series of a data store or column,
 // or the name itself. The result shares what does not change.
 func Fold(d graph.Delta, whole func(graph.Name) graph.Name) graph.Delta {
 	isPart := func(n graph.Name) bool { return whole(n) != n || IsPattern(n) }
-	before := d.Content.Writes
+	before, readsNothing := d.Content.Writes, len(d.Content.Reads) == 0
 	d = (&graph.Rewriter{Name: whole}).Delta(d)
 
 	// What happens to a partition neither creates, drops nor renames the series.
@@ -22,9 +23,11 @@ func Fold(d graph.Delta, whole func(graph.Name) graph.Name) graph.Delta {
 		switch {
 		case isPart(before[i].RenamedFrom):
 			d.Content.Reads = append(slices.Clip(d.Content.Reads), graph.Dataset{Name: w.RenamedFrom})
-			if w.Lineage != nil {
-				from := []graph.Source{{Name: w.RenamedFrom, Kinds: graph.Identity}}
-				w.Lineage = joinLineage(w.Lineage, &graph.Lineage{Complete: true, Inputs: from})
+			copied := &graph.Lineage{Complete: true, Inputs: []graph.Source{fieldpath.Star{}.Source(w.RenamedFrom)}}
+			if w.Lineage == nil && readsNothing {
+				w.Lineage = copied
+			} else {
+				w.Lineage = joinLineage(w.Lineage, copied)
 			}
 			w.Lifecycle, w.RenamedFrom = "", graph.Name{}
 		case !isPart(before[i].Name):

@@ -50,6 +50,19 @@ var writtenCases = []writtenCase{
 			"CREATE OR REPLACE TABLE $next.fees AS SELECT DISTINCT a FROM $next.fees",
 	},
 	{
+		name: "copy that takes the name of its source", source: "amount",
+		sql: "CREATE TABLE $next.fees AS SELECT amount AS a FROM $raw.orders; " +
+			"CREATE TABLE $next.new AS SELECT a FROM $next.fees; ALTER TABLE $next.fees SWAP WITH $next.new; " +
+			"DROP TABLE $next.new",
+	},
+	{
+		name: "column renamed between two swaps", source: "city", needsRuns: true,
+		sql: "CREATE TABLE $next.new AS SELECT amount AS z FROM $raw.orders; " +
+			"ALTER TABLE $next.new RENAME TO $next.fees; ALTER TABLE $next.fees RENAME COLUMN z TO a; " +
+			"CREATE TABLE $next.new AS SELECT city AS a FROM $raw.orders; DROP TABLE $next.fees; " +
+			"ALTER TABLE $next.new RENAME TO $next.fees",
+	},
+	{
 		name: "copy of a former definition", source: "amount", needsRuns: true,
 		sql: "CREATE VIEW $next.old AS SELECT amount AS a FROM $raw.orders; " +
 			"CREATE TABLE $next.fees AS SELECT a FROM $next.old; " +
