@@ -25,6 +25,8 @@ type recentTable struct {
 	// Columns is empty if they are not known.
 	Columns []graph.Field `json:",omitempty"`
 	IsGone  bool          `json:",omitempty"`
+	// IsDeclared is set if it was created empty, so that no job has its columns.
+	IsDeclared bool `json:",omitempty"`
 	// Creator is the checksum of the statement that has created it, or 0 if that is not known.
 	Creator uint32       `json:",omitempty"`
 	History tableHistory `json:",omitzero"`
@@ -222,12 +224,13 @@ func (x sessionCatalog) changed(r reading, change graph.Dataset, at int64) recen
 	table.History.Since = at
 	before := x.fields(cmp.Or(change.RenamedFrom, change.Name))
 	if earlier, ok := x.recent(cmp.Or(change.RenamedFrom, change.Name)); ok && !table.IsGone {
-		table.Creator = earlier.Creator
+		table.Creator, table.IsDeclared = earlier.Creator, earlier.IsDeclared
 	}
 	switch {
 	case table.IsGone:
 	case change.Lifecycle == "CREATE":
 		table.Columns, table.Creator = change.Facts.Columns, r.checksum()
+		table.IsDeclared = !slices.Contains(r.writes, change.Name)
 	case len(change.Facts.Columns) == 0:
 		table.Columns = before
 	default:
@@ -254,7 +257,7 @@ func (t *turn) reportSchema(table graph.Name, columns []graph.Field, at int64, i
 // needsSchema reports whether the graph lacks the columns that a change leaves, unless they are reported.
 func (x sessionCatalog) needsSchema(r reading, change graph.Dataset, columns []graph.Field) bool {
 	current := x.fields(change.Name)
-	_, isRecent := x.recent(cmp.Or(change.RenamedFrom, change.Name))
+	before, isRecent := x.recent(cmp.Or(change.RenamedFrom, change.Name))
 	switch {
 	case change.Lifecycle == "CREATE": // the region derives those of a query's result, but others may be in their way
 		if len(current) == 0 {
@@ -269,7 +272,8 @@ func (x sessionCatalog) needsSchema(r reading, change graph.Dataset, columns []g
 
 	// The old name brings its schema along while it is an alias, and afterwards the columns that a query has given it.
 	_, wasUsed := x.recent(change.Name)
-	isDeclared := isRecent && slices.ContainsFunc(columns, func(c graph.Field) bool { return c.Type != "" })
+	hasTypes := slices.ContainsFunc(columns, func(c graph.Field) bool { return c.Type != "" })
+	isDeclared := before.IsDeclared || isRecent && hasTypes
 	return wasUsed || isDeclared || x.graph.table(change.Name).known
 }
 

@@ -134,7 +134,9 @@ func (r *resolver) enterBlock(x *syntax.Block) (leave func()) {
 func (r *resolver) maySkip() bool { return r.hasAlternatives || r.nameScope.clientBranches > 0 }
 
 // alwaysRuns reports whether the current statement is outside of all branches and routines.
-func (r *resolver) alwaysRuns() bool { return r.branches == 0 && r.control.routine == 0 && !r.maySkip() }
+func (r *resolver) alwaysRuns() bool {
+	return r.branches == 0 && r.control.routine == 0 && !r.maySkip()
+}
 
 // resolveBranches resolves lists of statements of which at most one runs, or exactly one if they are exhaustive.
 // handler is the label of a list that handles errors, or 0.

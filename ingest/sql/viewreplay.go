@@ -98,7 +98,8 @@ func (v *viewReplay) show(t *Target, at int32, depth int) (isOutdated bool) {
 				o.shown = v.rowsOf(o, definition, at)
 			}
 		}
-		hasLostName := !r.rules.bindsViews && o.name != in.id
+		losesColumn := o.followsColumns() && o.edits[len(o.edits)-1].at > at
+		hasLostName := !r.rules.bindsViews && (o.name != in.id || losesColumn)
 		if o.shown != nil || r.isTransient(o) || hasLostName {
 			isOutdated = true
 		}

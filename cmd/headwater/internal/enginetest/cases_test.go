@@ -63,6 +63,12 @@ var writtenCases = []writtenCase{
 			"ALTER TABLE $next.new RENAME TO $next.fees",
 	},
 	{
+		name: "positions in a renamed table that was made like another", source: "city", needsRuns: true,
+		sql: "CREATE TABLE $next.base (z text, a text); CREATE TABLE $next.old LIKE $next.base; " +
+			"ALTER TABLE $next.old RENAME TO $next.fees; INSERT INTO $next.fees SELECT amount, city FROM $raw.orders; " +
+			"CREATE TABLE $next.old AS SELECT label FROM $raw.orders",
+	},
+	{
 		name: "copy of a former definition", source: "amount", needsRuns: true,
 		sql: "CREATE VIEW $next.old AS SELECT amount AS a FROM $raw.orders; " +
 			"CREATE TABLE $next.fees AS SELECT a FROM $next.old; " +
