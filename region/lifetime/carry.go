@@ -21,7 +21,8 @@ func (t *timeline) datasetsBefore(u *user, w use, at int64) ([]graph.Dataset, er
 	if len(u.contributions) == 1 {
 		return w.datasets, nil
 	}
-	derived, err := u.contributions[1].PeriodAt(at - 1)
+	// A rename ends the table just after its run, and the name may already have another schema at the time of that run.
+	derived, err := u.contributions[1].PeriodAt(max(at-2, min(w.end, at-1)))
 	if err != nil {
 		return nil, err
 	}

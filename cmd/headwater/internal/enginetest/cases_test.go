@@ -65,8 +65,14 @@ var writtenCases = []writtenCase{
 	{
 		name: "positions in a renamed table that was made like another", source: "city", needsRuns: true,
 		sql: "CREATE TABLE $next.base (z text, a text); CREATE TABLE $next.old LIKE $next.base; " +
-			"ALTER TABLE $next.old RENAME TO $next.fees; INSERT INTO $next.fees SELECT amount, city FROM $raw.orders; " +
+			"ALTER TABLE $next.old RENAME TO $next.fees; " +
+			"INSERT INTO $next.fees SELECT amount, city FROM $raw.orders; " +
 			"CREATE TABLE $next.old AS SELECT label FROM $raw.orders",
+	},
+	{
+		name: "positions before a swap", source: "city", needsRuns: true,
+		sql: "CREATE TABLE $next.old (z text, a text); CREATE TABLE $next.fees (y text, x text); " +
+			"INSERT INTO $next.old SELECT amount, city FROM $raw.orders; ALTER TABLE $next.old SWAP WITH $next.fees",
 	},
 	{
 		name: "copy of a former definition", source: "amount", needsRuns: true,

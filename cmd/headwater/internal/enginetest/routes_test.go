@@ -162,8 +162,10 @@ func (p *product) scanFiles(pieces []piece) {
 		check(p.t, os.WriteFile(file, []byte(piece.sql()), 0o600))
 	}
 	namespace := strings.TrimSuffix(p.namespace+"/"+p.database, "/")
-	if p.dialect == "bigquery" { // its projects take the place of a host
-		namespace = "bigquery://" + p.database
+	if p.dialect == "bigquery" { // its namespace can't name a project
+		namespace = p.namespace
+		settings := "schema: " + p.qualified("public")
+		check(p.t, os.WriteFile(filepath.Join(p.repository, ".headwater.yml"), []byte(settings), 0o600))
 	}
 	args := []string{"--dialect", p.dialect, "--namespace", namespace, p.repository}
 	help, _ := p.command("scan", "--help").CombinedOutput() // earlier releases lack the flag
