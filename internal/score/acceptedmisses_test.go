@@ -10,6 +10,8 @@ openlineage-sql/test_use/use_snowflake_with_database_keyword
 	wrong expectation: in Snowflake, using a database also selects its schema PUBLIC
 sqllineage/test_column_select_union/test_union_where_later_branch_introduces_new_output_columns
 	wrong expectation: it matches the columns of UNION ALL by name instead of by position
+sqllineage/test_other_with_lineage_dialect_specific/test_swapping_partitions
+	wrong expectation: Vertica swaps the partitions, so rows move in both directions
 datahub-goldens/test_dialect_specific_operators/test_dialect_specific_operators
 	wrong expectation: the right side of MINUS is a FILTER, not a source of values
 datahub-goldens/test_lateral_join/test_lateral_join
