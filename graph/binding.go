@@ -1,13 +1,20 @@
 package graph
 
-import "headwater/graph/codec"
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"headwater/graph/codec"
+)
 
 // A Binding is what a region has concluded about one contribution's use of a name that others use, too. The region checks
 // it again after each run of the contribution's subject; see package region/lifetime.
 type Binding struct {
-	// Name is a data store as the contribution reports it.
+	// Name is a data store as the contribution reports it, or one of its columns.
 	Name Name
 	// To, unless zero, is the earlier table that the contribution means by Name. Views of times before Since ignore it.
+	// For a column, it is an earlier column. If that is in another table, the binding applies only to sources.
 	To    Name
 	Since int64
 	// Written, unless 0, is when the contribution last wrote the data store. Its facts count as reported then.
@@ -29,8 +36,17 @@ func CodeBindings(c *codec.Coder, list *[]Binding) {
 
 // Bound returns a content in normal form with the names that bindings give its data stores at a time.
 func (c *Content) Bound(bindings []Binding, at int64) *Content {
+	// A binding may apply to the result of an earlier one.
+	bySince := func(a, b Binding) int { return cmp.Compare(a.Since, b.Since) }
+	if !slices.IsSortedFunc(bindings, bySince) {
+		bindings = slices.SortedStableFunc(slices.Values(bindings), bySince)
+	}
 	for _, b := range bindings {
 		if b.To.IsZero() || at < b.Since {
+			continue
+		}
+		if b.Name.Column != "" {
+			c = c.withColumnBound(b)
 			continue
 		}
 		id := b.Name.ID()
@@ -53,4 +69,32 @@ func (c *Content) Bound(bindings []Binding, at int64) *Content {
 		}
 	}
 	return c
+}
+
+// withColumnBound is Bound for the binding of a column, which also applies to its fields.
+func (c *Content) withColumnBound(b Binding) *Content {
+	table := b.Name.DataStore().ID()
+	bound := func(n Name) Name {
+		column := OutermostColumn(n.Column)
+		if strings.EqualFold(column, b.Name.Column) && n.DataStore().ID() == table {
+			return b.To.Of(b.To.Column + n.Column[len(column):])
+		}
+		return n
+	}
+	next := (&Rewriter{Name: bound}).Content(c)
+	if b.To.DataStore().ID() == table {
+		for i := range next.Writes {
+			w := next.Writes[i]
+			inTable := Rewriter{Column: func(path string) string { return bound(w.Name.Of(path)).Column }}
+			if lineage := (&rewriting{Rewriter: &inTable}).lineage(w.Lineage); lineage != w.Lineage {
+				next = new(*next)
+				next.Writes = slices.Clone(next.Writes)
+				next.Writes[i].Lineage = lineage
+			}
+		}
+	}
+	if next == c {
+		return c
+	}
+	return Fold(next)
 }

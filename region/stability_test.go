@@ -71,16 +71,16 @@ func (r *testNode) doubtsStability() bool {
 	}
 	leads := r.node.Doubts(r.t.Context()).Parts[0].Leads
 	return slices.ContainsFunc(leads, func(l doubt.Lead) bool {
-		return l.Detail.Code() == problem.NamesInCycle && slices.Contains(l.Writes, table("t2").ID())
+		return l.Detail.Code() == problem.NamesInCycle && slices.Contains(l.Writes, table("t3").ID())
 	})
 }
 
 func TestUnstableJobsHaveADoubtUntilTheyReportAgain(t *testing.T) {
 	r := start(t, vfs.NewMem(), "data", reconciling())
 	r.tell([]string{
-		"3 j0: CREATE TABLE t2 AS SELECT * FROM t1", "4 j0: CREATE TABLE t0 AS SELECT * FROM t2",
-		"6 j2: t2 > +t1(c2)", "8 j1: > -t1", "12 j2: > t1=t2", "14 j1: > t1=t3", "16 j2: " + swap("t1", "t0"),
-		"17 j1: CREATE TABLE t3 AS SELECT * FROM t2", "19 j2: > t3=t0", "20 j0: t1 > +t2(c2)",
+		"1 j2: t1 > +t0(c0)", "11 first: > t2=t0", "16 j3: CREATE TABLE t3 AS SELECT * FROM t2", "19 j2: t4 > +t1(c2)",
+		"20 second: > t3=t0", "21 j2: CREATE TABLE t3 AS SELECT * FROM t0", "22 j0: t0 > +t1(c0)",
+		"23 j3: " + swap("t1", "t2"), "24 j3: " + swap("t1", "t2"),
 	}, 1)
 	if !r.doubtsStability() {
 		t.Fatal("no doubt")

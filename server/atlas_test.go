@@ -93,7 +93,8 @@ func TestAtlasChangesOfTables(t *testing.T) {
 	for range 2 {
 		s.send(atlasCreate(atlasTable("db.next", "eve"), atlasCopy("in.raw", "db.next")),
 			rename("db.a", "db.old"), rename("db.next", "db.a"), atlasDrop("hive_table", "db.old"))
-		s.wantLineage("hive://c out.c", "in.raw", "db.a", "db.b2", "out.c")
+		s.wantLineage("hive://c db.a", "in.raw", "db.a")
+		s.wantLineage("hive://c out.c", "in.raw", "db.b2", "out.c") // db.b2 was copied once, from the old one
 		s.wantAnswer(`{ node(of: `+refTo("hive://c db.a")+`) { owners } }`, `["eve"]`)
 	}
 

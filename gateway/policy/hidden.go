@@ -15,6 +15,7 @@ import (
 	"headwater/graph/view"
 	"headwater/ingest/naming"
 	"headwater/internal/columntype"
+	"headwater/internal/identity/earlier"
 	"headwater/internal/identity/dated"
 	"headwater/internal/identity/nametext"
 )
@@ -287,6 +288,10 @@ func (v *View) learnFrom(n *view.Node) {
 		}
 	}
 	for _, c := range n.AllColumns() {
+		// An earlier column may since have left with its table, so that today's tags don't name it.
+		if former := n.ID.Column(earlier.FormerColumn(c.Path)); v.past && (v.set.nodes[former] || v.learnt[former]) {
+			v.learnt[n.ID.Column(c.Path)] = true
+		}
 		v.learnField(n.ID.Column(c.Path), c.Path)
 	}
 }

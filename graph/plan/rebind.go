@@ -53,16 +53,20 @@ func (c *Change) indexBound(bindings []graph.Binding, rows derivation) {
 		}
 	}
 	for _, b := range bindings {
-		edit := IndexEdit{Node: b.To.ID(), Put: true}
-		if b.To.IsZero() || slices.Contains(c.Index, edit) {
+		if b.To.IsZero() {
 			continue
 		}
-		c.Index = append(c.Index, edit)
-		c.sortIndex()
-		add(b.To)
+		table := b.To.DataStore()
+		if edit := (IndexEdit{Node: table.ID(), Put: true}); b.Name.Column == "" || table != b.Name.DataStore() {
+			if !slices.Contains(c.Index, edit) {
+				c.Index = append(c.Index, edit)
+				c.sortIndex()
+			}
+			add(table)
+		}
 		for _, r := range rows.columns {
-			if r.Column.Base() == edit.Node {
-				add(b.To.Of(r.Display))
+			if r.Column.Base() == table.ID() {
+				add(table.Of(r.Display))
 			}
 		}
 	}

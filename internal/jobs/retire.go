@@ -183,6 +183,8 @@ func (x *Examination) succession(old, next statement, table graph.ID) int64 {
 	switch {
 	case pause == 0 && !next.creates && fillOtherColumns(old.output, next.output): // such as two backfills
 		return 0
+	case pause == 0 && !sameJob && (next.creates || !hasAllFlows(next.output, old.output)):
+		return 0 // its rows remain until the table is replaced, which package lifetime follows
 	case sameJob && isNew && (sameVerb || old.creates || next.creates):
 		return later[0]
 	case next.creates, sameJob && pause > 0:
@@ -201,6 +203,11 @@ func (x *Examination) succession(old, next statement, table graph.ID) int64 {
 func fillOtherColumns(a, b *output) bool {
 	isInB := func(column graph.ID) bool { return slices.Contains(b.columns, column) }
 	return len(a.columns) > 0 && len(b.columns) > 0 && !slices.ContainsFunc(a.columns, isInB)
+}
+
+// hasAllFlows reports whether one write of a table has all flows between columns that another has.
+func hasAllFlows(a, of *output) bool {
+	return !slices.ContainsFunc(of.flows, func(f [2]graph.ID) bool { return !slices.Contains(a.flows, f) })
 }
 
 // verb returns the first word of a statement's name, such as INSERT.

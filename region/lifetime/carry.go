@@ -1,12 +1,20 @@
 package lifetime
 
-// This file gives a renamed table the lineage and the columns that it had under its former name.
+// This file gives a renamed table the lineage and the columns that it had under its former name. Each writer gets a
+// contribution for the new name, with one run for each rename. Such a carried write is a write like any other, so the
+// next rename carries it on. It keeps the time at which the original has read its sources.
 
 import (
+	"cmp"
+	"fmt"
+	"maps"
 	"slices"
+	"strconv"
 	"strings"
+	"time"
 
 	"headwater/graph"
+	"headwater/graph/plan"
 )
 
 // carriedOrigin is in the origins of the reports that carry makes, followed by the ID of the new name.
@@ -15,75 +23,146 @@ const carriedOrigin = "/renamed/"
 // IsCarried reports whether an origin is that of a write which has followed its table to a new name.
 func IsCarried(origin string) bool { return strings.Contains(origin, carriedOrigin) }
 
-// datasetsBefore returns those of a write as they were before a time. Its SQL may since have been analyzed with the
-// columns of the next table that has the name.
-func (t *timeline) datasetsBefore(u *user, w use, at int64) ([]graph.Dataset, error) {
-	if len(u.contributions) == 1 {
-		return w.datasets, nil
-	}
-	// A rename ends the table just after its run, and the name may already have another schema at the time of that run.
-	derived, err := u.contributions[1].PeriodAt(max(at-2, min(w.end, at-1)))
-	if err != nil {
-		return nil, err
-	}
-	then := use{datasets: slices.Clone(w.datasets[:w.reported])}
-	for i := 0; derived.Content != nil && i < len(derived.Content.Writes); i++ {
-		if d := derived.Content.Writes[i]; t.is(d.Name) && !d.Drops() {
-			t.addOutput(&then, derived.Content, d)
-		}
-	}
-	if len(then.datasets) == w.reported {
-		return w.datasets, nil
-	}
-	return then.datasets, nil
+// maxRevisions is how often a report of this package can be corrected. Each correction is a nanosecond later.
+const maxRevisions = 500
+
+// carriedRunID names a carried run after the time at which its sources were read, and the time of its report.
+func carriedRunID(readAt, at int64) string { return fmt.Sprint(readAt, "@", at) }
+
+// readAtOf reverses carriedRunID. Earlier releases have carried writes without an ID.
+func readAtOf(run *plan.Run) int64 {
+	text, _, _ := strings.Cut(run.ID, "@")
+	readAt, _ := strconv.ParseInt(text, 10, 64)
+	return cmp.Or(readAt, run.Start)
 }
 
-// withOwnColumnsIn returns a content in which the columns that the table takes from itself have its new name.
-func (t *timeline) withOwnColumnsIn(to graph.Name, c *graph.Content) *graph.Content {
-	return (&graph.Rewriter{Name: func(n graph.Name) graph.Name {
-		if n.Column != "" && t.is(n) {
-			return to.Of(n.Column)
+// withoutRevised replaces each carried run by its last correction.
+func withoutRevised(reports []plan.Report) (last []plan.Report) {
+	for _, r := range reports {
+		if n := len(last) - 1; n >= 0 && r.Run.Start-last[n].Run.Start < maxRevisions {
+			r.Run.Start, r.Run.End = last[n].Run.Start, last[n].Run.End
+			last = last[:n]
 		}
-		return n
-	}}).Content(c)
+		last = append(last, r)
+	}
+	return last
 }
 
-// carry returns reports that each writer or creator of a renamed table has written it under its new name. There is one
-// for each rename, so that it does not matter whether the name was examined between two.
-func (t *timeline) carry() (reports []graph.Delta, _ error) {
-	// A logged statement is retired as soon as the name that it wrote is dropped, which may be before this has run.
-	for _, u := range slices.Concat(t.users, t.retired) {
-		done := map[int64]bool{}
-		for _, w := range slices.Backward(u.contents()) {
-			end := t.endOf(t.at(w.end))
-			wasRetired := u.retiredAt != 0 && u.retiredAt <= end.at
-			if !end.renamed() || done[end.at] || wasRetired {
-				continue
-			}
-			done[end.at] = true
-			var contents []*graph.Content
-			altered, err := t.alteredBetween(w.end, end.at)
+// A carriedWrite adds up what one contribution carries through one rename.
+type carriedWrite struct {
+	delta  graph.Delta
+	readAt int64
+	parts  []*graph.Content
+	// once is set if a snapshot is among them. Only then is it known which schemas the write has seen, so that the
+	// report can be corrected.
+	once bool
+}
+
+// carry returns the reports that are needed for each writer or creator of a renamed table to have written it under its
+// new name.
+func (t *timeline) carry(stored []*plan.Contribution) (reports []graph.Delta, _ error) {
+	byKey := map[graph.Key]*plan.Contribution{}
+	for _, c := range stored {
+		if IsCarried(c.Record.Origin) {
+			byKey[c.Record.Key()] = c
+		}
+	}
+	for lifetime, end := range t.ends {
+		if !end.renamed() {
+			continue
+		}
+		writes := t.carriedFrom(lifetime)
+		for _, key := range slices.SortedFunc(maps.Keys(writes), graph.Key.Compare) {
+			w := writes[key]
+			w.delta.Content = *graph.Sum(w.parts...)
+			isNeeded, err := w.place(byKey[key])
 			if err != nil {
 				return nil, err
 			}
-			datasets, err := t.datasetsBefore(u, w, end.at)
-			if err != nil {
-				return nil, err
+			if isNeeded {
+				reports = append(reports, w.delta)
 			}
-			for _, d := range datasets {
-				output := graph.Dataset{Name: end.to, Lineage: d.Lineage, Facts: graph.Facts{Columns: d.Facts.Columns}}
-				if altered != nil {
-					output.Facts.Columns = altered
-				}
-				content := &graph.Content{Writes: []graph.Dataset{output}}
-				contents = append(contents, t.withOwnColumnsIn(end.to, content))
-			}
-			r := u.contributions[0].Record
-			origin := graph.System(r.Origin) + carriedOrigin + end.to.ID().String()
-			report := graph.Delta{Subject: r.Subject, Origin: origin, Time: end.at, Content: *graph.Sum(contents...)}
-			reports = append(reports, report)
 		}
 	}
-	slices.Reverse(reports) // the oldest of each writer comes first
 	return reports, nil
+}
+
+// carriedFrom returns the writes that the rename at the end of a lifetime carries.
+func (t *timeline) carriedFrom(lifetime int) map[graph.Key]*carriedWrite {
+	end, columns := t.ends[lifetime], t.lastColumns(lifetime)
+	suffix := carriedOrigin + end.to.ID().String()
+	writes := map[graph.Key]*carriedWrite{}
+	for _, f := range t.fillsOf(lifetime) {
+		r := f.by.record()
+		key := graph.Key{Subject: r.Subject.ID(), Origin: graph.System(r.Origin) + suffix}
+		if writes[key] == nil {
+			writes[key] = &carriedWrite{delta: graph.Delta{
+				Subject: r.Subject, Origin: key.Origin, State: graph.Completed, Time: end.at,
+			}}
+		}
+		w := writes[key]
+		w.readAt, w.once = max(w.readAt, f.readAt), w.once || f.once
+		for _, d := range f.datasets {
+			// The new name does not know which columns the table has lost, so these leave their names in any case.
+			output := t.moved(f, d, end.to, t.freed)
+			if columns != nil {
+				output.Facts.Columns = columns
+			}
+			if d.Facts.Kind == viewKind {
+				output.Facts.Kind = viewKind
+			}
+			w.parts = append(w.parts, graph.Fold(&graph.Content{Writes: []graph.Dataset{output}}))
+		}
+	}
+	return writes
+}
+
+// moved returns an output under another name. The values that it takes from its own table come from that name, and the
+// columns among lost have their lasting paths.
+func (t *timeline) moved(f fill, d graph.Dataset, to graph.Name, lost []freedColumn) graph.Dataset {
+	columns, isOwn := t.columnBindings(to, f.end, lost), !t.readsPredecessor(f)
+	output := (&graph.Rewriter{
+		Column: func(path string) string { return boundPath(columns, path) },
+		Name: func(n graph.Name) graph.Name {
+			if isOwn && t.is(n) {
+				return to.Of(boundPath(columns, n.Column))
+			}
+			return n
+		},
+	}).Content(&graph.Content{Writes: []graph.Dataset{{Lineage: d.Lineage}}}).Writes[0]
+	output.Name, output.Facts.Columns = to, d.Facts.Columns
+	return output
+}
+
+// recentCarry is how long before the last stored run a missing one is still added. An older one may have expired.
+const recentCarry = int64(24 * time.Hour)
+
+// maxCarriedRuns is how many runs a record is sure to keep.
+const maxCarriedRuns = 16
+
+// place compares a write with its stored contribution, which may be nil, and makes it a correction if that has
+// another version of it. It reports whether the write must be reported.
+func (w *carriedWrite) place(stored *plan.Contribution) (isNeeded bool, _ error) {
+	d, renamedAt := &w.delta, w.delta.Time
+	var reports []plan.Report
+	if stored != nil {
+		var err error
+		if reports, err = stored.Reports(); err != nil {
+			return false, err
+		}
+	}
+	isNeeded = true
+	for _, r := range reports {
+		switch since := r.Run.Start - renamedAt; {
+		case r.Run.Deletes || since < 0:
+		case since < maxRevisions:
+			d.Time = r.Run.Start + 1
+			isSame := readAtOf(&r.Run) == w.readAt && r.Content.Equal(&d.Content)
+			isNeeded = w.once && !isSame && since+1 < maxRevisions
+		case since > recentCarry || len(reports) >= maxCarriedRuns:
+			return false, nil
+		}
+	}
+	d.Run = carriedRunID(w.readAt, d.Time)
+	return isNeeded, nil
 }

@@ -80,6 +80,7 @@ func (s *Sharer) share(ctx context.Context, index *border.Index, nodes []graph.I
 		}
 	}
 	err = errors.Join(err, s.settle(ctx, index, graph.SortedSet(dropped)), s.joinWriters(ctx, index, nodes))
+	err = errors.Join(err, s.shareLifetimes(ctx, index, names))
 	return again, errors.Join(err, s.noteLessons(ctx, index, nodes))
 }
 

@@ -1,5 +1,5 @@
-// Package sharing lets regions learn from each other: schemas and drops (nodes.go), aliases, series, jobs and traces.
-// The gateway that leads does the work, and the others ask it how far it has got (progress.go).
+// Package sharing lets regions learn from each other: schemas and drops (nodes.go), aliases, series, lifetimes,
+// jobs and traces. The gateway that leads does the work, and the others ask it how far it has got (progress.go).
 //
 // The [Sharer] (sharer.go) works in passes, each of which shares the names that have changed since the last one. It
 // starts over with all names when its [Basis] changes: after new naming rules, or a gap in a change stream.

@@ -12,8 +12,14 @@ import (
 
 const tableMark, columnMark = " (of ", " (until "
 
-// timeLayout has no dot, which would begin a field.
-const timeLayout = "2006-01-02 15:04:05,000"
+// timeLayout has no dot, which would begin a field. A fraction of a second follows it.
+const timeLayout = "2006-01-02 15:04:05"
+
+// format shows microseconds only where there are any. Statements that a log gives the same time differ by a few.
+func format(t time.Time) string {
+	text := t.UTC().Format(timeLayout + ",000000")
+	return strings.TrimSuffix(text, "000")
+}
 
 // Table returns the name of an earlier table, which is called after one of its writers.
 func Table(name string, writer graph.Name) string {
@@ -22,7 +28,7 @@ func Table(name string, writer graph.Name) string {
 
 // Definition returns the name of an earlier table that a writer has defined in another way at a time.
 func Definition(name string, writer graph.Name, until time.Time) string {
-	return strings.TrimSuffix(Table(name, writer), ")") + " until " + until.UTC().Format(timeLayout) + ")"
+	return strings.TrimSuffix(Table(name, writer), ")") + " until " + format(until) + ")"
 }
 
 // FormerTable reverses Table and Definition. It returns any other name as it is.
@@ -34,7 +40,7 @@ func FormerTable(name string) string {
 // Column returns the path of a column that has lost its name at a time, or that of a field in it.
 func Column(path string, until time.Time) string {
 	column := graph.OutermostColumn(path)
-	return column + columnMark + until.UTC().Format(timeLayout) + ")" + path[len(column):]
+	return column + columnMark + format(until) + ")" + path[len(column):]
 }
 
 // FormerColumn reverses Column. It returns any other path as it is.

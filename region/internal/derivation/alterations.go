@@ -1,25 +1,19 @@
 package derivation
 
 // A statement that adds, drops, moves or renames columns reports the schema that it leaves, with graph.FactAltered.
-// Such an alteration does not change what other jobs have done before it:
-//
-//  1. A job that has run once, and the statement itself, are analyzed with the columns from before it.
-//  2. If it frees the name of a column, and another column takes that, the lineage of earlier runs moves to a name of
-//     its own. Package lifetime does the same for tables.
+// Such an alteration does not change what other jobs have done before it: a job that has run once, and the statement
+// itself, are analyzed with the columns from before it. Package lifetime tells apart the columns that have had a name.
 
 import (
 	"cmp"
 	"context"
 	"slices"
 	"strings"
-	"time"
 
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
-	"headwater/ingest/sql"
 	"headwater/internal/columntype"
-	"headwater/internal/identity/earlier"
 	"headwater/internal/mention"
 	"headwater/internal/problem"
 )
@@ -76,7 +70,11 @@ func (t *turn) pastOf(outputs []*outputHistory, at int64) (p tablePast) {
 		for f := o.at(at); f != nil; f = o.at(f.from - 1) {
 			isLater, isOwn := t.precedes(o.writer.key, f)
 			if !isLater {
-				pieces = append(pieces, o.piece(f, min(at, f.until-1)))
+				piece := o.piece(f, min(at, f.until-1))
+				pieces = append(pieces, piece)
+				if o.writer.key.Origin == graph.LoggedSchemaOrigin && t.precedesStatement(piece) {
+					continue
+				}
 				break
 			}
 			p.since = append(p.since, alteration{f, isOwn})
@@ -144,10 +142,11 @@ func (x *Engine) pastsOf(ctx context.Context, derived *graph.Content, m *moment)
 			return nil, err
 		}
 		m.until = min(m.until, nextAlteration(outputs, m.seenAt()))
-		if outputs, err = x.withoutPredecessors(id, outputs); err != nil {
+		renames, err := x.renamesOf(id, outputs)
+		if err != nil {
 			return nil, err
 		}
-		if p := m.turn.pastOf(outputs, m.seenAt()); isAltered || len(p.since) > 0 {
+		if p := m.turn.pastOf(renames.sameTable(outputs, id, plan.Forever), m.seenAt()); isAltered || len(p.since) > 0 {
 			if pasts == nil {
 				pasts = map[graph.ID]tablePast{}
 			}
@@ -155,29 +154,6 @@ func (x *Engine) pastsOf(ctx context.Context, derived *graph.Content, m *moment)
 		}
 	}
 	return pasts, nil
-}
-
-// withoutPredecessors removes the outputs that are about an earlier table, whose name a renamed one has taken.
-func (x *Engine) withoutPredecessors(id graph.ID, outputs []*outputHistory) ([]*outputHistory, error) {
-	var arrived int64 // when the table got its present name
-	for _, o := range outputs {
-		if o.name == id {
-			continue
-		}
-		deletions, err := view.StoredDeletions(x.view, o.name)
-		if err != nil {
-			return nil, err
-		}
-		if d := deletions.At(plan.Forever); d != nil && !d.RenamedTo.IsZero() {
-			arrived = max(arrived, d.Dropped)
-		}
-	}
-	if arrived == 0 {
-		return outputs, nil
-	}
-	return slices.DeleteFunc(slices.Clone(outputs), func(o *outputHistory) bool {
-		return o.name == id && o.facts[len(o.facts)-1].written < arrived-Instant
-	}), nil
 }
 
 // foundColumns returns the schemas that replace the latest ones in the analysis of a turn.
@@ -216,35 +192,20 @@ func (x *Engine) addLearned(found map[graph.ID][]string, m *moment) (map[graph.I
 	return found, nil
 }
 
-// applyPasts completes the schemas that a derived content alters, and renames the columns whose names were used again.
+// applyPasts completes the schemas that a derived content alters.
 func (x *Engine) applyPasts(
 	ctx context.Context, d *graph.Delta, derived *graph.Content, pasts map[graph.ID]tablePast, m *moment,
 ) (err error) {
-	pastOf := func(table graph.Name) (graph.ID, tablePast) {
-		id, failed := x.resolve(ctx, x.ids.ID(m.turn.bound(table.DataStore())))
-		err = cmp.Or(err, failed)
-		return id, pasts[id]
-	}
 	for i := range derived.Writes {
 		w := &derived.Writes[i]
-		id, p := pastOf(w.Name)
-		if w.Facts.IsAltered() {
-			left := columntype.Paths(w.Facts.Columns)
-			if x.completeSchema(d, w, id, p, m) {
-				err = cmp.Or(err, x.doubtUnapplied(ctx, derived, w.Name, id, left, m))
-			}
+		if !w.Facts.IsAltered() {
+			continue
 		}
-
-		for j := 0; w.Lineage != nil && j < len(w.Lineage.Columns); j++ {
-			c := &w.Lineage.Columns[j]
-			c.Column = p.lastingPath(c.Column, true)
-		}
-		scheme, _, _ := strings.Cut(w.Name.Namespace, ":")
-		if !strings.HasSuffix(w.Facts.Kind, "VIEW") || sql.BindsViews(scheme) {
-			w.Lineage.EachSource(func(s *graph.Source) {
-				_, from := pastOf(s.Name)
-				s.Name.Column = from.lastingPath(s.Name.Column, false)
-			})
+		id, failed := x.resolve(ctx, x.ids.ID(m.turn.bound(w.Name)))
+		err = cmp.Or(err, failed)
+		left := columntype.Paths(w.Facts.Columns)
+		if x.completeSchema(d, w, id, pasts[id], m) {
+			err = cmp.Or(err, x.doubtUnapplied(ctx, derived, w.Name, id, left, m))
 		}
 	}
 	for id, p := range pasts {
@@ -300,25 +261,4 @@ func renamedColumns(w *graph.Dataset) (pairs [][2]string) {
 		}
 	}
 	return pairs
-}
-
-// lastingPath returns the path under which a column or a field that a job has used keeps its lineage. A job writes
-// after its own alteration.
-func (p tablePast) lastingPath(path string, isWritten bool) string {
-	column := graph.OutermostColumn(path)
-	isIn := func(schema []graph.Field) bool {
-		return slices.ContainsFunc(schema, func(f graph.Field) bool { return strings.EqualFold(f.Path, column) })
-	}
-	exists, freed := len(p.since) > 0 && isIn(p.found), int64(0)
-	for _, a := range p.since {
-		switch remains := isIn(a.Columns); {
-		case a.isOwn && (isWritten || !exists):
-			exists = remains
-		case exists && !remains:
-			exists, freed = false, a.written
-		case remains && freed != 0:
-			return earlier.Column(path, time.Unix(0, freed))
-		}
-	}
-	return path
 }

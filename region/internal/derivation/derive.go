@@ -64,7 +64,7 @@ func (x *Engine) derive(ctx context.Context, s *plan.State, d *graph.Delta, p pl
 		return err
 	}
 	for _, b := range d.Bindings { // the name now has another schema for the users of this table
-		if !b.MarksReplacement() {
+		if !b.MarksReplacement() && b.Name.Column == "" {
 			x.schedule(graph.Delta{Task: graph.RederiveUsers, Node: cmp.Or(b.To, b.Name).ID()})
 		}
 	}
@@ -178,10 +178,7 @@ func (x *Engine) deriveContent(ctx context.Context, d *graph.Delta, content *gra
 		// The changes of an earlier table's columns, and the job that has created it empty, still have the name.
 		if err == nil && bound != name && (columns == nil || !m.turn.recurs) {
 			at := min(m.turn.start-Instant, m.seenAt())
-			present, then, failure := columnsAt(name, at)
-			if failure == nil && present != x.ids.ID(name) {
-				then, failure = x.columnsBeforeRename(ctx, present, at)
-			}
+			_, then, failure := columnsAt(name, at)
 			if err = failure; then != nil {
 				columns = then
 			}

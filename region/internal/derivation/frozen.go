@@ -6,6 +6,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/plan"
+	"headwater/region/lifetime"
 )
 
 // A star in SQL that will run again follows the schemas of its tables. One that will not has copied the columns of its
@@ -13,7 +14,8 @@ import (
 
 // frozenAt returns the time of the schemas for a content of a record, or 0 if it follows the latest.
 func frozenAt(r *plan.Record, c *graph.Content) int64 {
-	if !strings.Contains(c.SQL, "*") || r.Activity == graph.Active && loggedRuns(r) != 1 {
+	isLoggedOnce := func() bool { return loggedRuns(r) > 0 && !lifetime.Recurs(r) }
+	if !strings.Contains(c.SQL, "*") || r.Activity == graph.Active && !isLoggedOnce() {
 		return 0
 	}
 	_, last := r.LastEvents()
@@ -33,6 +35,12 @@ func loggedRuns(r *plan.Record) (n int) {
 	return n
 }
 
+// hasJustRecurred reports whether the last run of a logged statement is its second.
+func hasJustRecurred(r *plan.Record) bool {
+	before := plan.Record{Subject: r.Subject, Origin: r.Origin, Runs: r.Runs[:len(r.Runs)-1]}
+	return !r.IsHead() && lifetime.Recurs(r) && !lifetime.Recurs(&before)
+}
+
 // definesView reports whether derived lineage has a view, which keeps reading its tables.
 func definesView(c *graph.Content) bool {
 	return slices.ContainsFunc(c.Writes, func(w graph.Dataset) bool { return strings.HasSuffix(w.Facts.Kind, "VIEW") })
@@ -48,8 +56,8 @@ func (x *Engine) scheduleFreezing(d *graph.Delta, p plan.Planned) {
 	switch {
 	case d.Task == graph.SetActivity:
 		_, task.Time = r.LastEvents()
-	case strings.Contains(d.Content.SQL, "*") && loggedRuns(r) == 2:
-		task.Time = r.Runs[0].Start
+	case strings.Contains(d.Content.SQL, "*") && loggedRuns(r) >= 2 && hasJustRecurred(r):
+		task.Time = r.Runs[len(r.Runs)-2].Start
 	default:
 		return
 	}

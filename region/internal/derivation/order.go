@@ -44,15 +44,16 @@ func (x *Engine) turnOf(r *plan.Record, reported *plan.Period) *turn {
 	case run.Streaming:
 		t.start, t.end, t.recurs = run.Start, plan.Forever-2*Instant, true
 	default:
-		t.start, t.end, t.recurs = run.Start, run.End, len(r.Runs) > 1
+		t.start, t.end, t.recurs = run.Start, run.End, lifetime.Recurs(r)
 	}
 	return t
 }
 
 // bound returns the table that the job means by a name.
 func (t *turn) bound(name graph.Name) graph.Name {
-	if i := slices.IndexFunc(t.bindings, func(b graph.Binding) bool { return b.Name == name }); i >= 0 {
-		return cmp.Or(t.bindings[i].To, name)
+	moves := func(b graph.Binding) bool { return b.Name == name && !b.To.IsZero() }
+	if i := slices.IndexFunc(t.bindings, moves); i >= 0 {
+		return t.bindings[i].To
 	}
 	return name
 }

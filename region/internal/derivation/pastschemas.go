@@ -57,12 +57,13 @@ func (x *Engine) columnsAt(ctx context.Context, name graph.Name, id graph.ID, at
 // ownColumnsAt is columnsAt for what has been reported to this region.
 func (x *Engine) ownColumnsAt(ctx context.Context, name graph.Name, id graph.ID, at int64) (columns []string, until int64, err error) {
 	if x.clock.mayHaveChanged(id, at) || x.clock.mayHaveChanged(x.ids.ID(name), at) {
-		history, ok := x.histories[id]
+		own := x.ids.ID(name)
+		history, ok := x.histories[own]
 		if !ok {
-			if history, err = x.schemaHistory(ctx, id); err != nil {
+			if history, err = x.schemaHistory(ctx, own, id); err != nil {
 				return nil, 0, err
 			}
-			x.histories[id] = history
+			x.histories[own] = history
 		}
 		for i := 1; i < len(history); i++ {
 			if history[i].from > at {
@@ -74,30 +75,24 @@ func (x *Engine) ownColumnsAt(ctx context.Context, name graph.Name, id graph.ID,
 	return columns, plan.Forever, err
 }
 
-// columnsBeforeRename returns the columns that a table had at a time, before it got its present name. The table that
-// had this name then does not count.
-func (x *Engine) columnsBeforeRename(ctx context.Context, id graph.ID, at int64) ([]string, error) {
-	outputs, err := x.outputHistories(ctx, id)
-	if err == nil {
-		outputs, err = x.withoutPredecessors(id, outputs)
-	}
-	fields, _ := writtenColumns(outputs, at)
-	return columntype.Paths(fields), err
-}
-
 // maxSchemaWriters is how many contributions may have written a data store whose past schemas are read.
 const maxSchemaWriters = 64
 
-// schemaHistory returns the schemas that a data store itself and its writers have reported, oldest first.
-func (x *Engine) schemaHistory(ctx context.Context, id graph.ID) (history []pastSchema, _ error) {
+// schemaHistory returns the schemas that have been reported for a name, oldest first. id is what it resolves to now.
+func (x *Engine) schemaHistory(ctx context.Context, name, id graph.ID) (history []pastSchema, _ error) {
 	outputs, err := x.outputHistories(ctx, id)
 	if err != nil {
 		return nil, err
 	}
+	renames, err := x.renamesOf(name, outputs)
+	if err != nil {
+		return nil, err
+	}
 
-	// Go from one change of any writer to the next.
+	// Go from one change of any writer or name to the next.
 	for at := int64(0); at != plan.Forever; {
-		fields, until := writtenColumns(outputs, at)
+		fields, until := writtenColumns(renames.sameTable(outputs, name, at), at)
+		until = min(until, renames.next(at))
 		columns := columntype.Paths(fields)
 		if last := len(history) - 1; last < 0 && columns != nil || last >= 0 && !slices.Equal(history[last].columns, columns) {
 			history = append(history, pastSchema{at, columns})

@@ -90,6 +90,11 @@ func historyOfWriter(c *plan.Contribution, ids *graph.IDCache) (*writerHistory, 
 		if err != nil {
 			return nil, err
 		}
+		for _, b := range h.bound.Bindings { // its outputs have other names from then on
+			if b.Since > at {
+				period.To = min(period.To, b.Since)
+			}
+		}
 		for name, w := range outputs {
 			if w.Lifecycle != graph.LifecycleDrop {
 				h.add(name, timedFacts{at, period.To, &w.Facts, period.Written})

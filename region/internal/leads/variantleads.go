@@ -9,6 +9,7 @@ import (
 	"headwater/internal/identity/earlier"
 	"headwater/internal/problem"
 	"headwater/region/internal/variants"
+	"headwater/region/lifetime"
 )
 
 // hasDoubtfulVariants reports whether a record has flows that the graph may lack.
@@ -19,7 +20,7 @@ func hasDoubtfulVariants(r *plan.Record) bool {
 // mayReadAgain reports whether a job has run only once, not long ago, and has used an earlier table then.
 func mayReadAgain(r *plan.Record) bool {
 	isActive := r.Activity == graph.Active && r.DeletedAt() == 0
-	return slices.ContainsFunc(r.Bindings, isOnEarlierTable) && len(r.Runs) == 1 && isActive && r.HasOwnRuns()
+	return slices.ContainsFunc(r.Bindings, isOnEarlierTable) && !lifetime.Recurs(r) && isActive && r.HasOwnRuns()
 }
 
 func isOnEarlierTable(b graph.Binding) bool { return earlier.FormerTable(b.To.Name) != b.To.Name }
@@ -41,7 +42,7 @@ func replacedInputs(r *plan.Record, all []*plan.Contribution) (inputs []graph.La
 	}
 	for _, b := range r.Bindings {
 		if isOnEarlierTable(b) && isRead[b.Name.ID()] {
-			inputs = append(inputs, graph.LapsedInput{Name: b.Name, Last: r.Runs[0].Start})
+			inputs = append(inputs, graph.LapsedInput{Name: b.Name, Last: r.Runs[len(r.Runs)-1].Start})
 		}
 	}
 	return inputs, nil

@@ -67,6 +67,7 @@ func (x *Learner) Handle(s *call.Server) {
 	shared.LearnAliases.Handle(s, x.learnAliases)
 	shared.Lives.Handle(s, x.lives)
 	shared.Settle.Handle(s, x.settle)
+	x.handleLifetimes(s)
 	if d := x.Reconciler.Delegation; d != nil {
 		shared.ChangedJobs.Handle(s, d.Changed)
 		shared.ReadJobs.Handle(s, d.Read)

@@ -11,6 +11,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
+	"headwater/internal/cluster/shared"
 	"headwater/internal/identity/dated"
 	"headwater/region/internal/fault"
 	"headwater/region/lifetime"
@@ -38,15 +39,21 @@ const contestedPrefix, contestedEnd = "contested/", "contested0"
 // lifetimes is the stage that tells apart the tables that have had one name; see package lifetime.
 type lifetimes struct {
 	*Reconciler
+	stage *stage
 
-	mu sync.Mutex // guards contested
+	mu sync.Mutex // guards the fields below
+	// elsewhere has what other regions have seen of some names.
+	elsewhere map[graph.ID]shared.Lifetimes
 	// contested are the names that have had bindings. A new reader of one may need a binding, too.
 	contested map[graph.ID]bool
 }
 
 func addLifetimes(r *Reconciler) (err error) {
 	l := &lifetimes{Reconciler: r, contested: map[graph.ID]bool{}}
-	r.addStage(&stage{doing: "examining reused names", dirty: l.dirty, examine: l.examine, matters: l.matters})
+	l.stage = r.addStage(&stage{
+		doing: "examining reused names", dirty: l.dirty, examine: l.examine, matters: l.matters,
+	})
+	r.lifetimes = l
 	state := r.options.Log.BeginReading()
 	state.Scan(contestedPrefix, contestedEnd, func(key string, _ []byte) bool {
 		var name graph.ID
@@ -54,7 +61,7 @@ func addLifetimes(r *Reconciler) (err error) {
 		l.contested[name] = true
 		return err == nil
 	})
-	return errors.Join(err, state.Err())
+	return errors.Join(err, l.openElsewhere(state), state.Err())
 }
 
 func (l *lifetimes) isContested(name graph.ID) bool {
@@ -71,7 +78,7 @@ func (l *lifetimes) dirty(changes []plan.Change, refreshes []plan.Refresh, mark 
 		if r := &refreshes[i]; r.Record != nil && r.Time != 0 { // a run, not a graph.Rebind
 			for _, binding := range r.Record.Bindings {
 				if !binding.MarksReplacement() {
-					mark(binding.Name.ID(), reused)
+					mark(binding.Name.ID().Base(), reused)
 				}
 			}
 		}
@@ -109,14 +116,16 @@ func (l *lifetimes) dirty(changes []plan.Change, refreshes []plan.Refresh, mark 
 			mark(c.Key.Subject, newWriter)
 		}
 		for _, e := range c.Index {
-			if l.contested[e.Node] {
+			if l.contested[e.Node] || lifetime.IsRepeated(c.Key.Origin) && e.Node.Kind() == graph.DataStoreKind {
 				mark(e.Node, reused)
 			} else if e.Writes {
 				mark(e.Node, newWriter)
 			}
 		}
 		for _, e := range c.Facts {
-			if e.Rank == plan.RankWriter {
+			if e.Facts != nil && e.Facts.IsAltered() { // it may have taken the name of an earlier column
+				mark(e.Node, reused)
+			} else if e.Rank == plan.RankWriter {
 				mark(e.Node, newWriter)
 			}
 		}
@@ -168,10 +177,11 @@ func (l *lifetimes) examine(ctx context.Context, b *batch) error {
 	}
 
 	rebinds, postponed := rebindings(x.verdicts, x.reports)
-	for _, it := range append(postponed, remarkedViews(x.verdicts)...) {
+	rebinds = b.withoutRepeats(rebinds)
+	for _, it := range append(postponed, remarkedViews(x.verdicts, rebinds)...) {
 		b.again(it)
 	}
-	deltas := append(x.reports, b.withoutRepeats(rebinds)...)
+	deltas := append(x.reports, rebinds...)
 
 	state := l.options.Log.BeginBeside()
 	contested := slices.DeleteFunc(x.bound, l.isContested)
@@ -240,19 +250,25 @@ func (x *examination) name(ctx context.Context, name graph.ID, why reason) error
 	if dated.IsPattern(h.Name) { // one date does not replace another
 		return nil
 	}
-	c, err := lifetime.Conclude(h, x.cache.replaces(x.options.Replaces), why == related)
+	c, err := x.conclude(ctx, h, why == related)
 	if err != nil {
 		return err
 	}
 
+	// Carried writes change the history, so all else is concluded again once they have been applied.
 	known := len(x.reports)
 	for _, d := range c.Reports {
-		if err := x.report(ctx, d); err != nil {
+		if lifetime.IsCarried(d.Origin) {
+			x.reports = append(x.reports, d)
+		}
+	}
+	if len(x.reports) == known {
+		if err := x.report(ctx, c.Reports); err != nil {
 			return err
 		}
 	}
 	x.verdicts = append(x.verdicts, newVerdict(item{name, x.done[name]}, &h, &c, len(x.reports) > known))
-	if len(c.Bindings) > 0 {
+	if c.IsContested {
 		x.bound = append(x.bound, h.IDs...)
 	}
 	for _, id := range c.Related {
@@ -263,6 +279,13 @@ func (x *examination) name(ctx context.Context, name graph.ID, why reason) error
 	return nil
 }
 
+func (x *examination) conclude(ctx context.Context, h view.NameHistory, isRelated bool) (lifetime.Conclusion, error) {
+	return lifetime.ConcludeWith(h, lifetime.Options{
+		Replaces: x.cache.replaces(x.options.Replaces), IsRelated: isRelated, Elsewhere: x.learnedAbout(h.IDs),
+		HistoryOf: func(id graph.ID) (view.NameHistory, error) { return x.cache.historyOf(ctx, x.view, id) },
+	})
+}
+
 // namesOf returns the names that a pending process makes worth examining, sorted.
 func (l *lifetimes) namesOf(ctx context.Context, v view.View, it item) (names []item, _ error) {
 	process, reasons := it.id, map[graph.ID]reason{}
@@ -271,10 +294,10 @@ func (l *lifetimes) namesOf(ctx context.Context, v view.View, it item) (names []
 	hasChanged, onWrite := false, newWriter
 	if err := view.StoredHeads(ctx, v, process, func(r *plan.Record) error {
 		for _, binding := range r.Bindings {
-			reasons[binding.Name.ID()] = reused
+			reasons[binding.Name.ID().Base()] = reused
 		}
 		hasChanged = hasChanged || hasSeveralContents(r)
-		mayRedefine := graph.System(r.Origin) == "querylog" && hasSeveralContents(r)
+		mayRedefine := graph.System(r.Origin) == "querylog" // its own table, or one that no job has written
 		if mayRedefine || slices.ContainsFunc(r.Bindings, graph.Binding.MarksReplacement) {
 			onWrite = reused
 		}
@@ -320,18 +343,22 @@ func (l *lifetimes) namesOf(ctx context.Context, v view.View, it item) (names []
 	return names, nil
 }
 
-// report adds a report, unless its contribution has one that is as new.
-func (x *examination) report(ctx context.Context, d graph.Delta) error {
-	known := false
-	err := view.StoredHeads(ctx, x.view, d.Subject.ID(), func(r *plan.Record) error {
-		last, _ := r.LastEvents()
-		known = known || r.Origin == d.Origin && (last >= d.Time || d.Origin == lifetime.Origin)
-		return nil
-	})
-	if !known {
-		x.reports = append(x.reports, d)
+// report adds some reports, except those whose contributions have one that is as new.
+func (x *examination) report(ctx context.Context, reports []graph.Delta) error {
+	for _, d := range reports {
+		known := false
+		if err := view.StoredHeads(ctx, x.view, d.Subject.ID(), func(r *plan.Record) error {
+			last, _ := r.LastEvents()
+			known = known || r.Origin == d.Origin && (last >= d.Time || d.Origin == lifetime.Origin)
+			return nil
+		}); err != nil {
+			return err
+		}
+		if !known {
+			x.reports = append(x.reports, d)
+		}
 	}
-	return err
+	return nil
 }
 
 // hasSeveralWriters reports whether several jobs write a name.

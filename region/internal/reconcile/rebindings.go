@@ -73,7 +73,7 @@ func rebindings(verdicts []verdict, reports []graph.Delta) (tasks []graph.Delta,
 // replaceBindings returns sorted bindings in which the wanted ones replace those of some names.
 func replaceBindings(before []graph.Binding, names []graph.ID, wanted []graph.Binding) []graph.Binding {
 	for _, b := range before {
-		if !slices.Contains(names, b.Name.ID()) {
+		if !slices.Contains(names, b.Name.ID().Base()) {
 			wanted = append(wanted, b)
 		}
 	}
@@ -81,14 +81,19 @@ func replaceBindings(before []graph.Binding, names []graph.ID, wanted []graph.Bi
 	return wanted
 }
 
-// remarkedViews returns the jobs of the views for which some verdicts change when a table behind them was replaced.
-// The snapshots of these views depend on that.
-func remarkedViews(verdicts []verdict) (jobs []item) {
+// remarkedViews returns the jobs of the views for which some tasks change when a table behind them was replaced. The
+// snapshots of these views depend on that.
+func remarkedViews(verdicts []verdict, tasks []graph.Delta) (jobs []item) {
+	marks := func(bindings []graph.Binding) []graph.Binding {
+		return slices.DeleteFunc(slices.Clone(bindings), func(b graph.Binding) bool { return !b.MarksReplacement() })
+	}
+	wanted := map[graph.Key][]graph.Binding{}
+	for i := range tasks {
+		wanted[tasks[i].Key()] = tasks[i].Bindings
+	}
 	for _, v := range verdicts {
-		isOther := func(b graph.Binding) bool { return !b.MarksReplacement() || !slices.Contains(v.names, b.Name.ID()) }
 		for _, u := range v.users {
-			stored := slices.DeleteFunc(slices.Clone(u.stored), isOther)
-			if !slices.Equal(stored, slices.DeleteFunc(slices.Clone(u.wanted), isOther)) {
+			if next, ok := wanted[u.key]; ok && !slices.Equal(marks(u.stored), marks(next)) {
 				jobs = append(jobs, item{u.key.Subject, sameNames})
 			}
 		}

@@ -139,6 +139,7 @@ type Reconciler struct {
 	// Delegation is nil unless Options.Jobs is set.
 	Delegation *Delegation
 	renamer    *renamer
+	lifetimes  *lifetimes
 
 	// stages has all that are enabled, in their order.
 	stages                          []*stage

@@ -284,7 +284,7 @@ func (x *retraction) noteEarlierTables(ctx context.Context) error {
 		for _, c := range users {
 			for _, b := range c.Record.Bindings {
 				if !b.To.IsZero() {
-					x.names[b.To.ID()] = b.To
+					x.names[b.To.ID().Base()] = b.To.DataStore()
 				}
 			}
 		}

@@ -119,6 +119,54 @@ var writtenCases = []writtenCase{
 			"CREATE OR REPLACE TABLE $next.base AS SELECT label AS a FROM $raw.orders",
 	},
 	{
+		name: "second definition whose source is replaced", source: "amount", needsRuns: true,
+		sql: "CREATE TABLE $next.fees AS SELECT city AS a FROM $raw.orders; " +
+			"CREATE TABLE $next.base AS SELECT amount AS a FROM $raw.orders; " +
+			"CREATE OR REPLACE TABLE $next.fees AS SELECT * FROM $next.base; " +
+			"CREATE OR REPLACE TABLE $next.base AS SELECT label AS z FROM $raw.orders",
+	},
+	{
+		name: "copy that is renamed after its source is replaced", source: "amount", needsRuns: true,
+		sql: "CREATE TABLE $next.base AS SELECT amount AS a FROM $raw.orders; " +
+			"CREATE TABLE $next.old AS SELECT a FROM $next.base; " +
+			"CREATE OR REPLACE TABLE $next.base AS SELECT label AS a FROM $raw.orders; " +
+			"ALTER TABLE $next.old RENAME TO $next.fees; CREATE TABLE $next.old AS SELECT city FROM $raw.orders",
+	},
+	{
+		name: "copy with other columns that is swapped in", source: "city", needsRuns: true,
+		sql: "CREATE TABLE $next.fees AS SELECT amount AS a, city AS z FROM $raw.orders; " +
+			"CREATE TABLE $next.new AS SELECT z AS a FROM $next.fees; ALTER TABLE $next.fees SWAP WITH $next.new",
+	},
+	{
+		name: "table rebuilt from other columns of itself", source: "city", needsRuns: true,
+		sql: "CREATE TABLE $next.fees AS SELECT amount AS a, city AS z FROM $raw.orders; " +
+			"CREATE OR REPLACE TABLE $next.fees AS SELECT z AS a FROM $next.fees",
+	},
+	{
+		name: "table rebuilt through a view over itself", source: "city", needsRuns: true,
+		sql: "CREATE TABLE $next.fees AS SELECT city AS z FROM $raw.orders; " +
+			"CREATE VIEW $next.old AS SELECT z FROM $next.fees; " +
+			"CREATE OR REPLACE TABLE $next.fees AS SELECT z AS a FROM $next.old",
+	},
+	{
+		name: "star over a table that is swapped out", source: "city", needsRuns: true,
+		sql: "CREATE TABLE $next.base AS SELECT city AS a FROM $raw.orders; " +
+			"CREATE TABLE $next.fees AS SELECT * FROM $next.base; " +
+			"CREATE TABLE $next.new AS SELECT label FROM $raw.orders; ALTER TABLE $next.base SWAP WITH $next.new",
+	},
+	{
+		name: "name of a column used again after a rename", source: "city", needsRuns: true,
+		sql: "CREATE TABLE $next.old AS SELECT amount AS a, city AS z FROM $raw.orders; " +
+			"ALTER TABLE $next.old DROP COLUMN a; ALTER TABLE $next.old RENAME TO $next.fees; " +
+			"ALTER TABLE $next.fees RENAME COLUMN z TO a",
+	},
+	{
+		name: "name in the middle of renames used again", source: "amount", needsRuns: true,
+		sql: "CREATE TABLE $next.old AS SELECT amount AS a FROM $raw.orders; " +
+			"ALTER TABLE $next.old RENAME TO $next.mid; ALTER TABLE $next.mid RENAME TO $next.fees; " +
+			"CREATE TABLE $next.mid AS SELECT city FROM $raw.orders; DROP TABLE $next.mid",
+	},
+	{
 		name: "positions before a change of columns", source: "city",
 		sql: "CREATE TABLE $next.old (z text, a text); INSERT INTO $next.old SELECT amount, city FROM $raw.orders; " +
 			"ALTER TABLE $next.old DROP COLUMN z; ALTER TABLE $next.old RENAME TO $next.fees",

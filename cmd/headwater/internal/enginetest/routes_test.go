@@ -84,7 +84,7 @@ func (p *product) command(args ...string) *exec.Cmd {
 func startProduct(t *testing.T, e *engine, program string, scripts []*script) *product {
 	address := freeport.Address(t)
 	p := &product{engine: e, t: t, program: program, url: "http://" + address}
-	p.started = time.Now().Add(-time.Minute).Truncate(time.Second)
+	p.started = time.Now().Add(-2 * time.Hour).Truncate(time.Second)
 	p.repository = filepath.Join(t.TempDir(), "warehouse")
 	server := p.command("serve", "--listen", address, "--data", t.TempDir(), "--timeout", "10m")
 	check(t, server.Start())
@@ -211,8 +211,8 @@ func (p *product) sendEvents(pieces []piece) {
 
 var qualifiedTarget = regexp.MustCompile(`(?:TABLE|VIEW|INTO|UPDATE|EXISTS|DELETE FROM) (\w+\.\w+)`)
 
-// loadLog loads the engine's own log, or else a record for each query. These all have one time, as if the log had
-// only seconds.
+// loadLog loads the engine's own log, or else a record for each query. In two scripts out of three, these all have one
+// time, as if the log had only seconds. In the others, they are minutes apart.
 func (p *product) loadLog(pieces []piece) {
 	if p.logFile != "" {
 		var lines []string
@@ -224,10 +224,14 @@ func (p *product) loadLog(pieces []piece) {
 	}
 	var records []object
 	for _, piece := range pieces {
-		for _, text := range piece.texts {
+		for i, text := range piece.texts {
 			p.queries++
+			at := p.started
+			if piece.seed%3 == 0 {
+				at = at.Add(time.Duration(piece.first+i) * 2 * time.Minute)
+			}
 			records = append(records, object{"query": object{
-				"namespace": p.namespace, "time": p.started, "user": "etl", "session": piece.prefix, "statement": text,
+				"namespace": p.namespace, "time": at, "user": "etl", "session": piece.prefix, "statement": text,
 				"database": p.database, "dialect": p.dialect, "id": fmt.Sprint(p.queries),
 			}})
 		}

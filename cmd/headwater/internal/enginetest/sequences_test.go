@@ -70,7 +70,7 @@ func judge(t *testing.T, e *engine) {
 					if first == nil {
 						first = answers
 					} else if e.runs != e.dialect && pace == "whole" {
-						p.compare(answers, first)
+						p.compare(scripts, answers, first)
 					}
 				})
 			}
@@ -79,15 +79,16 @@ func judge(t *testing.T, e *engine) {
 }
 
 // compare fails if answers differ from those of the first route.
-func (p *product) compare(answers, first map[column]string) {
-	different := 0
-	for c := range first {
-		if answers[c] != first[c] {
-			different++
+func (p *product) compare(scripts []*script, answers, first map[column]string) {
+	for _, s := range scripts {
+		for c := range s.arrived {
+			if answers[c] != first[c] {
+				text := fmt.Sprintf("seed %d: %s has the sources [%s], but on the first route [%s]\n%s",
+					s.seed, c, answers[c], first[c], strings.Join(s.texts(), ";\n"))
+				p.t.Error(strings.ReplaceAll(text, s.prefix, ""))
+				break
+			}
 		}
-	}
-	if different > 0 {
-		p.t.Errorf("%d of %d answers differ from those of the first route", different, len(first))
 	}
 }
 

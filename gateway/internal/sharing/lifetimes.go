@@ -1,0 +1,78 @@
+package sharing
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"headwater/gateway/border"
+	"headwater/graph"
+	"headwater/internal/cluster/shared"
+)
+
+// shareLifetimes tells regions about the earlier tables and columns that others know under some of their names, and
+// about the snapshots that others have taken of their own.
+func (s *Sharer) shareLifetimes(ctx context.Context, index *border.Index, names map[string][]graph.ID) error {
+	// Few names have been used again, so these are found first.
+	answers, err := CallEach(ctx, s, shared.FindLifetimes, names)
+	var nodes []graph.ID
+	for _, a := range answers {
+		for _, found := range a.Value {
+			nodes = append(nodes, index.Node(found.Name))
+		}
+	}
+	if err != nil || len(nodes) == 0 {
+		return err
+	}
+	nodes, names = graph.SortedSet(nodes), map[string][]graph.ID{}
+	for _, node := range nodes {
+		for region, name := range regionalNames(index, node) {
+			names[region] = append(names[region], name)
+		}
+	}
+	if answers, err = CallEach(ctx, s, shared.ReadLifetimes, names); err != nil {
+		return err
+	}
+
+	seen := map[graph.ID]map[string]shared.Lifetimes{}
+	for _, a := range answers {
+		for _, found := range a.Value {
+			node := index.Node(found.Name)
+			if seen[node] == nil {
+				seen[node] = map[string]shared.Lifetimes{}
+			}
+			seen[node][a.Region] = add(seen[node][a.Region], found)
+		}
+	}
+	lessons := map[string][]shared.Lifetimes{}
+	for _, node := range nodes {
+		for region, name := range regionalNames(index, node) {
+			lesson := lessonFor(region, seen[node])
+			lesson.Name = name
+			lessons[region] = append(lessons[region], lesson)
+		}
+	}
+	_, err = CallEach(ctx, s, shared.LearnLifetimes, lessons)
+	return err
+}
+
+func add(a, b shared.Lifetimes) shared.Lifetimes {
+	return shared.Lifetimes{
+		Earlier: slices.Concat(a.Earlier, b.Earlier), Snapshots: slices.Concat(a.Snapshots, b.Snapshots),
+	}
+}
+
+// lessonFor returns what a region needs of all that the others have seen of a table.
+func lessonFor(region string, seen map[string]shared.Lifetimes) (lesson shared.Lifetimes) {
+	for _, other := range slices.Sorted(maps.Keys(seen)) {
+		if other != region {
+			lesson = add(lesson, seen[other])
+		}
+	}
+	lesson.Snapshots = slices.DeleteFunc(lesson.Snapshots, func(at int64) bool {
+		return !slices.ContainsFunc(seen[region].Earlier, func(e shared.Earlier) bool {
+			return e.From <= at && at < e.Until
+		})
+	})
+	return lesson
+}

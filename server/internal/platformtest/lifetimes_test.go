@@ -1,0 +1,51 @@
+package platformtest
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"headwater/internal/testkit/servertest"
+)
+
+func TestCopiesInAnotherRegionStayWithTheirSources(t *testing.T) {
+	t.Parallel()
+	g := newGateway(t)
+	eu, us := g.addRegion("eu"), g.addRegion("us")
+	for i, change := range []string{
+		"create table dw.next as select mail from raw.b; alter table dw.users rename to old; " +
+			"alter table dw.next rename to users; drop table dw.old",
+		"drop table dw.users; create table dw.users as select mail from raw.b",
+		"alter table dw.users drop column mail; alter table dw.users add column mail text; " +
+			"insert into dw.users (mail) select mail from raw.b",
+	} {
+		for _, home := range []string{"eu", "us"} {
+			p, hour := newPlatform(fmt.Sprint(home, i)), 0
+			mutate(t, g.url, `setNamespaceRule(namespace: %q, region: %q)`, p.namespace, home)
+			awaitAnswer(t, g.url, "[map[healthy:true] map[healthy:true]]", `{ regions { healthy } }`)
+			run := func(s *site, script string) {
+				for statement := range strings.SplitSeq(script, "; ") {
+					hour++
+					s.send(batch(p.query(p.start.Add(time.Duration(hour)*time.Minute), "ann", statement)))
+				}
+				servertest.Settle(t, g.url)
+			}
+			run(eu, "create table dw.users as select id, mail from raw.a")
+			run(us, "create table ads.before as select mail from dw.users")
+			run(eu, change)
+			run(us, "create table ads.later as select mail from dw.users")
+
+			for copied, source := range map[string]string{"before": "a", "later": "b"} {
+				var answer any
+				const query = `{ lineage(of: {namespace: %q, name: "ferry.ads.%s", column: "mail"},
+					direction: UPSTREAM, granularity: COLUMN, depth: 9) { nodes { node { name } } } }`
+				servertest.Ask(t, g.url, fmt.Sprintf(query, p.namespace, copied), nil, &answer)
+				text := fmt.Sprint(answer)
+				if strings.Count(text, "raw.") != 1 || !strings.Contains(text, "raw."+source) {
+					t.Errorf("%s, with the home %s: the copy %s has the sources %s", change, home, copied, text)
+				}
+			}
+		}
+	}
+}
