@@ -1,11 +1,9 @@
 package audit
 
 import (
-	"cmp"
 	"encoding/json"
 	"fmt"
 	"hash/crc32"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -43,7 +41,7 @@ func (t *turn) awaitedKey(e *execution, daysAgo int) string {
 // awaitAccount stores the report of a logged statement, unless it uses temporary tables. An engine names these, while the
 // lineage of a process passes through them.
 func (t *turn) awaitAccount(e *execution, logged, s reading, at int64) {
-	if !e.isAccounted() || len(e.Flows)+len(s.temporaries)+len(s.makes) > 0 || len(s.writes) == 0 && !mayWrite.MatchString(s.text) ||
+	if !e.isAccounted() || len(e.Flows)+len(s.temporaries)+len(s.makes) > 0 || len(s.writes) == 0 && !s.mayWrite ||
 		slices.ContainsFunc(s.tables(), t.options.Temporary) {
 		return
 	}
@@ -116,7 +114,7 @@ func (t *turn) correctRun(run *awaited, listed tableList, c *catalog) {
 
 // isAmong reports whether an engine's name is that of one of some tables, or of one behind a view among them.
 func (c *catalog) isAmong(n graph.Name, tables []graph.Name) bool {
-	n.Name = cmp.Or(withoutSwap(n.Name, nil), n.Name)
+	n.Name = withoutSwap(n.Name, nil)
 	return hasTable(tables, n) || slices.ContainsFunc(tables, func(ours graph.Name) bool {
 		return c.table(ours).name == c.table(n).name || c.table(ours).standsOn(n)
 	})
@@ -142,15 +140,9 @@ func (c *catalog) beyond(w *graph.Dataset, ours []graph.Name) *graph.Lineage {
 	return l
 }
 
-var (
-	mayWrite = regexp.MustCompile(`(?i)\b(insert|merge|update|create|copy|call)\b`)
-	// tableFunction matches the call of one in Snowflake, and plainFunction of one that reads no tables.
-	tableFunction, plainFunction = regexp.MustCompile(`(?i)\btable ?\(`), regexp.MustCompile(`(?i)\btable ?\( ?(flatten|generator|split_to_table)\b`)
-)
-
 // isUnderstood reports whether a statement shows all that it reads.
 func isUnderstood(s *statement) bool {
-	return s.problem.IsZero() && !tableFunction.MatchString(plainFunction.ReplaceAllString(s.text, ""))
+	return s.problem.IsZero() && !s.mayHideTables()
 }
 
 // isAccounted reports whether the engine of a query may tell its lineage later.

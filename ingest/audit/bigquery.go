@@ -10,23 +10,30 @@ import (
 	"headwater/ingest/sql/syntax"
 )
 
-var (
-	startsQuery = regexp.MustCompile(`(?i)^[( ]*(select|with|from)\b`)
-	startsCall  = regexp.MustCompile(`(?i)(^|; ?|\b(begin|then|else|do) )(call|execute immediate)\b`)
-	writesRows  = regexp.MustCompile(`(?i)\b(insert|merge|update|create)\b.*;.*\w`)
-)
-
 // withDestination returns folded SQL whose last query fills a table, by the names of its columns. A job of BigQuery also has a
 // destination if its statement names that itself, or if the rows only go to the cache of results. The SQL then stays as it is.
 func withDestination(folded, destination, namespace string) string {
 	destination = standardName(destination)
+	if isInternal(graph.Name{Namespace: namespace, Name: destination}) {
+		return folded
+	}
 	text := strings.TrimRight(folded, "; ")
 	start := strings.LastIndexByte(text, ';') + 1 // temporary functions may precede the query
-	if !startsQuery.MatchString(text[start:]) || isInternal(graph.Name{Namespace: namespace, Name: destination}) {
+	if !isQuery(text[start:]) {
 		return folded
 	}
 	// The log does not say whether the job appends. As inserts, several jobs that fill one table are a process each.
 	return text[:start] + "INSERT INTO `" + destination + "` BY NAME " + strings.TrimSpace(text[start:])
+}
+
+// isQuery reports whether a statement of BigQuery only reads.
+func isQuery(text string) bool {
+	parsed := syntax.Parse(text, syntax.Lookup("bigquery")).Statements
+	if len(parsed) != 1 {
+		return false
+	}
+	t := traitsOf(parsed[0])
+	return t.movesRows && !t.mayWrite
 }
 
 // standardName returns the name of a table without quotes, and with a dot in place of the colon of project:dataset.table.
@@ -59,12 +66,28 @@ func (e *execution) translateLegacySQL() {
 
 // hidesChildJobs reports whether a query is a script of BigQuery whose text does not show what it has written: it calls a procedure,
 // builds a statement, or has failed at an unknown point after a write.
-func hidesChildJobs(e *execution) bool {
+func hidesChildJobs(e *execution, statements []*statement) bool {
 	if e.Dialect != "bigquery" {
 		return false
 	}
-	if e.State == querylog.Failed {
-		return writesRows.MatchString(e.Statement)
+	if e.State != querylog.Failed {
+		return slices.ContainsFunc(statements, func(s *statement) bool { return s.callsRoutine && !s.definesRoutine })
 	}
-	return startsCall.MatchString(e.Statement) && !strings.HasPrefix(strings.ToUpper(e.Statement), "CREATE ")
+
+	// A failed query is not analyzed.
+	hasWritten, goesOn := false, false
+	for _, top := range syntax.Parse(e.Statement, syntax.Lookup(e.Dialect)).Statements {
+		syntax.Inspect(top, func(n syntax.Node) bool {
+			s, isStatement := n.(*syntax.Statement)
+			if !isStatement {
+				return true
+			}
+			if _, isBlock := s.Body.(*syntax.Block); isBlock {
+				return true
+			}
+			goesOn, hasWritten = goesOn || hasWritten, hasWritten || traitsOf(s).mayWrite
+			return false
+		})
+	}
+	return goesOn
 }

@@ -20,25 +20,18 @@ func dbtNode(statement string) string {
 
 // dbt builds the table of a model as MODEL__dbt_tmp, renames the old one to MODEL__dbt_backup and the new one to MODEL, and drops the
 // old one.
-var (
-	swapTable = regexp.MustCompile(`(?i)[\pL\pN_$]+__dbt_(?:tmp|backup)\b`)
-	swapStep  = regexp.MustCompile(`(?i)^(?:drop|rename|exchange|alter\b.*\b(?:rename|swap))\b`)
-)
+var swapTable = regexp.MustCompile(`(?i)[\pL\pN_$]+__dbt_(?:tmp|backup)\b`)
 
-// withoutSwap returns a statement as if dbt built its tables in place, or "" if it is a step of the swap. temporary are the
-// temporary tables that it uses, which keep their names.
+// withoutSwap returns a statement or a name as if dbt built its tables in place. temporary are the temporary tables that it
+// uses, which keep their names.
 func withoutSwap(statement string, temporary []string) string {
 	if !strings.Contains(statement, "__dbt_") && !strings.Contains(statement, "__DBT_") {
 		return statement
 	}
-	direct := swapTable.ReplaceAllStringFunc(statement, func(name string) string {
+	return swapTable.ReplaceAllStringFunc(statement, func(name string) string {
 		if slices.Contains(temporary, strings.ToLower(name)) {
 			return name
 		}
 		return name[:strings.LastIndex(name, "__")]
 	})
-	if direct != statement && swapStep.MatchString(statement) {
-		return ""
-	}
-	return direct
 }

@@ -18,9 +18,7 @@ import (
 	"headwater/ingest/querylog"
 	"headwater/ingest/redact"
 	"headwater/ingest/task"
-	"headwater/ingest/temporary"
 	"headwater/internal/arrival"
-	"headwater/internal/identity/dated"
 	"headwater/internal/problem"
 )
 
@@ -83,7 +81,7 @@ func (t *turn) handle(e *execution, statements []*statement) {
 	if e.Arrival == arrival.Repeated {
 		return
 	}
-	if hidesChildJobs(e) {
+	if hidesChildJobs(e, statements) {
 		t.warn("statement", "is a script whose statements are jobs of their own; what they write is missing unless the log has these child jobs")
 	}
 	step := func(s *session) {
@@ -201,9 +199,10 @@ func (t *turn) inSession(e *execution, own *statement, s *session, isPart bool) 
 		return reading{}
 	}
 	script, temporaries := s.script(own)
-	if direct := withoutSwap(own.text, slices.Concat(temporaries, own.makes)); direct == "" {
-		return reading{}
-	} else if direct != own.text {
+	if direct := withoutSwap(own.text, slices.Concat(temporaries, own.makes)); direct != own.text {
+		if own.onlyMoves { // a step of dbt's swap
+			return reading{}
+		}
 		own = last(t.statements(e.database(), direct))
 		script, temporaries = s.script(own)
 	}
@@ -324,59 +323,6 @@ func (t *turn) markCreated(e *execution, s *statement) {
 	}
 }
 
-// definingModes are those of the statements that define a whole table.
-var definingModes = []string{"CREATE", "VIEW", "MATERIALIZED VIEW"}
-
-// processOf returns the name of the process for a statement, given the first table that it writes.
-func (t *turn) processOf(e *execution, s *statement, table graph.Name, script string, temporaries []string) graph.Name {
-	var ruled []string
-	for _, r := range s.reads {
-		if t.options.Temporary(r.table) {
-			ruled, temporaries = append(ruled, r.table.Name), append(temporaries, temporary.ShortName(r.table))
-		}
-	}
-	// A statement that defines a whole table replaces the one that did before, unless it reads that table. Others are
-	// distinguished by their text.
-	replaces := slices.Contains(definingModes, s.mode) && !(s.mode == "CREATE" && s.readsTable(table))
-	nameOf := func(table graph.Name, hasDates bool) string {
-		name := cmp.Or(s.mode, "WRITE") + " " + table.Name
-		if !replaces {
-			text := strings.ToLower(temporary.Anonymize(script, temporaries) + e.database().Schema + fmt.Sprint(e.Flows))
-			if hasDates {
-				text, _, _ = dated.Replace(text)
-			}
-			name += fmt.Sprintf(" %08x", crc32.ChecksumIEEE([]byte(text)))
-			if len(ruled) > 0 { // package temporary tells it from others by their sources
-				name += " from " + strings.Join(ruled[:min(len(ruled), maxNamed)], ", ")
-			}
-		}
-		return name
-	}
-
-	// The statements for all dates of a data store are one process.
-	awaitsSeries := false
-	isDated := func(n graph.Name) bool {
-		_, _, hasDate := dated.Split(n)
-		if !hasDate || t.options.Dated == nil || t.options.Temporary(n) {
-			return false
-		}
-		inSeries := t.options.Dated(n)
-		awaitsSeries = awaitsSeries || !inSeries
-		return inSeries
-	}
-	name, hasDates := nameOf(table, false), isDated(table)
-	if hasDates {
-		table, _, _ = dated.Split(table)
-	}
-	for _, r := range s.reads {
-		hasDates = isDated(r.table) || hasDates
-	}
-	if hasDates || awaitsSeries {
-		name = t.firstName(e, name, nameOf(table, hasDates), awaitsSeries)
-	}
-	return graph.Name{Kind: graph.ProcessKind, Region: t.options.Region, Namespace: e.Namespace, Name: name}
-}
-
 // facets returns those of the process of a query.
 func (e *execution) facets() []byte {
 	facet := querylog.Facet{User: fmt.Sprintf("%08x", crc32.ChecksumIEEE([]byte(e.User))), DbtNode: e.DbtNode}
@@ -387,9 +333,6 @@ func (e *execution) facets() []byte {
 	facets, _ := json.Marshal(all) // it has only strings, and a number from JSON
 	return facets
 }
-
-// maxNamed is how many temporary tables the name of a process has.
-const maxNamed = 3
 
 // minQueryID is the length of the shortest ID that a database has given a query. Shorter ones only count.
 const minQueryID = 16

@@ -92,10 +92,11 @@ func sessionKey(e *execution, t time.Time) string {
 // updateSession calls f with the session of a query, and stores what has changed. replay is empty, or a replayID.
 func (t *turn) updateSession(e *execution, replay string, f func(*session)) {
 	var s session
-	var stored []byte
-	var storedKey string
-	for age := 0; age <= sessionDays && stored == nil; age++ {
-		storedKey = sessionKey(e, t.now.AddDate(0, 0, -age)) + replay
+	key := sessionKey(e, t.now) + replay
+	storedKey := key
+	stored := t.state.Get(key)
+	for age := 1; age <= sessionDays && stored == nil; age++ {
+		storedKey = sessionKey(e, t.now.Add(-time.Duration(age)*24*time.Hour)) + replay
 		stored = t.state.Get(storedKey)
 	}
 	if stored != nil && json.Unmarshal(stored, &s) != nil {
@@ -103,7 +104,7 @@ func (t *turn) updateSession(e *execution, replay string, f func(*session)) {
 	}
 	f(&s)
 	next := s.encode()
-	if key := sessionKey(e, t.now) + replay; stored != nil && storedKey != key {
+	if stored != nil && storedKey != key {
 		t.state.Set(storedKey, nil)
 		t.state.Set(key, next)
 	} else if string(next) != string(stored) {

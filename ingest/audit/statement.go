@@ -25,6 +25,7 @@ type database struct {
 // A statement is what one statement of a text does, behind those before it. It must not be modified.
 type statement struct {
 	text string
+	traits
 	// mentions are the last parts of the names of its tables, in lower case. makes, fills and drops are those of temporary tables.
 	mentions, makes, fills, drops []string
 	// control is what it does to its session. command and effect are the parts of that on which names depend.
@@ -105,6 +106,7 @@ func (c *catalog) analyze(in database, text string, columnsOf func(graph.Name) [
 	for _, s := range a.Statements {
 		if s.Start >= end || len(result.statements) == 0 { // the others are parts of a block
 			next := &statement{text: strings.TrimRight(s.In(a.Text), "; "), schemas: result.schemas, commits: a.Commits(s)}
+			next.traits = traitsOf(s.Tree)
 			next.readSession(s, a.Script)
 			references = next.takeShortNames(references, s.Span, names)
 			result.statements, end = append(result.statements, next), s.End
@@ -135,14 +137,8 @@ type translator struct {
 	hasPath bool
 }
 
-var (
-	dataStatement = regexp.MustCompile(`(?i)^[( ]*(select|with|insert|upsert|update|merge|replace|copy|unload|from|do|create\b.*\bas)\b`)
-	// foldedRoutine matches a definition whose body is a string, and so has been removed. It runs nothing.
-	foldedRoutine = regexp.MustCompile(`(?i)^create (or replace )?(procedure|function)\b.*\bas ?'\?'`)
-	// wholeRow matches the functions that take all columns.
-	wholeRow  = regexp.MustCompile(`(?i)\b(?:object_construct\w*|hash\w*|struct|tuple|to_json\w*) ?\( ?(?:\w+\.)?\*|\bcolumns ?\(`)
-	afterFrom = regexp.MustCompile("(?i)\\b(?:from|join) ([\\pL\\pN_$.\"`]+)")
-)
+// afterFrom finds names in a statement that could not be parsed.
+var afterFrom = regexp.MustCompile("(?i)\\b(?:from|join) ([\\pL\\pN_$.\"`]+)")
 
 func (t *translator) add(s *sql.Statement) {
 	for _, table := range slices.Concat(s.Inputs, s.Outputs) {
@@ -150,8 +146,8 @@ func (t *translator) add(s *sql.Statement) {
 			t.mentions = append(t.mentions, strings.ToLower(table.Name))
 		}
 	}
-	if len(s.Warnings) > 0 && t.problem.IsZero() && !foldedRoutine.MatchString(t.text) &&
-		(dataStatement.MatchString(t.text) || s.Warnings[0].Detail.Code() == problem.UnknownStatement) {
+	if len(s.Warnings) > 0 && t.problem.IsZero() && !t.definesRoutine &&
+		(t.movesRows || s.Warnings[0].Detail.Code() == problem.UnknownStatement) {
 		t.problem = s.Warnings[0].Why()
 		t.addMentionedReads()
 	}
@@ -201,7 +197,7 @@ func (t *translator) noteForeign(s *sql.Statement) {
 			why = problem.About.New(u.Name, u.Why())
 		}
 	}
-	if t.in.dialect == "clickhouse" && why.IsZero() && readsFiles.MatchString(t.text) {
+	if t.in.dialect == "clickhouse" && why.IsZero() && t.readsFiles() {
 		why = problem.TableFunctionSkipped.New()
 	}
 	if t.problem = cmp.Or(t.problem, why); !why.IsZero() && len(t.writes) == 0 {
@@ -223,9 +219,6 @@ func (t *translator) noteUnfollowed(s *sql.Statement) {
 		}
 	}
 }
-
-// readsFiles matches the call of such a function of ClickHouse.
-var readsFiles = regexp.MustCompile(`(?i)\b(?:from|join) (?:s3|gcs|url|file|hdfs|azureBlobStorage|iceberg|deltaLake|hudi|remote|cluster)\w* ?\(`)
 
 // isSearched reports whether the statement names a table without a schema, or with that of temporary tables.
 func (t *translator) isSearched(table *sql.Table) bool {
@@ -268,7 +261,7 @@ func (t *translator) addReads(target *sql.Target) {
 		t.read(name).partial = true
 	}
 	pathUnknown := t.in.dialect == "postgres" && !t.hasPath
-	mayReadMore := !t.problem.IsZero() || wholeRow.MatchString(t.text)
+	mayReadMore := !t.problem.IsZero() || t.takesWholeRows
 	for _, input := range target.Inputs {
 		name, ok := t.table(input)
 		if !ok {

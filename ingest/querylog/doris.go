@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"headwater/ingest/internal/namescope"
 )
 
 var (
@@ -14,8 +16,6 @@ var (
 	dorisField = regexp.MustCompile(`\|([A-Za-z]\w*(?:\(ms\))?)=`)
 	// ownCatalog matches what names the catalog of the tables that Doris or StarRocks stores itself.
 	ownCatalog = regexp.MustCompile("(?i)(^|[^\\w.`])(?:internal|`internal`|default_catalog|`default_catalog`)\\.((?:\\w+|`[^`]+`)\\.)")
-	// choosesCatalog matches a statement that only changes the current catalog or database.
-	choosesCatalog = regexp.MustCompile(`(?i)^\s*(?:use|switch|set\s+catalog)\s[^;]*[\s;]*$`)
 	// truncation matches what Doris appends to a statement that it has cut. The first group is set for an insert of values, and
 	// the second has the setting.
 	truncation = regexp.MustCompile(`^ \.\.\. /\* (total \d+ rows, )?truncated\.? (\w{1,60})=\d+ \*/\s*$`)
@@ -111,7 +111,7 @@ func fromDoris(q *Query, catalog string) (external string, ok bool) {
 		}
 	}
 	q.Statement, _ = restoreWhitespace(q.Statement)
-	if catalog != "" && choosesCatalog.MatchString(q.Statement) { // the next record has the result
+	if catalog != "" && onlyChoosesCatalog(q.Statement) { // the next record has the result
 		return "", false
 	}
 
@@ -130,6 +130,13 @@ func fromDoris(q *Query, catalog string) (external string, ok bool) {
 		return "", true
 	}
 	return catalog, true
+}
+
+// onlyChoosesCatalog reports whether a query does nothing but change the current catalog or database.
+func onlyChoosesCatalog(text string) bool {
+	text = strings.Trim(text, "; \t\r\n")
+	e := namescope.EffectOf("doris", text)
+	return (e.Sets|e.Doubts)&(namescope.Catalog|namescope.Schema) != 0 && !strings.Contains(text, ";")
 }
 
 // whitespace has the characters that some versions of Doris write as \n, \r and \t.

@@ -2,7 +2,6 @@ package querylog
 
 import (
 	"maps"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -50,9 +49,21 @@ const (
 	csvFields                                            = 23
 )
 
-// postgresStatement matches what precedes a statement in a message. With a duration it is logged when it has succeeded, otherwise
-// when it begins. A "fetch from" continues a statement that has been logged.
-var postgresStatement = regexp.MustCompile(`^(duration: [\d.]+ ms  )?(?:statement|execute (fetch from )?[^:]*): `)
+// cutStatement returns the statement in a message, or false if it has none. With a duration it is logged when it has
+// succeeded, otherwise when it begins. A "fetch from" continues a statement that has been logged.
+func cutStatement(message string) (statement string, hasEnded, ok bool) {
+	if rest, hasDuration := strings.CutPrefix(message, "duration: "); hasDuration {
+		message, hasEnded = strings.CutPrefix(strings.TrimLeft(rest, "0123456789."), " ms  ")
+		if !hasEnded {
+			return "", false, false
+		}
+	}
+	label, rest, _ := strings.Cut(message, ":")
+	name, isPrepared := strings.CutPrefix(label, "execute ")
+	statement, ok = strings.CutPrefix(rest, " ")
+	isNew := label == "statement" || isPrepared && !strings.HasPrefix(name, "fetch from ")
+	return statement, hasEnded, ok && isNew
+}
 
 // maxRunning is how many sessions with a running statement are remembered for the end of a log.
 const maxRunning = 100_000
@@ -127,13 +138,14 @@ func (p *postgresReader) record(at line, record *postgresRecord) error {
 	q := &Query{User: record.User, Database: record.Database, Session: record.Session, ID: strconv.Itoa(record.Number)}
 	_, running := p.running[q.Session]
 	running = running || p.Endless
-	switch m := postgresStatement.FindStringSubmatch(record.Message); {
+	switch statement, hasEnded, hasStatement := cutStatement(record.Message); {
 	case record.Severity == "ERROR" || record.Severity == "FATAL" && record.Statement != "":
 		q.State, q.Statement, q.Error = Failed, record.Statement, record.errorWithoutValues()
 	case record.Severity != "LOG":
 		return nil
-	case m != nil && m[2] == "":
-		if q.Statement, p.found = record.Message[len(m[0]):], true; m[1] == "" {
+	case hasStatement:
+		q.Statement, p.found = statement, true
+		if !hasEnded {
 			q.State = Started
 		}
 	case !running || !strings.HasPrefix(record.Message, "disconnection: ") && !isDuration(record.Message):
