@@ -112,8 +112,8 @@ func boundPath(bindings []graph.Binding, path string) string {
 
 // staysWithColumns reports whether a user means the columns that it has found, rather than whichever have their names.
 func (t *timeline) staysWithColumns(u *user) bool {
-	readsByName := u.view && !t.bindsViews() && len(u.writes) == 0
-	return u.current && !readsByName
+	isViewOnIt := u.view && len(u.writes) == 0 // it reads by name, or follows renames
+	return u.current && !isViewOnIt
 }
 
 // mentions reports whether the last run of a user has named a column of the table, or one of its fields.
@@ -141,29 +141,30 @@ func (c *Conclusion) bindColumns(t *timeline, u *user) {
 	}
 }
 
-// hasRetakenUnderFormerNames reports whether a column's name has been used again, counting the schemas that the table
-// had under the names which are still its aliases.
-func (t *timeline) hasRetakenUnderFormerNames(o Options) (bool, error) {
+// concernsFormerNames reports whether the changes of the table's columns matter to the users of the names that are
+// still its aliases: a column's name has been used again, or a view has to follow a column.
+func (t *timeline) concernsFormerNames(o Options) (bool, error) {
 	isAltered := func(s schema) bool { return s.isAltered }
 	if o.HistoryOf == nil || !slices.ContainsFunc(t.schemas, isAltered) {
 		return false, nil
 	}
 	schemas, names := slices.Clone(t.schemas), slices.Clone(t.renamedFrom)
+	hasView := false
 	for i := 0; i < min(len(names), maxFormerNames); i++ {
-		h, err := o.HistoryOf(names[i])
-		if err != nil {
-			return false, err
-		}
-		former, err := readTimeline(h, o.Replaces)
+		former, err := o.timelineOf(names[i])
 		if err != nil {
 			return false, err
 		}
 		schemas = append(schemas, former.schemas...)
+		hasView = hasView || slices.ContainsFunc(former.users, func(u *user) bool {
+			return former.isBoundView(u) && len(former.viewedAt(u)) > 0
+		})
 		names = append(names, slices.DeleteFunc(former.renamedFrom, func(id graph.ID) bool {
 			return slices.Contains(names, id)
 		})...)
 	}
-	return len(names) > 0 && len(retakenColumns(freedColumns(schemas, func(int64) int { return 0 }))) > 0, nil
+	freed := freedColumns(schemas, func(int64) int { return 0 })
+	return len(names) > 0 && (len(retakenColumns(freed)) > 0 || hasView && len(freed) > 0), nil
 }
 
 // maxFormerNames is how many of a table's former names are searched for its columns.

@@ -51,10 +51,18 @@ type Options struct {
 	Replaces Replaces
 	// IsRelated is set if the name is among the Related of another one.
 	IsRelated bool
-	// HistoryOf, unless nil, returns the history of a name that the table has had before.
+	// HistoryOf, unless nil, returns the history of another name: a former one of the table, or that of a view on it.
 	HistoryOf func(graph.ID) (view.NameHistory, error)
 	// Elsewhere adds up the summaries of other regions.
 	Elsewhere Summary
+}
+
+func (o Options) timelineOf(name graph.ID) (*timeline, error) {
+	h, err := o.HistoryOf(name)
+	if err != nil {
+		return nil, err
+	}
+	return readTimeline(h, o.Replaces)
 }
 
 // Conclude examines a name. related is set if it is among the Related of another one.
@@ -79,7 +87,11 @@ func ConcludeWith(h view.NameHistory, o Options) (Conclusion, error) {
 	if err != nil {
 		return c, err
 	}
-	c.Reports = append(c.Reports, tags...)
+	drops, err := t.cascade(o)
+	if err != nil {
+		return c, err
+	}
+	c.Reports = slices.Concat(c.Reports, tags, drops)
 
 	// While a renamed table is the only one that has had the name, the name is simply its alias.
 	needsOwnLineage, err := t.needsOwnLineage(h, o)
@@ -118,7 +130,7 @@ func (t *timeline) needsOwnLineage(h view.NameHistory, o Options) (bool, error) 
 	if len(t.arrivals) == 0 {
 		return false, nil
 	}
-	return t.hasRetakenUnderFormerNames(o)
+	return t.concernsFormerNames(o)
 }
 
 // bindUsers gives each user the bindings for the table and the columns that it means.

@@ -19,32 +19,110 @@ func (t *timeline) bindsViews() bool {
 	return sql.BindsViews(scheme)
 }
 
-// follow moves a view with the tables that it has read under this name, or has followed here. It reports whether the
-// view's own query now means another table.
-func (c *Conclusion) follow(t *timeline, u *user) (isMoved bool) {
-	if !u.view || u.declared || !t.bindsViews() {
-		return false
-	}
-	onward := func(name graph.Name, at int64) bool {
-		end := t.endOf(t.at(at))
-		if !end.renamed() || t.at(at) >= t.present {
-			return false
-		}
-		c.add(u, t.columnBindings(name, at, t.freed)...)
-		c.add(u, graph.Binding{Name: name, To: end.to, Since: end.at})
-		return true
-	}
-	for _, b := range u.record().Bindings {
-		if t.is(b.To) && b.To.Column == "" && !onward(b.To, b.Since) {
-			c.add(u, t.columnBindings(b.To, b.Since, t.retaken)...)
-		}
-	}
+// isBoundView reports whether a user defines a view that stays with its tables and columns.
+func (t *timeline) isBoundView(u *user) bool { return u.view && !u.declared && t.bindsViews() }
+
+// viewedAt returns the names under which a view has read the table or has followed it here, each with the time.
+func (t *timeline) viewedAt(u *user) (uses []graph.Binding) {
 	if u.current && len(u.writes) == 0 && len(u.reads) > 0 {
 		for _, name := range u.names {
-			isMoved = onward(name, u.last.readAt)
+			uses = append(uses, graph.Binding{To: name, Since: u.last.readAt})
+		}
+	}
+	for _, b := range u.record().Bindings {
+		if t.is(b.To) && b.To.Column == "" {
+			uses = append(uses, b)
+		}
+	}
+	return uses
+}
+
+// follow moves a view with the renames of the table and of its columns. It reports whether the view's own query now
+// means another table.
+func (c *Conclusion) follow(t *timeline, u *user) (isMoved bool) {
+	if !t.isBoundView(u) {
+		return false
+	}
+	for _, viewed := range t.viewedAt(u) {
+		name, lifetime := viewed.To, t.at(viewed.Since)
+		for _, f := range t.freed {
+			if to := t.renamedTo(f); to != "" && viewed.Since <= f.at && t.at(f.at) == lifetime {
+				c.add(u, graph.Binding{Name: name.Of(f.path), To: name.Of(to), Since: f.at})
+			}
+		}
+		if end := t.endOf(lifetime); end.renamed() && lifetime < t.present {
+			c.add(u, graph.Binding{Name: name, To: end.to, Since: end.at})
+			isMoved = isMoved || viewed.Name.IsZero()
 		}
 	}
 	return isMoved
+}
+
+// renamedTo returns the new name of a column that has lost its own, or "" if it was dropped.
+func (t *timeline) renamedTo(c freedColumn) string {
+	for _, u := range t.users {
+		i := slices.IndexFunc(u.writes, func(w use) bool { return w.end == c.at && w.copiesItself })
+		if i < 0 {
+			continue
+		}
+		for _, d := range u.writes[i].datasets {
+			for _, column := range d.Lineage.Columns {
+				isIt := func(s graph.Source) bool { return t.is(s.Name) && strings.EqualFold(s.Name.Column, c.path) }
+				if len(column.Inputs) == 1 && isIt(column.Inputs[0]) {
+					return column.Column
+				}
+			}
+		}
+	}
+	return ""
+}
+
+// cascadeOrigin is that of the reports which drop a view together with its table.
+const cascadeOrigin = Origin + "/cascade"
+
+// cascade returns the reports that drop the views which were built on a dropped table. PostgreSQL refuses to drop a
+// table in any other way. Redshift has views that outlive their tables.
+func (t *timeline) cascade(o Options) (reports []graph.Delta, _ error) {
+	if !strings.HasPrefix(t.name.Namespace, "postgres:") || o.HistoryOf == nil {
+		return nil, nil
+	}
+	for _, u := range t.users {
+		if !t.isBoundView(u) {
+			continue
+		}
+		for _, viewed := range t.viewedAt(u) {
+			drop := t.endOf(t.at(viewed.Since))
+			if !drop.dropped || drop.by == u {
+				continue
+			}
+			for _, name := range t.viewsOf(u, drop.at-1) {
+				own, err := o.timelineOf(name.ID())
+				if err != nil {
+					return nil, err
+				}
+				if own.at(u.last.end) == own.at(drop.at-1) { // otherwise the name has passed to another
+					dropped := graph.Content{Writes: []graph.Dataset{{Name: name, Lifecycle: graph.LifecycleDrop}}}
+					d := graph.Delta{Subject: name, Origin: cascadeOrigin, Time: drop.at, Content: dropped}
+					reports = append(reports, d)
+				}
+			}
+		}
+	}
+	return reports, nil
+}
+
+// viewsOf returns the views that a user has built on the table which has had the name at a time.
+func (t *timeline) viewsOf(u *user, at int64) (views []graph.Name) {
+	for _, content := range u.contents {
+		for _, w := range content.Bound(u.record().Bindings, at).Writes {
+			isOnTable := false
+			w.Lineage.EachSource(func(s *graph.Source) { isOnTable = isOnTable || t.is(s.Name) })
+			if isOnTable && w.Facts.Kind == viewKind {
+				views = append(views, w.Name)
+			}
+		}
+	}
+	return views
 }
 
 // replacements returns the times at which the name, or that of a column, has stopped meaning what snapshots have read.
@@ -105,16 +183,20 @@ func (t *timeline) splitViews() (isRenamed bool) {
 		for i, w := range u.writes {
 			w.replacements, _ = slices.BinarySearch(marks, w.end)
 			writes = append(writes, w)
+			own := t.endOf(t.at(w.end))
 			for _, at := range marks[w.replacements:] {
 				if i+1 < len(u.writes) && at >= u.writes[i+1].start || t.isTakenBetween(w.end, at, u) {
 					break
 				}
-				if end := t.endOf(t.at(w.end)); end.renamed() && end.at <= at {
+				if own.renamed() && own.at <= at {
 					isRenamed = true
 					break
 				}
 				w.start, w.end, w.replacements = at, at, w.replacements+1
 				writes, splits = append(writes, w), append(splits, end{at: at, by: u})
+				if own.dropped && own.at <= at { // it stays dropped
+					splits = append(splits, end{at: at + 1, dropped: true, by: u})
+				}
 			}
 		}
 		u.writes = writes

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"headwater/internal/testkit/servertest"
+	"headwater/server"
 )
 
 func TestCopiesInAnotherRegionStayWithTheirSources(t *testing.T) {
@@ -48,4 +49,23 @@ func TestCopiesInAnotherRegionStayWithTheirSources(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestViewsAreDroppedWithTheirTable(t *testing.T) {
+	t.Parallel()
+	s, p, minute := newSite(t, func(*server.RegionConfig) {}), newPlatform("db"), 0
+	run := func(statements ...string) {
+		for _, statement := range statements {
+			minute++
+			s.send(batch(p.query(p.start.Add(time.Duration(minute)*time.Minute), "ann", statement)))
+		}
+		s.settle()
+	}
+	const table, inner = "create table dw.t as select a from raw.a", "create view dw.inner_view as select a from dw.t"
+	const query = `{ node(of: %s) { deletedAt } }`
+	run(table, inner, "create view dw.outer_view as select a from dw.inner_view", "drop table dw.t cascade", table)
+	s.expect("deletedAt:2", query, refTo(p.namespace, "ferry.dw.inner_view"))
+	run(inner)
+	s.expect("deletedAt:<nil>", query, refTo(p.namespace, "ferry.dw.inner_view"))
+	s.expect("deletedAt:2", query, refTo(p.namespace, "ferry.dw.outer_view"))
 }
