@@ -26,6 +26,7 @@ import (
 	"headwater/graph/view"
 	"headwater/ingest/naming"
 	"headwater/internal/cluster/remote"
+	"headwater/internal/identity/earlier"
 )
 
 // GlobalNamespace is the namespace under which every region may name a global table. The table itself is in no region.
@@ -152,6 +153,14 @@ func (x *Index) Resolve(n graph.Name) graph.Name {
 		if _, exists := x.state.Region(target.Region); exists {
 			n = target
 		}
+	}
+	// Rules apply to the name that an earlier table has had, and must not respell what follows it.
+	former := earlier.FormerTable(n.Name)
+	if suffix := n.Name[len(former):]; suffix != "" && n.Kind == graph.DataStoreKind {
+		n.Name = former
+		n = x.rules.Resolve(n)
+		n.Name += suffix
+		return n
 	}
 	n = x.rules.Resolve(n)
 	if n.Kind == graph.DataStoreKind && n.Namespace == GlobalNamespace && n.Region != "" {

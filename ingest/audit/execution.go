@@ -34,6 +34,8 @@ type execution struct {
 	untranslated string
 	// variables has the strings that it assigns. They are not folded, and must not be stored.
 	variables map[string]string
+	// defined counts the statements of the query that have defined a table, by their process.
+	defined map[graph.Name]int
 }
 
 // database returns where the query runs.
@@ -132,6 +134,7 @@ func (t *turn) execute(e *execution, statements []*statement, s *session) {
 	c := t.openCatalog()
 	defer c.close()
 	var reads []read
+	e.defined = nil
 	s.overruled = t.overruledContext(e, s)
 	for i, done := range statements {
 		doubts := s.Doubts
@@ -299,13 +302,21 @@ func (t *turn) report(e *execution, s reading, at int64) {
 			t.result.Deltas = append(t.result.Deltas, graph.Delta{Subject: change.Name, Origin: Origin, Time: at, Content: graph.Content{Writes: together}})
 		}
 	}
-	if len(writes) == 0 {
+	var target graph.Name
+	switch {
+	case len(writes) > 0:
+		target = writes[0]
+	case !s.isUnfollowed:
 		return
 	}
-	subject := t.processOf(e, s.statement, writes[0], s.script, s.temporaries)
+	subject := t.processOf(e, s.statement, target, s.script, s.temporaries)
+	run := e.runID(at)
+	if slices.Contains(definingModes, s.mode) {
+		run += e.countDefinition(subject)
+	}
 	t.mark(e, subject, markRan)
 	t.result.Deltas = append(t.result.Deltas, graph.Delta{
-		Subject: subject, Origin: Origin, Run: e.runID(at), State: graph.Completed, Time: at, Content: content,
+		Subject: subject, Origin: Origin, Run: run, State: graph.Completed, Time: at, Content: content,
 		Observed: append([]graph.Observation{{Name: subject, Facets: e.facets()}}, ingest.ObserveProblem(subject, why)...),
 	})
 	e.Cost = 0 // further statements of the query have none of their own
@@ -332,6 +343,18 @@ func (e *execution) facets() []byte {
 	}
 	facets, _ := json.Marshal(all) // it has only strings, and a number from JSON
 	return facets
+}
+
+// countDefinition returns what tells the run of a definition from those of earlier ones in the same query. The parts
+// of one run would add up.
+func (e *execution) countDefinition(process graph.Name) (suffix string) {
+	if e.defined == nil {
+		e.defined = map[graph.Name]int{}
+	}
+	if e.defined[process]++; e.defined[process] > 1 {
+		return "/" + strconv.Itoa(e.defined[process])
+	}
+	return ""
 }
 
 // minQueryID is the length of the shortest ID that a database has given a query. Shorter ones only count.

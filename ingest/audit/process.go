@@ -28,6 +28,9 @@ func (t *turn) processOf(e *execution, s *statement, table graph.Name, script st
 	replaces := slices.Contains(definingModes, s.mode) && !(s.mode == "CREATE" && s.readsTable(table))
 	nameOf := func(table graph.Name, hasDates bool) string {
 		name := cmp.Or(s.mode, "WRITE") + " " + table.Name
+		if table.IsZero() {
+			name = "STATEMENT"
+		}
 		if !replaces {
 			text := temporary.Anonymize(script, temporaries) + e.database().Schema + fmt.Sprint(e.Flows)
 			text = strings.ToLower(text)

@@ -69,6 +69,8 @@ type statement struct {
 	changesSchema, commits bool
 	// problem is what was not understood, if that may have hidden a table.
 	problem problem.Value
+	// isUnfollowed is set if it changes tables in a way that is not known. It is a job even if it names none.
+	isUnfollowed bool
 }
 
 // A read is what a statement reads of a table.
@@ -211,7 +213,7 @@ func (t *translator) noteUnfollowed(s *sql.Statement) {
 		if !u.IsUnfollowed() || u.Start < s.Start || u.Start >= s.End {
 			continue
 		}
-		t.problem = cmp.Or(t.problem, u.Why())
+		t.problem, t.isUnfollowed = cmp.Or(t.problem, u.Why()), true
 		for _, table := range u.Candidates {
 			if name, ok := t.table(table); ok {
 				t.writes, t.coarse = append(t.writes, name), append(t.coarse, graph.Dataset{Name: name})

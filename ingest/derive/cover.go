@@ -180,6 +180,11 @@ func findCovered(a *sql.Analysis, names *Names, c *graph.Content) (found covered
 		if n, ok := names.dataStore(o.Table); ok && o.Verb == "DROP" && !isSharded(n) {
 			drops = append(drops, n)
 		}
+
+		// A job may list the two names of a renamed table as its input and its output. No rows flow between these.
+		if d, ok := names.Outcome(o); ok && d.Lifecycle == graph.LifecycleRename && !d.RenamedFrom.IsZero() {
+			reads, writes = append(reads, d.RenamedFrom), append(writes, d.Name)
+		}
 	}
 	for i := range c.Writes {
 		switch w := &c.Writes[i]; {

@@ -7,6 +7,7 @@
 package derive
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -105,6 +106,12 @@ func (d *Deriver) analyze(ctx context.Context, subject graph.Name, c *graph.Cont
 	o := d.options(names, c)
 	o.Context = ctx
 	a := sql.Analyze(c.SQL, o)
+	if o.Defaults.Database == "" {
+		if implied := names.impliedDefaults(a); implied.Database != "" {
+			o.Defaults.Database, o.Defaults.Catalog = implied.Database, cmp.Or(o.Defaults.Catalog, implied.Catalog)
+			a = sql.Analyze(c.SQL, o)
+		}
+	}
 	names.findResult(a, c)
 	return a, names, o
 }

@@ -7,7 +7,9 @@ import "slices"
 type viewReplay struct {
 	r *resolver
 	// fills counts the writes to transient tables so far.
-	fills     int
+	fills int
+	// namings counts how often a name has passed to another table or view.
+	namings   int
 	evaluated map[*object]evaluation
 	// lasting has the definitions of the views that outlive the script. examined are those that show has looked at for
 	// the current write.
@@ -25,10 +27,14 @@ func newViewReplay(r *resolver) *viewReplay {
 type evaluation struct {
 	definition event
 	fills      int
+	namings    int
 }
 
 // follow is called before an event is replayed.
 func (v *viewReplay) follow(e event) {
+	if e.verb == eventNaming {
+		v.namings++
+	}
 	if e.verb != eventWrite {
 		return
 	}
@@ -41,7 +47,7 @@ func (v *viewReplay) follow(e event) {
 		v.lasting[e.object] = e
 	case !v.r.isTransient(e.object):
 	case e.object.query == e.target:
-		v.evaluated[e.object] = evaluation{e, v.fills}
+		v.evaluated[e.object] = evaluation{e, v.fills, v.namings}
 	default:
 		v.fills++
 	}
@@ -56,22 +62,30 @@ func (v *viewReplay) refresh(t *Target, at int32, depth int) {
 	for _, in := range t.Inputs {
 		o := r.objectAt(in.id, at)
 		last, isView := v.evaluated[o]
-		if !isView || last.fills == v.fills || r.infos[in.id].contents == nil {
+		if !isView || r.infos[in.id].contents == nil {
+			continue
+		}
+
+		// A temporary view of a program may be a computed result, which stays as it is when its names get new meanings.
+		followsNames := r.rules.bindsViews || !r.tables[o.first].Temporary
+		if last.fills == v.fills && (last.namings == v.namings || !followsNames) {
 			continue
 		}
 		query := last.definition
-		v.evaluated[o] = evaluation{query, v.fills}
-
-		// If a name in its query now means something else, the view keeps what it has shown so far.
+		v.evaluated[o] = evaluation{query, v.fills, v.namings}
 		isRebound := slices.ContainsFunc(query.target.Inputs, func(base *Table) bool {
 			return r.objectAt(base.id, query.readAt) != r.objectAt(base.id, at)
 		})
+		from := viewpoint{at: query.readAt}
+		if isRebound && followsNames && v.findsSameTables(query, at) {
+			isRebound, from.at = false, at
+		}
 		work := len(query.target.Outputs) + len(query.target.Inputs)
 		if isRebound || depth == maxViewDepth || !r.allowContraction(work) {
 			continue
 		}
 		v.refresh(query.target, at, depth+1)
-		f := r.contractTarget(query.target, viewpoint{at: query.readAt})
+		f := r.contractTarget(query.target, from)
 		f.Table = in
 		for i := range f.Outputs {
 			f.Outputs[i].Name, _ = r.finalPath(o, f.Outputs[i].Name, query.readAt)

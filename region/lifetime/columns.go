@@ -31,6 +31,18 @@ type freedColumn struct {
 
 func (c freedColumn) lastingPath() string { return earlier.Column(c.path, time.Unix(0, c.at)) }
 
+// writtenColumns returns the columns that some outputs have lineage for, except those that have lost their names.
+func writtenColumns(outputs []graph.Dataset) (columns []graph.Field) {
+	for _, d := range outputs {
+		for _, c := range d.Lineage.Columns {
+			if earlier.FormerColumn(c.Column) == c.Column {
+				columns = append(columns, graph.Field{Path: c.Column})
+			}
+		}
+	}
+	return columns
+}
+
 func hasColumn(columns []graph.Field, path string) bool {
 	return slices.ContainsFunc(columns, func(f graph.Field) bool { return strings.EqualFold(f.Path, path) })
 }
@@ -164,7 +176,8 @@ func (t *timeline) concernsFormerNames(o Options) (bool, error) {
 		})...)
 	}
 	freed := freedColumns(schemas, func(int64) int { return 0 })
-	return len(names) > 0 && (len(retakenColumns(freed)) > 0 || hasView && len(freed) > 0), nil
+	matters := len(retakenColumns(freed)) > 0 || hasView && len(freed) > 0
+	return len(names) > 0 && matters, nil
 }
 
 // maxFormerNames is how many of a table's former names are searched for its columns.

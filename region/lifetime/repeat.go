@@ -50,7 +50,7 @@ func (t *timeline) repeatFills() map[string]graph.Delta {
 			}
 			last[statement] = true
 			readAt := f.readAt
-			if f.by.view && !t.bindsViews() {
+			if f.by.view && (!t.bindsViews() || f.replacements > 0) {
 				readAt = f.end
 			}
 			d := graph.Delta{Subject: t.name, Origin: fmt.Sprint(definitionOrigin, readAt, "/", v.until)}

@@ -110,6 +110,7 @@ func (t *timeline) readUser(u *user, replaces Replaces) error {
 		u.kind, u.pipeline = r.Content.Facts.Kind, cmp.Or(r.Content.Parent.Name, prefix)
 		authority := graph.AuthorityOf(record.Origin, u.kind)
 		u.defined = authority == graph.ByDefinition || authority == graph.ByState
+		u.hasLostRuns = u.hasLostRuns || r.Sparse
 		u.declared = r.Run.Streaming || r.Run.ID == "" && !IsRepeated(record.Origin)
 		t.readRun(u, r, func() bool {
 			sql := graph.WithoutLiterals(r.Content.SQL)
@@ -132,6 +133,12 @@ type effect struct {
 func (t *timeline) readRun(u *user, r *run, replacedBySQL func() bool) {
 	x, after, knownEnds := &r.use, r.Run.End+1, len(t.ends)
 	e := t.readContents(u, r)
+
+	// A job may list a table as its output although it only renames it.
+	onlyLeaves := len(t.ends) > knownEnds && !e.arrived && len(x.inputs)+len(x.columns) == 0
+	if onlyLeaves && !x.copiesItself {
+		x.datasets = nil
+	}
 	hasWritten := r.Run.ID != "" && len(x.datasets) > 0
 	switch {
 	case e.arrived && x.copiesItself && len(t.ends) == knownEnds: // the new table has the rows of the old one
@@ -147,6 +154,8 @@ func (t *timeline) readRun(u *user, r *run, replacedBySQL func() bool) {
 	}
 	if len(x.columns) > 0 {
 		t.schemas = append(t.schemas, schema{x.end, x.columns, x.isAltered, u.defined})
+	} else if columns := writtenColumns(x.datasets); len(columns) > 0 {
+		t.schemas = append(t.schemas, schema{at: x.end, columns: columns})
 	}
 
 	// DDL is no write: pipelines may share the job that prepares a staging table, or swaps it.

@@ -133,6 +133,7 @@ func readTimeline(h view.NameHistory, replaces Replaces) (*timeline, error) {
 	for _, u := range t.users {
 		if o := originals[u.system()]; o != nil && u.isCarried() {
 			u.kind, u.writesBySQL = o.kind, o.writesBySQL && !o.declared
+			u.hasLostRuns = u.hasLostRuns || o.hasLostRuns
 		}
 	}
 	t.sortEnds()

@@ -35,6 +35,8 @@ type user struct {
 	retiredAt int64
 	// sparseFrom is the time of a write after which there may have been others that are not known, or 0.
 	sparseFrom int64
+	// hasLostRuns is set if any of its runs, or of the job that it was carried from, may no longer be known.
+	hasLostRuns bool
 	// movedTo is the earlier table that it means since movedSince, if any.
 	movedTo    graph.Name
 	movedSince int64

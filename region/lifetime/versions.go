@@ -89,7 +89,26 @@ func (t *timeline) joinRebuilt() {
 				t.versions.unite(before, lifetime)
 				t.continues[lifetime] = before
 			}
+			isOldest := len(f.by.writes) > 0 && f.end == f.by.writes[0].end
+			if isOldest && (!f.once || f.by.hasLostRuns) {
+				t.joinForgotten(before, f.by)
+			}
 		}
+	}
+}
+
+// joinForgotten goes back from the oldest rebuild that is known to the table that the first one has read. A job keeps
+// only some of its runs, so the lifetimes in between seem to have no source.
+func (t *timeline) joinForgotten(lifetime int, by *user) {
+	hasSource := func(f fill) bool { return len(f.inputs) > 0 }
+	for ; lifetime > 0; lifetime-- {
+		isInGap := by.sparseFrom != 0 && t.at(by.sparseFrom) <= lifetime
+		if !isInGap && slices.ContainsFunc(t.fills[lifetime], hasSource) {
+			return
+		}
+		t.tables.unite(lifetime-1, lifetime)
+		t.versions.unite(lifetime-1, lifetime)
+		t.continues[lifetime] = lifetime - 1
 	}
 }
 

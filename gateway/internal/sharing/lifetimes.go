@@ -1,13 +1,16 @@
 package sharing
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
+	"strings"
 
 	"headwater/gateway/border"
 	"headwater/graph"
 	"headwater/internal/cluster/shared"
+	"headwater/internal/identity/earlier"
 )
 
 // shareLifetimes tells regions about the earlier tables and columns that others know under some of their names, and
@@ -47,7 +50,7 @@ func (s *Sharer) shareLifetimes(ctx context.Context, index *border.Index, names 
 	lessons := map[string][]shared.Lifetimes{}
 	for _, node := range nodes {
 		for region, name := range regionalNames(index, node) {
-			lesson := lessonFor(region, seen[node])
+			lesson := lessonFor(region, seen[node], index.Resolve)
 			lesson.Name = name
 			lessons[region] = append(lessons[region], lesson)
 		}
@@ -59,14 +62,27 @@ func (s *Sharer) shareLifetimes(ctx context.Context, index *border.Index, names 
 func add(a, b shared.Lifetimes) shared.Lifetimes {
 	return shared.Lifetimes{
 		Earlier: slices.Concat(a.Earlier, b.Earlier), Snapshots: slices.Concat(a.Snapshots, b.Snapshots),
+		Table: cmp.Or(a.Table, b.Table),
 	}
 }
 
 // lessonFor returns what a region needs of all that the others have seen of a table.
-func lessonFor(region string, seen map[string]shared.Lifetimes) (lesson shared.Lifetimes) {
+func lessonFor(
+	region string, seen map[string]shared.Lifetimes, resolve func(graph.Name) graph.Name,
+) (lesson shared.Lifetimes) {
 	for _, other := range slices.Sorted(maps.Keys(seen)) {
 		if other != region {
 			lesson = add(lesson, seen[other])
+		}
+	}
+	lesson.Table = graph.Name{}
+
+	// Lineage crosses the border only at names of the region's own, which a rule joins with the other's.
+	for i := range lesson.Earlier {
+		e, own := &lesson.Earlier[i], seen[region].Table
+		own.Name += strings.TrimPrefix(e.To.Name, earlier.FormerTable(e.To.Name))
+		if e.To.Column == "" && resolve(own).ID() == resolve(e.To).ID() {
+			e.To = own
 		}
 	}
 	lesson.Snapshots = slices.DeleteFunc(lesson.Snapshots, func(at int64) bool {

@@ -23,6 +23,8 @@ type Lifetimes struct {
 	Earlier []Earlier `json:",omitempty"`
 	// Snapshots are the times at which jobs that have run only once have read the name.
 	Snapshots []int64 `json:",omitempty"`
+	// Table is the name that the region has for it, in an answer.
+	Table graph.Name `json:",omitzero"`
 	// HasLearned is set in an answer if the region has learned something about the name.
 	HasLearned bool `json:",omitempty"`
 }

@@ -227,7 +227,8 @@ func (x *Engine) completeSchema(d *graph.Delta, w *graph.Dataset, id graph.ID, p
 	// A reader may know only some columns, and a log reports the schemas of its statements itself.
 	// An earlier table has no past of its own, but its snapshots need the columns that it had.
 	isLogged := graph.AuthorityOf(d.Origin, "") == graph.ByObservation
-	lacksSchema := len(p.found) == 0 && !isUnwritten && m.turn.bound(w.Name) == w.Name
+	isEarlier := m.turn.bound(w.Name) != w.Name || slices.Contains(m.turn.left, w.Name)
+	lacksSchema := len(p.found) == 0 && !isUnwritten && !isEarlier
 	isLost = lacksSchema && !isLogged && len(w.Facts.Columns) > 0
 	if lacksSchema || isLogged {
 		w.Facts.Columns = nil

@@ -176,7 +176,11 @@ func (x *Engine) deriveContent(ctx context.Context, d *graph.Delta, content *gra
 		id, columns, err := columnsAt(bound, m.seenAt())
 
 		// The changes of an earlier table's columns, and the job that has created it empty, still have the name.
-		if err == nil && bound != name && (columns == nil || !m.turn.recurs) {
+		isEarlier := bound != name && (columns == nil || !m.turn.recurs)
+		if err == nil && !isEarlier {
+			isEarlier, err = x.hasLeftName(name, m.turn)
+		}
+		if err == nil && isEarlier {
 			at := min(m.turn.start-Instant, m.seenAt())
 			_, then, failure := columnsAt(name, at)
 			if err = failure; then != nil {

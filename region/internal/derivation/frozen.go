@@ -6,6 +6,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/plan"
+	"headwater/ingest/sql"
 	"headwater/region/lifetime"
 )
 
@@ -41,9 +42,12 @@ func hasJustRecurred(r *plan.Record) bool {
 	return !r.IsHead() && lifetime.Recurs(r) && !lifetime.Recurs(&before)
 }
 
-// definesView reports whether derived lineage has a view, which keeps reading its tables.
+// definesView reports whether derived lineage has a view that keeps reading its tables by their names.
 func definesView(c *graph.Content) bool {
-	return slices.ContainsFunc(c.Writes, func(w graph.Dataset) bool { return strings.HasSuffix(w.Facts.Kind, "VIEW") })
+	return slices.ContainsFunc(c.Writes, func(w graph.Dataset) bool {
+		scheme, _, _ := strings.Cut(w.Name.Namespace, ":")
+		return strings.HasSuffix(w.Facts.Kind, "VIEW") && !sql.BindsViews(scheme)
+	})
 }
 
 // scheduleFreezing schedules a Rederive if a delta, which has been planned as p, may freeze a star or release it.

@@ -31,6 +31,8 @@ type turn struct {
 
 	// dependsOn has the tables and schemas whose state at this turn has made a difference.
 	dependsOn []graph.ID
+	// left has the names whose tables have since made way for others.
+	left []graph.Name
 	// listed has the tables that were found in whole schemas.
 	listed map[graph.Name]bool
 }

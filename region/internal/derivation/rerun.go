@@ -8,11 +8,15 @@ import (
 	"headwater/graph/plan"
 )
 
-// deriveRerun records a run that only reports its SQL, and from which nothing new is derived. That is needed if its
-// tables come and go: the run may have brought back a dropped table, or dropped one again.
+// deriveRerun records a run from whose SQL nothing new is derived. That is needed if its tables come and go: it may
+// have brought back a dropped table that it does not list, or dropped or renamed one again.
 func (x *Engine) deriveRerun(ctx context.Context, s *plan.State, d *graph.Delta, planned func(plan.Planned)) error {
-	hasOnlySQL := d.Content.SQL != "" && len(d.Content.Writes) == 0
-	if !hasOnlySQL || d.Task != graph.Report || d.State != graph.Completed || d.Run == "" || x.Deriver == nil {
+	if d.Content.SQL == "" || d.Task != graph.Report || d.State != graph.Completed || d.Run == "" || x.Deriver == nil {
+		return nil
+	}
+	wasDropped := func(w graph.Dataset) bool { return s.HasDeletions(x.ids.ID(w.Name)) }
+	listsOutputs := len(d.Content.Writes) > 0
+	if listsOutputs && !slices.ContainsFunc(d.Content.Writes, wasDropped) {
 		return nil
 	}
 	next := graph.Delta{Subject: d.Subject, Origin: graph.DerivedOrigin(d.Origin), Run: d.Run, State: graph.Completed}
@@ -27,7 +31,7 @@ func (x *Engine) deriveRerun(ctx context.Context, s *plan.State, d *graph.Delta,
 	if late || stored.NextRun(began-1) != plan.Forever {
 		return nil
 	}
-	if matters, err := x.writesDropped(ctx, s, stored); !matters || err != nil {
+	if matters, err := x.writesDropped(ctx, s, stored, listsOutputs); !matters || err != nil {
 		return err
 	}
 
@@ -52,7 +56,10 @@ func (x *Engine) deriveRerun(ctx context.Context, s *plan.State, d *graph.Delta,
 }
 
 // writesDropped reports whether a contribution now drops a table, or writes one that has ever been dropped.
-func (x *Engine) writesDropped(ctx context.Context, s *plan.State, c *plan.Contribution) (bool, error) {
+// A job that lists its outputs brings these back itself.
+func (x *Engine) writesDropped(
+	ctx context.Context, s *plan.State, c *plan.Contribution, listsOutputs bool,
+) (bool, error) {
 	now, err := c.PeriodAt(plan.Forever)
 	if now.Content == nil || err != nil {
 		return false, err
@@ -63,6 +70,9 @@ func (x *Engine) writesDropped(ctx context.Context, s *plan.State, c *plan.Contr
 			return true, nil
 		}
 		outputs = append(outputs, w.Name.ID())
+	}
+	if listsOutputs {
+		return false, nil
 	}
 	err = x.Store.Load(ctx, plan.Need{Deletions: outputs}, s)
 	return slices.ContainsFunc(outputs, s.HasDeletions), err

@@ -86,7 +86,7 @@ func (x *examination) summarize(ctx context.Context, name graph.ID, always bool)
 		own.Earlier = append(own.Earlier, shared.Earlier(e))
 	}
 	if always {
-		own.Snapshots = c.Summary.Snapshots
+		own.Table, own.Snapshots = h.Name, c.Summary.Snapshots
 	}
 	return own, err
 }

@@ -37,6 +37,8 @@ func TestCopiesInAnotherRegionStayWithTheirSources(t *testing.T) {
 			run(eu, change)
 			run(us, "create table ads.later as select mail from dw.users")
 
+			g.expectAt(g.url, "ads.before", `{ lineage(of: {namespace: %q, name: "ferry.raw.a", column: "mail"},
+				direction: DOWNSTREAM, granularity: COLUMN, depth: 9) { nodes { node { name } } } }`, p.namespace)
 			for copied, source := range map[string]string{"before": "a", "later": "b"} {
 				var answer any
 				const query = `{ lineage(of: {namespace: %q, name: "ferry.ads.%s", column: "mail"},
@@ -68,4 +70,67 @@ func TestViewsAreDroppedWithTheirTable(t *testing.T) {
 	run(inner)
 	s.expect("deletedAt:<nil>", query, refTo(p.namespace, "ferry.dw.inner_view"))
 	s.expect("deletedAt:2", query, refTo(p.namespace, "ferry.dw.outer_view"))
+}
+
+const upstreamQuery = `{ lineage(of: {namespace: %q, name: %q, column: "v"}, direction: UPSTREAM, granularity: COLUMN,
+	depth: 99) { nodes { node { name } } } }`
+
+func TestTableKeepsItsSourceThroughManyRebuilds(t *testing.T) {
+	t.Parallel()
+	s, p := newSite(t, func(*server.RegionConfig) {}), newPlatform("db")
+	script := "create table raw.a (v int); create table dw.t as select * from raw.a"
+	for i := range 40 {
+		script += fmt.Sprintf("; create table dw.next as select * from dw.t; alter table dw.next add column c%d int; "+
+			"drop table dw.t; alter table dw.next rename to t", i)
+	}
+	var queries []any
+	for i, statement := range strings.Split(script, "; ") {
+		queries = append(queries, p.query(p.start.Add(time.Duration(i)*time.Minute), "ann", statement))
+	}
+	s.send(batch(queries...))
+	s.settle()
+	s.expect("ferry.raw.a", upstreamQuery, p.namespace, "ferry.dw.t")
+}
+
+// Producers list either the table that a statement names, or its two names as the input and the output.
+func TestNightlySwapInSeparateJobs(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, func(*server.RegionConfig) {})
+	for _, listsBoth := range []bool{false, true} {
+		p, runs := newPlatform(fmt.Sprint("db", listsBoth)), 0
+		run := func(job, sql, input, output string) {
+			list := func(name string) (datasets []object) {
+				if name != "" {
+					datasets = append(datasets, object{"namespace": p.namespace, "name": "ferry.dw." + name})
+				}
+				return datasets
+			}
+			if !listsBoth && strings.HasPrefix(sql, "alter") {
+				input, output = "", input
+			}
+			runs++
+			s.send(batch(object{
+				"eventType": "COMPLETE", "eventTime": p.start.Add(time.Duration(runs) * time.Hour),
+				"run": object{"runId": fmt.Sprint(p.namespace, runs)}, "inputs": list(input), "outputs": list(output),
+				"job": object{"namespace": p.namespace, "name": job, "facets": object{"sql": object{"query": sql}}},
+			}))
+			s.settle()
+		}
+		run("init", "create table dw.live as select v from dw.first", "first", "live")
+		previous := "first"
+		for _, source := range []string{"usual", "usual", "usual", "other"} {
+			run("build", "create table dw.next as select v from dw."+source, source, "next")
+			run("clean", "drop table if exists dw.old", "", "old")
+			run("retire", "alter table dw.live rename to old", "live", "old")
+			run("publish", "alter table dw.next rename to live", "next", "live")
+			for table, want := range map[string]string{"live": source, "old": previous} {
+				var answer any
+				servertest.Ask(t, s.url, fmt.Sprintf(upstreamQuery, p.namespace, "ferry.dw."+table), nil, &answer)
+				if text := fmt.Sprint(answer); strings.Count(text, "ferry.dw.") != 2 || !strings.Contains(text, want) {
+					t.Errorf("after %d runs, %s has the lineage %s, want only %s", runs, table, text, want)
+				}
+			}
+			previous = source
+		}
+	}
 }

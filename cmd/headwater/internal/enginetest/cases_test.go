@@ -167,17 +167,33 @@ var writtenCases = []writtenCase{
 			"CREATE TABLE $next.mid AS SELECT city FROM $raw.orders; DROP TABLE $next.mid",
 	},
 	{
+		name: "copy through a dropped view over a replaced one", source: "city", needsRuns: true,
+		sql: "CREATE VIEW $next.base AS SELECT amount AS a FROM $raw.orders; " +
+			"CREATE VIEW $next.old AS SELECT a FROM $next.base; " +
+			"CREATE OR REPLACE VIEW $next.base AS SELECT city AS a FROM $raw.orders; " +
+			"CREATE TABLE $next.fees AS SELECT a FROM $next.old; DROP VIEW $next.old",
+	},
+	{
+		name: "star after a renamed column, before a swap", source: "city", needsRuns: true,
+		sql: "CREATE TABLE $raw.orders (city text, label text); " +
+			"CREATE TABLE $next.base AS SELECT * FROM $raw.orders; ALTER TABLE $next.base RENAME COLUMN city TO a; " +
+			"CREATE TABLE $next.fees AS SELECT * FROM $next.base; " +
+			"CREATE TABLE $next.new AS SELECT label AS a FROM $raw.orders; " +
+			"ALTER TABLE $next.base RENAME TO $next.old; ALTER TABLE $next.new RENAME TO $next.base",
+	},
+	{
 		name: "positions before a change of columns", source: "city",
 		sql: "CREATE TABLE $next.old (z text, a text); INSERT INTO $next.old SELECT amount, city FROM $raw.orders; " +
 			"ALTER TABLE $next.old DROP COLUMN z; ALTER TABLE $next.old RENAME TO $next.fees",
 	},
 }
 
-// TestWrittenCases sends scripts whose result is known without an engine, one statement at a time.
+// TestWrittenCases sends scripts whose result is known without an engine, at once and one statement at a time.
 func TestWrittenCases(t *testing.T) {
 	e := &engine{t: t, dialect: "snowflake", namespace: "snowflake://org-shop", database: "shop"}
 	p := startProduct(t, e, "", nil)
-	for i, r := range routes {
+	for i, r := range slices.Concat(routes, routes, []route{{"query", (*product).loadScripts}}) {
+		singly := i < len(routes)
 		var scripts []*script
 		for j, c := range writtenCases {
 			s := newScript(uint64(100*i + j))
@@ -186,20 +202,29 @@ func TestWrittenCases(t *testing.T) {
 			}
 			scripts = append(scripts, s)
 		}
-		for _, pieces := range r.rounds(scripts, true) {
+		for _, pieces := range r.rounds(scripts, singly) {
 			r.send(p, pieces)
 		}
 
 		for j, c := range writtenCases {
-			if c.needsRuns && r.name == "task" {
+			if c.needsRuns && r.name == "task" && singly {
 				continue
 			}
 			sources, doubts := p.sourcesOf(column{scripts[j].prefix + "next.fees", "a"})
 			want := column{scripts[j].rawSchema() + ".orders", c.source}.String()
 			hasDoubt := slices.ContainsFunc(doubts, func(text string) bool { return strings.Contains(text, c.doubt) })
 			if !slices.Equal(sources, []string{want}) || hasDoubt != (c.doubt != "") {
-				t.Errorf("%s, as a %s: the sources are %q, and the doubts %q", c.name, r.name, sources, doubts)
+				t.Errorf("%s, as a %s (singly: %t): the sources are %q, and the doubts %q",
+					c.name, r.name, singly, sources, doubts)
 			}
 		}
 	}
+}
+
+// loadScripts loads a log in which each piece is one query.
+func (p *product) loadScripts(pieces []piece) {
+	for i := range pieces {
+		pieces[i].texts = []string{pieces[i].sql()}
+	}
+	p.loadLog(pieces)
 }
