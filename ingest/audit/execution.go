@@ -311,7 +311,7 @@ func (t *turn) report(e *execution, s reading, at int64) {
 	}
 	subject := t.processOf(e, s.statement, target, s.script, s.temporaries)
 	run := e.runID(at)
-	if slices.Contains(definingModes, s.mode) {
+	if slices.Contains(definingModes, s.mode) || len(s.renamedColumns) > 0 {
 		run += e.countDefinition(subject)
 	}
 	t.mark(e, subject, markRan)

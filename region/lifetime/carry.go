@@ -104,7 +104,7 @@ func (t *timeline) carriedFrom(lifetime int) map[graph.Key]*carriedWrite {
 		w.readAt, w.once = max(w.readAt, f.readAt), w.once || f.once
 		for _, d := range f.datasets {
 			// The new name does not know which columns the table has lost, so these leave their names in any case.
-			output := t.moved(f, d, end.to, t.freed)
+			output := t.moved(f, d, end.to, t.lost)
 			if columns != nil {
 				output.Facts.Columns = columns
 			}

@@ -85,6 +85,36 @@ func retakenColumns(freed []freedColumn) []freedColumn {
 	return slices.DeleteFunc(slices.Clone(freed), func(c freedColumn) bool { return c.retaken == 0 })
 }
 
+// renamedTo returns the new name of a column that has lost its own, or "" if it was dropped.
+func (t *timeline) renamedTo(c freedColumn) string {
+	for _, u := range t.users {
+		i := slices.IndexFunc(u.writes, func(w use) bool { return w.end == c.at && w.copiesItself })
+		if i < 0 {
+			continue
+		}
+		for _, d := range u.writes[i].datasets {
+			for _, column := range d.Lineage.Columns {
+				isIt := func(s graph.Source) bool { return t.is(s.Name) && strings.EqualFold(s.Name.Column, c.path) }
+				if len(column.Inputs) == 1 && isIt(column.Inputs[0]) {
+					return column.Column
+				}
+			}
+		}
+	}
+	return ""
+}
+
+// isRenamedBack reports whether the column that has taken a freed name is the same one, as after a rollback.
+func (t *timeline) isRenamedBack(c freedColumn) bool {
+	path := c.path
+	for _, next := range t.freed {
+		if c.at <= next.at && next.at <= c.retaken && strings.EqualFold(next.path, path) {
+			path = t.renamedTo(next)
+		}
+	}
+	return c.retaken != 0 && strings.EqualFold(path, c.path)
+}
+
 // lastColumns returns the schema that the last change of columns in a lifetime has left, or nil.
 func (t *timeline) lastColumns(lifetime int) []graph.Field {
 	for _, s := range slices.Backward(t.schemas) {

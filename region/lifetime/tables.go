@@ -21,7 +21,8 @@ const (
 // join finds the lifetimes that are one table, those that are one version, and the present one.
 func (t *timeline) join() {
 	t.freed = freedColumns(t.schemas, t.at)
-	t.retaken = retakenColumns(t.freed)
+	t.lost = slices.DeleteFunc(slices.Clone(t.freed), t.isRenamedBack)
+	t.retaken = retakenColumns(t.lost)
 	t.indexFills()
 	t.tables, t.versions = newPartition(len(t.ends)+1), newPartition(len(t.ends)+1)
 	t.lastFilled = slices.Max(append(t.filled(), 0))

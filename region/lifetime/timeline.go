@@ -27,9 +27,10 @@ type timeline struct {
 	// created are the times at which the name was given to an empty table, or its columns were declared. declaredAt
 	// has those at which a table is known to have begun.
 	created, declaredAt []int64
-	// schemas are in order. freed has the columns that they have lost, and retaken those whose names were used again.
-	schemas        []schema
-	freed, retaken []freedColumn
+	// schemas are in order. freed has the columns that have left their names, lost those that have not got them back,
+	// and retaken those whose names have passed to others.
+	schemas              []schema
+	freed, lost, retaken []freedColumn
 	// fills has those of each lifetime. continues has the earlier lifetime whose values one has kept.
 	fills     [][]fill
 	continues map[int]int

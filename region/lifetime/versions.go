@@ -132,6 +132,9 @@ func (t *timeline) keepsColumnsInPlace(f fill, before int) bool {
 		}
 	}
 	for _, old := range t.fillsOf(before) {
+		if old.statement != old.by.last.statement { // its job shows another table now
+			return false
+		}
 		for _, d := range old.datasets {
 			isMoved := func(c graph.ColumnLineage) bool { return !inPlace[strings.ToLower(c.Column)] }
 			if slices.ContainsFunc(d.Lineage.Columns, isMoved) {

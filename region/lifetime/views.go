@@ -58,25 +58,6 @@ func (c *Conclusion) follow(t *timeline, u *user) (isMoved bool) {
 	return isMoved
 }
 
-// renamedTo returns the new name of a column that has lost its own, or "" if it was dropped.
-func (t *timeline) renamedTo(c freedColumn) string {
-	for _, u := range t.users {
-		i := slices.IndexFunc(u.writes, func(w use) bool { return w.end == c.at && w.copiesItself })
-		if i < 0 {
-			continue
-		}
-		for _, d := range u.writes[i].datasets {
-			for _, column := range d.Lineage.Columns {
-				isIt := func(s graph.Source) bool { return t.is(s.Name) && strings.EqualFold(s.Name.Column, c.path) }
-				if len(column.Inputs) == 1 && isIt(column.Inputs[0]) {
-					return column.Column
-				}
-			}
-		}
-	}
-	return ""
-}
-
 // cascadeOrigin is that of the reports which drop a view together with its table.
 const cascadeOrigin = Origin + "/cascade"
 

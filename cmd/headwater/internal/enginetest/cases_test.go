@@ -182,6 +182,12 @@ var writtenCases = []writtenCase{
 			"ALTER TABLE $next.base RENAME TO $next.old; ALTER TABLE $next.new RENAME TO $next.base",
 	},
 	{
+		name: "column renamed, back, and again", source: "city",
+		sql: "CREATE TABLE $next.fees AS SELECT city AS z FROM $raw.orders; " +
+			"ALTER TABLE $next.fees RENAME COLUMN z TO a; ALTER TABLE $next.fees RENAME COLUMN a TO z; " +
+			"ALTER TABLE $next.fees RENAME COLUMN z TO a",
+	},
+	{
 		name: "positions before a change of columns", source: "city",
 		sql: "CREATE TABLE $next.old (z text, a text); INSERT INTO $next.old SELECT amount, city FROM $raw.orders; " +
 			"ALTER TABLE $next.old DROP COLUMN z; ALTER TABLE $next.old RENAME TO $next.fees",
