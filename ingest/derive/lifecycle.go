@@ -21,6 +21,12 @@ func (d *Deriver) Replaces(subject graph.Name, c *graph.Content) (replaced []gra
 
 // Outcome returns what a script leaves of a data store, without its lineage, or false if the table is none.
 func (x *Names) Outcome(o sql.Outcome) (d graph.Dataset, ok bool) {
+	// A new name can't be found in the graph, but the old one shows where the SQL has run.
+	if len(x.reported) == 0 && x.neighbor.IsZero() && o.From != nil && len(o.From.Parts) > 1 {
+		if from, isFound := x.dataStore(o.From); isFound {
+			x.neighbor = from
+		}
+	}
 	d.Name, ok = x.dataStore(o.Table)
 	isShard := o.Verb == "DROP" && isSharded(d.Name)
 	if !ok || isShard || o.Verb == "COMMENT" {

@@ -113,3 +113,13 @@ func Recurs(r *plan.Record) bool {
 		return run.ContentHash == last.ContentHash && last.End-run.End >= maxScript
 	})
 }
+
+// IsOneScript reports whether all runs of a logged job may be statements of one script. Each of its definitions then
+// replaces the one before, and none is a variant.
+func IsOneScript(r *plan.Record) bool {
+	last := r.LastRun()
+	if last == nil || !isLogged(r) || r.IsHead() {
+		return false
+	}
+	return last.End-r.Runs[0].Start < maxScript
+}

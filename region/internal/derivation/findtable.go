@@ -23,9 +23,15 @@ func FindTable(ctx context.Context, v view.View, job graph.Name, dialect string,
 		return graph.Name{}, false, err
 	}
 	var names []graph.Name
+	nodes := map[graph.Name]graph.ID{}
 	if _, err := v.Nodes(ctx, page.IDs, 0, func(n view.Node) error {
-		if endsWith(naming.Parts(n.Name.Name), table) && runsOn(n.Name.Namespace, dialect) {
-			names = append(names, n.Name)
+		// The job may be the one that has renamed the table.
+		for _, name := range append([]graph.Name{n.Name}, n.Aliases...) {
+			isOwn := name.Namespace == n.Name.Namespace
+			if isOwn && endsWith(naming.Parts(name.Name), table) && runsOn(name.Namespace, dialect) {
+				names, nodes[name] = append(names, name), n.ID
+				break
+			}
 		}
 		return nil
 	}); err != nil {
@@ -33,7 +39,7 @@ func FindTable(ctx context.Context, v view.View, job graph.Name, dialect string,
 	}
 	best, most, several := graph.Name{}, -1, false
 	for _, n := range names {
-		near, err := nearness(ctx, v, job, n.ID(), false)
+		near, err := nearness(ctx, v, job, nodes[n], false)
 		if err != nil {
 			return graph.Name{}, false, err
 		}

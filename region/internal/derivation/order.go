@@ -98,12 +98,12 @@ func (x *Engine) deriverAt(ctx context.Context, d *graph.Delta, dialect string, 
 		if m.turn.recurs {
 			return nil
 		}
-		id, err := x.resolve(ctx, m.turn.bound(table).ID())
+		id, err := x.resolve(ctx, table.ID())
 		if err != nil {
 			fail(err)
 			return nil
 		}
-		columns, err := x.createdBefore(ctx, id, m)
+		columns, err := x.createdBefore(ctx, table, id, m)
 		if fail(err); columns != nil || x.schemas.isAdded(id) || x.changedSchemas[id] {
 			lookAgain(id)
 		}
@@ -164,18 +164,27 @@ func (x *Engine) tablesAt(ctx context.Context, prefix graph.Name, at int64) (tab
 }
 
 // createdBefore returns the columns that a table had at a turn, if another job had created it by then.
-func (x *Engine) createdBefore(ctx context.Context, id graph.ID, m *moment) ([]string, error) {
+// id is what its name resolves to.
+func (x *Engine) createdBefore(ctx context.Context, table graph.Name, id graph.ID, m *moment) ([]string, error) {
 	outputs, err := x.outputHistories(ctx, id)
 	if err != nil || len(outputs) == 0 {
 		return nil, err
 	}
-	deletions, err := view.StoredDeletions(x.view, id)
+	t, at := m.turn, m.seenAt()
+	if t.bound(table) != table { // its writers have left the name since
+		at = min(at, t.start-Instant)
+	}
+	deletions, err := view.StoredDeletions(x.view, table.ID())
 	if err != nil {
 		return nil, err
 	}
-	t := m.turn
+	renames, err := x.renamesOf(table.ID(), outputs)
+	if err != nil {
+		return nil, err
+	}
+	outputs = renames.sameTable(outputs, table.ID(), t.start)
 	hasCreated := func(o *outputHistory) bool {
-		f := o.at(m.seenAt())
+		f := o.at(at)
 		_, isDerived := graph.SourceOrigin(o.writer.key.Origin)
 		isOfSQL := isDerived || lifetime.IsCarried(o.writer.key.Origin)
 		isEarlier := f != nil && len(f.Schema()) > 0 && f.written < t.start
@@ -186,7 +195,7 @@ func (x *Engine) createdBefore(ctx context.Context, id graph.ID, m *moment) ([]s
 		return !slices.ContainsFunc(deletions, isSince)
 	}
 	earlier := slices.DeleteFunc(slices.Clone(outputs), func(o *outputHistory) bool { return !hasCreated(o) })
-	columns, _ := writtenColumns(earlier, m.seenAt())
+	columns, _ := writtenColumns(earlier, at)
 	return columntype.Paths(columns), nil
 }
 

@@ -12,6 +12,7 @@ import (
 	"headwater/internal/memory"
 	"headwater/region/internal/fault"
 	"headwater/region/internal/variants"
+	"headwater/region/lifetime"
 )
 
 // revised is the reason to examine the variants of a job whose earlier runs have changed, or those of the jobs that use
@@ -171,7 +172,7 @@ func (r *Reconciler) concludeVariants(g *jobGraph, job graph.ID) (deltas []graph
 	r.timelines.varying.Delete(job)
 	for _, c := range contributions {
 		record, hasArchivedSpans := &c.Record, c.Record.Archived.HasSpans
-		if !record.MayVary() {
+		if !record.MayVary() || record.Variation == nil && lifetime.IsOneScript(record) {
 			continue
 		}
 		t, err := r.timelineOf(g, c, edits)
