@@ -9,7 +9,7 @@ import (
 )
 
 // A Binding is what a region has concluded about one contribution's use of a name that others use, too. The region checks
-// it again after each run of the contribution's subject; see package region/lifetime.
+// it again after each run of the contribution's subject; see package region/internal/lifetime.
 type Binding struct {
 	// Name is a data store as the contribution reports it, or one of its columns.
 	Name Name

@@ -7,7 +7,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/ingest/sql"
-	"headwater/region/lifetime"
+	"headwater/region/internal/lifetime"
 )
 
 // A star in SQL that will run again follows the schemas of its tables. One that will not has copied the columns of its

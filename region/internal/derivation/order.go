@@ -14,7 +14,7 @@ import (
 	"headwater/graph/view"
 	"headwater/ingest/derive"
 	"headwater/internal/columntype"
-	"headwater/region/lifetime"
+	"headwater/region/internal/lifetime"
 )
 
 // A turn is the place of a job's last run among the statements of other jobs.

@@ -8,8 +8,8 @@ import (
 	"headwater/internal/doubt"
 	"headwater/internal/identity/earlier"
 	"headwater/internal/problem"
+	"headwater/region/internal/lifetime"
 	"headwater/region/internal/variants"
-	"headwater/region/lifetime"
 )
 
 // hasDoubtfulVariants reports whether a record has flows that the graph may lack.

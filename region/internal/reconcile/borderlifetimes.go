@@ -14,7 +14,7 @@ import (
 	"headwater/internal/cluster/shared"
 	"headwater/internal/identity/dated"
 	"headwater/region/internal/fault"
-	"headwater/region/lifetime"
+	"headwater/region/internal/lifetime"
 	"headwater/region/log"
 )
 

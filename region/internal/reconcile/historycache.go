@@ -6,7 +6,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
-	"headwater/region/lifetime"
+	"headwater/region/internal/lifetime"
 )
 
 // A historyCache has what has been read about the last few names in one view. Related names have mostly the same

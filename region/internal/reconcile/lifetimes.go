@@ -14,7 +14,7 @@ import (
 	"headwater/internal/cluster/shared"
 	"headwater/internal/identity/dated"
 	"headwater/region/internal/fault"
-	"headwater/region/lifetime"
+	"headwater/region/internal/lifetime"
 )
 
 // The reasons to examine the lifetimes of a name.
@@ -280,7 +280,7 @@ func (x *examination) name(ctx context.Context, name graph.ID, why reason) error
 }
 
 func (x *examination) conclude(ctx context.Context, h view.NameHistory, isRelated bool) (lifetime.Conclusion, error) {
-	return lifetime.ConcludeWith(h, lifetime.Options{
+	return lifetime.Conclude(h, lifetime.Options{
 		Replaces: x.cache.replaces(x.options.Replaces), IsRelated: isRelated, Elsewhere: x.learnedAbout(h.IDs),
 		HistoryOf: func(id graph.ID) (view.NameHistory, error) { return x.cache.historyOf(ctx, x.view, id) },
 	})

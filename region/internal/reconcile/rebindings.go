@@ -6,7 +6,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/view"
-	"headwater/region/lifetime"
+	"headwater/region/internal/lifetime"
 )
 
 // A verdict has the bindings that the users of one table are to have for its names.

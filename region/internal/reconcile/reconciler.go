@@ -46,7 +46,7 @@ import (
 	"headwater/graph/plan"
 	"headwater/graph/view"
 	"headwater/region/internal/index"
-	"headwater/region/lifetime"
+	"headwater/region/internal/lifetime"
 	"headwater/region/log"
 )
 

@@ -11,8 +11,8 @@ import (
 	"headwater/internal/jobs/variation"
 	"headwater/internal/memory"
 	"headwater/region/internal/fault"
+	"headwater/region/internal/lifetime"
 	"headwater/region/internal/variants"
-	"headwater/region/lifetime"
 )
 
 // revised is the reason to examine the variants of a job whose earlier runs have changed, or those of the jobs that use

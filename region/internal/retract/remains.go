@@ -15,9 +15,9 @@ import (
 	"headwater/internal/cluster/undo"
 	"headwater/region/internal/derivation"
 	"headwater/region/internal/forget"
+	"headwater/region/internal/lifetime"
 	"headwater/region/internal/namer"
 	"headwater/region/internal/reconcile"
-	"headwater/region/lifetime"
 )
 
 // isConclusion reports whether an origin is one of the reports that the region itself adds because of others.

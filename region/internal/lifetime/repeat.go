@@ -42,9 +42,13 @@ func (t *timeline) repeatFills() map[string]graph.Delta {
 		if v == nil || !v.isRead || !v.isRepeated {
 			continue
 		}
-		last := map[[2]any]bool{}
+		type statementOf struct {
+			by     *user
+			number int
+		}
+		last := map[statementOf]bool{}
 		for _, f := range slices.Backward(v.fills) {
-			statement := [2]any{f.by, f.statement}
+			statement := statementOf{f.by, f.statement}
 			if last[statement] || f.by.movedTo == v.node && t.isShownBy(f) {
 				continue
 			}
