@@ -148,8 +148,8 @@ func (t *translator) add(s *sql.Statement) {
 			t.mentions = append(t.mentions, strings.ToLower(table.Name))
 		}
 	}
-	if len(s.Warnings) > 0 && t.problem.IsZero() && !t.definesRoutine &&
-		(t.movesRows || s.Warnings[0].Detail.Code() == problem.UnknownStatement) {
+	if len(s.Warnings) > 0 && t.problem.IsZero() &&
+		(t.movesRows || s.Warnings[0].Detail.Code() == problem.UnknownStatement && !t.definesRoutine) {
 		t.problem = s.Warnings[0].Why()
 		t.addMentionedReads()
 	}
