@@ -15,8 +15,8 @@ import (
 	"headwater/graph/view"
 	"headwater/ingest/naming"
 	"headwater/internal/columntype"
-	"headwater/internal/identity/earlier"
 	"headwater/internal/identity/dated"
+	"headwater/internal/identity/earlier"
 	"headwater/internal/identity/nametext"
 )
 
