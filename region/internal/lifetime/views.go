@@ -40,17 +40,20 @@ func (t *timeline) viewedAt(u *user) (uses []graph.Binding) {
 // follow moves a view with the renames of the table and of its columns. It reports whether the view's own query now
 // means another table.
 func (c *Conclusion) follow(t *timeline, u *user) (isMoved bool) {
-	if !t.isBoundView(u) {
+	if !u.view || !t.bindsViews() {
 		return false
 	}
 	for _, viewed := range t.viewedAt(u) {
 		name, lifetime := viewed.To, t.at(viewed.Since)
 		for _, f := range t.freed {
+			if u.declared && !f.isDefined { // a definition will run again after any statement that has really run
+				continue
+			}
 			if to := t.renamedTo(f); to != "" && viewed.Since <= f.at && t.at(f.at) == lifetime {
 				c.add(u, graph.Binding{Name: name.Of(f.path), To: name.Of(to), Since: f.at})
 			}
 		}
-		if end := t.endOf(lifetime); end.renamed() && lifetime < t.present {
+		if end := t.endOf(lifetime); end.renamed() && lifetime < t.present && !u.declared {
 			c.add(u, graph.Binding{Name: name, To: end.to, Since: end.at})
 			isMoved = isMoved || viewed.Name.IsZero()
 		}
