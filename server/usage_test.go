@@ -86,14 +86,14 @@ func TestLineageFromQueryLogs(t *testing.T) {
 			"etl: !insert into failed select * from customers",
 			"app: insert into orders values (1, 'secret value')",
 			"app: insert into sizes select relname from pg_class join information_schema.tables on true",
-			"eu: set search_path = eu", "eu: create table stage as select id from public.orders", "eu: create view v as select id from stage",
+			"eu: set search_path = eu", "eu: create table stage as select id from public.orders", "eu: create table v as select id from stage",
 			"eu: drop table stage cascade")
 		s.sendLog("queries", shop, log)
 		s.sendLog("queries", shop, log)
 	}
 	s.wantLineage(shop+" shop.public.towns#name", "shop.public.towns#name", "shop.public.customers#city", "shop.public.customers#id")
 	s.wantLineage(shop+" shop.eu.v", "shop.eu.v", "shop.public.orders")
-	if got := s.names("PROCESS"); len(got) != 3 || got[0] != "CREATE shop.eu.stage" || !strings.HasPrefix(got[1], "INSERT shop.public.towns ") {
+	if got := s.names("PROCESS"); len(got) != 3 || got[0] != "CREATE shop.eu.stage" || !strings.HasPrefix(got[2], "INSERT shop.public.towns ") {
 		t.Errorf("the processes are %q", got)
 	}
 	if got := fmt.Sprint(s.names("DATASTORE")); got != "[shop.eu.v shop.public.customers shop.public.orders shop.public.towns]" {
