@@ -183,7 +183,7 @@ func (x *Examination) succession(old, next statement, table graph.ID) int64 {
 	switch {
 	case pause == 0 && !next.creates && fillOtherColumns(old.output, next.output): // such as two backfills
 		return 0
-	case pause == 0 && !sameJob && (next.creates || !hasAllFlows(next.output, old.output)):
+	case isOneScript(old.report.runs) && !sameJob && (next.creates || !hasAllFlows(next.output, old.output)):
 		return 0 // its rows remain until the table is replaced, which package lifetime follows
 	case sameJob && isNew && (sameVerb || old.creates || next.creates):
 		return later[0]
@@ -204,6 +204,11 @@ func fillOtherColumns(a, b *output) bool {
 	isInB := func(column graph.ID) bool { return slices.Contains(b.columns, column) }
 	return len(a.columns) > 0 && len(b.columns) > 0 && !slices.ContainsFunc(a.columns, isInB)
 }
+
+// MaxScript is how long a script may take that repeats a logged statement, for example in a loop.
+const MaxScript = int64(time.Hour)
+
+func isOneScript(runs []int64) bool { return len(runs) == 0 || runs[len(runs)-1]-runs[0] < MaxScript }
 
 // hasAllFlows reports whether one write of a table has all flows between columns that another has.
 func hasAllFlows(a, of *output) bool {

@@ -10,6 +10,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/plan"
+	"headwater/internal/jobs"
 )
 
 // A run is a report of a user, with what has been derived from it.
@@ -84,7 +85,7 @@ func (u *user) findStatements(runs []run) {
 			}
 		}
 		since := r.use.readAt - runs[r.use.statement].use.readAt
-		isLater := since >= maxScript || since != 0 && !u.isLogged()
+		isLater := since >= jobs.MaxScript || since != 0 && !u.isLogged()
 		if r.Sparse || isLater {
 			repeats[r.use.statement] = true
 		}

@@ -2,10 +2,10 @@ package lifetime
 
 import (
 	"slices"
-	"time"
 
 	"headwater/graph"
 	"headwater/graph/plan"
+	"headwater/internal/jobs"
 )
 
 // A user is what one origin reports about a job, together with what is derived from its SQL.
@@ -99,9 +99,6 @@ func (u *user) isSnapshot() bool {
 // followsValues reports whether a user stays with the version of the table that it has used.
 func (u *user) followsValues() bool { return u.isSnapshot() && u.current && !u.view }
 
-// maxScript is how long a script may take that repeats a logged statement, for example in a loop.
-const maxScript = int64(time.Hour)
-
 // Recurs reports whether a job has done before what it did in its last run. In a query log, all statements that
 // define a table are one job, and what one script repeats counts once.
 func Recurs(r *plan.Record) bool {
@@ -110,7 +107,7 @@ func Recurs(r *plan.Record) bool {
 		return len(r.Runs) > 1
 	}
 	return slices.ContainsFunc(r.Runs, func(run plan.Run) bool {
-		return run.ContentHash == last.ContentHash && last.End-run.End >= maxScript
+		return run.ContentHash == last.ContentHash && last.End-run.End >= jobs.MaxScript
 	})
 }
 
@@ -121,5 +118,5 @@ func IsOneScript(r *plan.Record) bool {
 	if last == nil || !isLogged(r) || r.IsHead() {
 		return false
 	}
-	return last.End-r.Runs[0].Start < maxScript
+	return last.End-r.Runs[0].Start < jobs.MaxScript
 }
