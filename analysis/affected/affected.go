@@ -4,10 +4,12 @@
 // columns. What it writes breaks with it. If that is rebuilt from the query, as views and dbt models are, its readers break in
 // turn; a table that the task only fills keeps its old rows, so its readers still run and merely change.
 //
-// [Analyze] works in two phases. The first (columns.go) follows an altered column through the stars that pass it on, and
-// analyzes the SQL of each reader with the old and the new schemas. The second (search.go) is a breadth-first search over the
-// stored flows, which needs SQL only for broken tasks and for a row scope (scope.go). Where neither tells, a flow stays, and the
-// entries behind it have a Doubt.
+// An endpoint or a task of a service breaks on its own, and what it writes only goes stale (operations.go).
+//
+// [Analyze] works in two phases. The first (columns.go) follows an altered column through the stars that pass it on. It asks
+// package need which statements name it, and analyzes those with a star again with the new schemas. The second (search.go) is a
+// breadth-first search over the stored flows, which needs SQL only for broken tasks and for a row scope (scope.go). Where neither
+// tells, a flow stays, and the entries behind it have a Doubt. The failures of the first phase are the things to fix (fixes.go).
 package affected
 
 import (
@@ -23,6 +25,7 @@ import (
 	"headwater/graph/walk"
 	"headwater/ingest/derive"
 	"headwater/internal/jobs/jobstate"
+	"headwater/internal/need"
 )
 
 // A Change is what is done to a node.
@@ -75,12 +78,18 @@ type Options struct {
 	Activity bool
 	// Priorities has the core data stores and processes; see Result.Prioritize.
 	Priorities map[graph.ID]int
+	// Fixes fills Result.Fixes, which costs a search for each level of copies of a dropped column.
+	Fixes bool
+	// Past must be set for a view of the past.
+	Past bool
 }
 
 // A Result is what a change affects.
 type Result struct {
 	// Entries are sorted: what breaks first, then by distance and name.
 	Entries []*Entry
+	// Fixes are sorted: what fails at once first, and what no longer runs last.
+	Fixes []*Fix
 	// Flows are those that the change passes, sorted. They include the flows of deleted data stores, which are no entries.
 	Flows []Flow
 	// Excluded are the flows that the scope leaves out, sorted.
@@ -91,6 +100,8 @@ type Result struct {
 
 	// Scripts has the SQL that was analyzed, for callers that need it again.
 	Scripts *script.Loader
+	// Needs has derived the needs of Fixes, and can complete them.
+	Needs *need.Finder
 
 	nodes map[graph.ID]*state
 	// gone has the columns that are dropped or renamed, by data store. One without a name is the data store itself.
@@ -147,7 +158,10 @@ func Analyze(ctx context.Context, v view.View, o Options) (*Result, error) {
 	if err := o.check(); err != nil {
 		return nil, err
 	}
-	s := newSearch(v, o, script.NewLoader(v, o.SQL), jobstate.NewIndex(v))
+	shared := &search{view: v, scripts: script.NewLoader(v, o.SQL), jobs: jobstate.NewIndex(v)}
+	shared.needs, shared.outputs = need.NewFinder(v, shared.scripts), map[need.Unit]*need.Outputs{}
+	shared.needs.IsPast = o.Past
+	s := shared.another(o)
 	result, err := s.result, s.complete(ctx)
 	if err == nil && o.Activity {
 		result, err = s.separateInactive(ctx)
@@ -159,10 +173,13 @@ func Analyze(ctx context.Context, v view.View, o Options) (*Result, error) {
 	return result, nil
 }
 
-func newSearch(v view.View, o Options, scripts *script.Loader, jobs *jobstate.Index) *search {
+// another returns a new search that shares what s has read.
+func (s *search) another(o Options) *search {
 	return &search{
-		Options: o, view: v, scripts: scripts, jobs: jobs, result: &Result{Scripts: scripts, nodes: map[graph.ID]*state{}},
+		Options: o, view: s.view, scripts: s.scripts, jobs: s.jobs, needs: s.needs, outputs: s.outputs,
+		result:      &Result{Scripts: s.scripts, Needs: s.needs, nodes: map[graph.ID]*state{}},
 		columnRanks: map[graph.ID]rank{}, verdicts: map[Flow]*verdict{},
+		fixes: map[need.Unit]*Fix{}, waiting: map[need.Unit]bool{},
 	}
 }
 
@@ -187,6 +204,11 @@ func (s *search) complete(ctx context.Context) error {
 		return err
 	}
 	s.listFailedTasks()
+	if s.Fixes {
+		if err := s.collectFixes(ctx); err != nil {
+			return err
+		}
+	}
 	return s.collect(ctx)
 }
 
@@ -243,6 +265,11 @@ func (s *search) collect(ctx context.Context) error {
 	if err := s.addOwnersOfTasks(ctx, ownerless); err != nil {
 		return err
 	}
+	for _, f := range r.Fixes {
+		if n := r.nodes[f.ID]; n != nil && len(f.Owners) == 0 {
+			f.Owners = n.Owners
+		}
+	}
 	slices.SortFunc(r.Entries, func(a, b *Entry) int {
 		if c := cmp.Or(cmp.Compare(b.Effect, a.Effect), cmp.Compare(a.step.depth, b.step.depth)); c != 0 {
 			return c
@@ -255,7 +282,7 @@ func (s *search) collect(ctx context.Context) error {
 		}
 	}
 	slices.SortFunc(r.Excluded, func(a, b Exclusion) int { return a.compare(b.Flow) })
-	r.Gaps = sortedGaps(slices.Concat(r.Gaps, s.scripts.Gaps, s.jobs.Gaps))
+	r.Gaps = sortedGaps(slices.Concat(r.Gaps, s.scripts.Gaps, s.jobs.Gaps, s.needs.Gaps))
 	return nil
 }
 

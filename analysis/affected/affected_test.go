@@ -221,7 +221,9 @@ func TestEachAPIOfAServiceIsChecked(t *testing.T) {
 		"get_c": "SELECT c FROM t", "get_id": "SELECT id FROM t", "get_o": "SELECT c FROM o",
 	} {
 		name := tableName(api)
-		m.add(t, service, "api/"+api, &graph.Content{SQL: text, Dialect: "duckdb", Facts: graph.Facts{Kind: "SERVICE"}, Writes: []graph.Dataset{{Name: name}}})
+		content := &graph.Content{SQL: text, Dialect: "duckdb", Facts: graph.Facts{Kind: "SERVICE"}, Writes: []graph.Dataset{{Name: name}}}
+		m.add(t, service, "api/"+api, content)
+		m.addFlows(plan.Record{Subject: service, Origin: "api/" + api}, content)
 		m.nodes[name.ID()] = view.Node{ID: name.ID(), Name: name, Facts: graph.Facts{Kind: "API"}}
 	}
 	for root, want := range map[string]string{

@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"context"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/internal/fieldpath"
+	"headwater/internal/need"
 	"headwater/internal/phrase"
 )
 
@@ -28,6 +28,15 @@ type finding struct {
 	// passed are the columns of its outputs that are altered in turn. changed are the columns and data stores whose data change.
 	passed  []outputColumn
 	changed []graph.ID
+	// reachesCode is set if the task hands the column to an application, which may use it.
+	reachesCode bool
+	// needs are the statements that are concerned, if fixes are wanted.
+	needs []need.Need
+}
+
+// outranks reports whether a finding is a failure, and a more certain one than another.
+func (f *finding) outranks(o *finding) bool {
+	return f.fails && (!o.fails || o.step.doubt != "" && f.step.doubt == "")
 }
 
 type outputColumn struct {
@@ -35,75 +44,36 @@ type outputColumn struct {
 	name  string
 }
 
-// alterColumn finds the tasks that a dropped, renamed or retyped column breaks.
+// An inspection is what is known so far of a unit that uses altered data stores.
+type inspection struct {
+	inputs []reader
+	// uses are its stored flows from altered columns, and outerUses those from the columns that contain altered fields.
+	uses, outerUses []link
+	findings        []finding
+}
+
+// alterColumns finds the units that dropped, renamed or retyped columns break. root is one of these. It adds the columns that
+// stars pass on to altered.
 //
 // Whether a task breaks can depend on several of its inputs: a UNION of two stars that both lose the column still runs. So a task
-// is inspected again whenever another input is altered, and its finding counts only when no more are.
-func (s *search) alterColumn(ctx context.Context, root *view.Node, at *step) error {
-	altered := map[graph.ID][]alteration{at.node.ID: {{root.Name.Column, at}}}
-	inputs := map[graph.ID][]reader{}  // by task
-	uses := map[graph.ID][]link{}      // by task
-	outerUses := map[graph.ID][]link{} // by task: those of the columns that contain altered fields
-	findings := map[graph.ID][]finding{}
-	inspected := map[graph.ID][]reader{} // by task: the inputs that its own finding is about
-	apiFailures := map[graph.ID][]failure{}
-	for frontier := []graph.ID{at.node.ID}; len(frontier) > 0; {
-		readers, err := s.readers(ctx, frontier)
+// is inspected again whenever another input is altered, and its findings count only when no more are.
+func (s *search) alterColumns(ctx context.Context, root *view.Node, altered map[graph.ID][]alteration) error {
+	inspections := map[need.Unit]*inspection{}
+	for frontier := slices.SortedFunc(maps.Keys(altered), graph.ID.Compare); len(frontier) > 0; {
+		units, stored, err := s.loadUsers(ctx, frontier, altered, inspections)
 		if err != nil {
 			return err
 		}
-		var tasks, columns []graph.ID
-		for _, r := range readers {
-			if tasks = append(tasks, r.task); !slices.ContainsFunc(inputs[r.task], func(o reader) bool { return o.store == r.store }) {
-				inputs[r.task] = append(inputs[r.task], r)
-			}
-		}
-		for _, store := range frontier {
-			for _, a := range altered[store] {
-				columns = append(columns, store.Column(a.column))
-			}
-		}
-		stored, err := s.storedUses(ctx, frontier, columns)
-		if err := cmp.Or(err, s.scripts.Load(ctx, tasks)); err != nil {
-			return err
-		}
 		frontier = nil
-		for _, task := range slices.Compact(tasks) {
-			var ofOuter []link
-			stored[task], ofOuter = splitOuterUses(stored[task], altered)
-			uses[task], outerUses[task] = append(uses[task], stored[task]...), append(outerUses[task], ofOuter...)
-			if s.isRoute(root, task, stored[task]) {
-				if err := s.breakRoute(ctx, task, root.ID, at); err != nil {
-					return err
-				}
-				continue
-			}
-			broken, found, rest, err := s.inspectAPIs(ctx, root, inputs[task], altered)
-			if err != nil {
+		for _, u := range units {
+			in := inspections[u]
+			own, ofOuter := splitOuterUses(stored[u], altered)
+			in.uses, in.outerUses = append(in.uses, own...), append(in.outerUses, ofOuter...)
+			if err := s.inspectUnit(ctx, root, in, altered, own); err != nil {
 				return err
 			}
-			apiFailures[task] = broken
-			if len(rest) > 0 {
-				f, err := s.inspect(ctx, root, rest, altered, stored[task])
-				if err != nil {
-					return err
-				}
-				if f.step.prev != nil {
-					found, inspected[task] = append(found, f), rest
-				}
-			}
-			if !slices.ContainsFunc(found, func(f finding) bool { return f.fails }) {
-				more, err := s.inspectFields(ctx, uses[task], outerUses[task], altered)
-				if err != nil {
-					return err
-				}
-				found = append(found, more...)
-			}
-			if len(found)+len(broken) > 0 {
-				findings[task] = found
-			}
-			for _, f := range found {
-				frontier = append(frontier, s.passOn(task, &f, altered)...)
+			for _, f := range in.findings {
+				frontier = append(frontier, s.passOn(u.Task, &f, altered)...)
 			}
 		}
 		frontier = graph.SortedSet(frontier)
@@ -112,26 +82,114 @@ func (s *search) alterColumn(ctx context.Context, root *view.Node, at *step) err
 	if s.Change != Retype {
 		s.result.gone = altered
 	}
-	var failures []failure
-	for _, task := range slices.SortedFunc(maps.Keys(findings), graph.ID.Compare) {
-		failures = append(failures, apiFailures[task]...)
-		for _, f := range findings[task] {
-			if !f.fails {
-				s.markChanged(task, &f)
-				continue
-			}
-			r := inspected[task][slices.IndexFunc(inspected[task], func(r reader) bool { return r.store == f.step.prev.node.ID })]
-			failed := failure{reader: r, step: f.step}
-			for _, l := range uses[task] {
-				failed.using = append(failed.using, l.to.Base())
-			}
-			if err := s.narrowToViews(ctx, &failed, inputs[task], altered, uses[task]); err != nil {
-				return err
-			}
-			failures = append(failures, failed)
+	if err := s.applyFindings(ctx, inspections, altered); err != nil || s.onlyReaders {
+		return err
+	}
+	return s.breakWriters(ctx, root, altered)
+}
+
+// loadUsers adds the users of some altered data stores to the inspections. It returns them in order, with their stored flows
+// from these data stores.
+func (s *search) loadUsers(ctx context.Context, stores []graph.ID, altered map[graph.ID][]alteration,
+	inspections map[need.Unit]*inspection) (units []need.Unit, stored map[need.Unit][]link, err error) {
+	users, err := s.users(ctx, stores)
+	if err != nil {
+		return nil, nil, err
+	}
+	for _, r := range users {
+		in := inspections[r.unit()]
+		if in == nil {
+			in = &inspection{}
+			inspections[r.unit()] = in
+		}
+		if !slices.ContainsFunc(in.inputs, func(o reader) bool { return o.store == r.store }) {
+			in.inputs = append(in.inputs, r)
+		}
+		units = append(units, r.unit())
+	}
+	var columns []graph.ID
+	for _, store := range stores {
+		for _, a := range altered[store] {
+			columns = append(columns, store.Column(a.column))
 		}
 	}
-	return cmp.Or(s.fail(ctx, failures), s.breakWriters(ctx, root, altered))
+	stored, err = s.storedUses(ctx, stores, columns)
+	units = slices.Compact(units)
+	return units, stored, cmp.Or(err, s.needs.Load(ctx, units))
+}
+
+// inspectUnit replaces the findings of a unit. stored are its flows from the data stores that were altered last.
+func (s *search) inspectUnit(ctx context.Context, root *view.Node, in *inspection, altered map[graph.ID][]alteration, stored []link) (err error) {
+	var found []finding
+	switch first := in.inputs[0]; {
+	case first.operation != "":
+		found, err = s.inspectOperation(ctx, root, in.inputs, altered, in.uses)
+	case s.isRoute(root, first.task, stored):
+		return s.breakRoute(ctx, first.task, root.ID, s.result.nodes[root.ID.Base()].step)
+	default:
+		var f finding
+		if f, err = s.inspect(ctx, root, in.inputs, altered, stored); f.step.prev != nil {
+			found = append(found, f)
+		}
+	}
+	if err == nil && !slices.ContainsFunc(found, func(f finding) bool { return f.fails }) {
+		var more []finding
+		more, err = s.inspectFields(ctx, in.uses, in.outerUses, altered)
+		found = append(found, more...)
+	}
+	if len(found) > 0 {
+		in.findings = found
+	}
+	return err
+}
+
+// applyFindings breaks the units that fail, and marks what the others change.
+func (s *search) applyFindings(ctx context.Context, inspections map[need.Unit]*inspection, altered map[graph.ID][]alteration) error {
+	var failures, reachingCode []failure
+	for _, u := range slices.SortedFunc(maps.Keys(inspections), need.Unit.Compare) {
+		in := inspections[u]
+
+		// The statements of an operation fail together. The most certain one gives the reason.
+		var worst *finding
+		var needs []need.Need
+		for i := range in.findings {
+			f := &in.findings[i]
+			if !f.fails {
+				s.markChanged(u.Task, f)
+			} else if worst == nil || f.outranks(worst) {
+				worst, needs = f, slices.Concat(f.needs, needs)
+			} else {
+				needs = append(needs, f.needs...)
+			}
+		}
+		if worst == nil {
+			if at := slices.IndexFunc(in.findings, func(f finding) bool { return f.reachesCode }); at >= 0 {
+				reachingCode = append(reachingCode, in.failure(&in.findings[at], in.findings[at].needs))
+			}
+			continue
+		}
+
+		failed := in.failure(worst, needs)
+		for _, l := range in.uses {
+			failed.using = append(failed.using, l.to.Base())
+			if s.Fixes && l.to.IsColumn() && l.from.IsColumn() {
+				s.copies = append(s.copies, l.to)
+			}
+		}
+		if !u.IsOperation() {
+			if err := s.narrowToViews(ctx, &failed, in.inputs, altered, in.uses); err != nil {
+				return err
+			}
+		}
+		failures = append(failures, failed)
+	}
+	return cmp.Or(s.fail(ctx, failures), s.changeAnswers(ctx, reachingCode))
+}
+
+// failure returns the failure for one of the findings.
+func (in *inspection) failure(f *finding, needs []need.Need) failure {
+	at := slices.IndexFunc(in.inputs, func(r reader) bool { return r.store == f.step.prev.node.ID })
+	return failure{reader: in.inputs[at], step: f.step, needs: needs}
 }
 
 // passOn adds the columns to altered that the outputs of a task take over, and returns the data stores that have gained one.
@@ -176,42 +234,40 @@ func (s *search) passedReason(column string) phrase.Phrase {
 	return phrase.New("TAKES_TYPE", "inherits the new type from {0} for {1}", input, column)
 }
 
-// storedUses returns, by task, the flows that leave altered columns, followed by those that leave their data stores without
+// storedUses returns, by unit, the flows that leave altered columns, followed by those that leave their data stores without
 // naming a column.
-func (s *search) storedUses(ctx context.Context, stores, columns []graph.ID) (map[graph.ID][]link, error) {
+func (s *search) storedUses(ctx context.Context, stores, columns []graph.ID) (map[need.Unit][]link, error) {
 	named, err := s.links(ctx, slices.Concat(columns, stores), view.FlowQuery{Layer: graph.ColumnLayer, Fields: true})
 	if err != nil {
 		return nil, err
 	}
 	coarse, err := s.links(ctx, stores, view.FlowQuery{Layer: graph.TableLayer, CoarseOnly: true})
 	slices.SortStableFunc(named, func(a, b link) int { return graph.CompareBools(b.from.IsColumn(), a.from.IsColumn()) })
-	uses := map[graph.ID][]link{}
+	uses := map[need.Unit][]link{}
 	for _, l := range append(named, coarse...) {
-		uses[l.task] = append(uses[l.task], l)
+		uses[l.unit()] = append(uses[l.unit()], l)
 	}
 	return uses, err
 }
 
-// aliasList matches, among other things, a table with names for its columns: t x (a, b).
-var aliasList = regexp.MustCompile(`(from|join|,)\s*[^\s(]+\s+(as\s+)?[^\s(]+\s*\(`)
-
-// mayName reports whether SQL may refer to an altered column: by its name, a star, a variable or its position.
+// mayName reports whether SQL may refer to an altered column; see need.MayRead.
 func mayName(text string, altered []alteration) bool {
-	text = strings.ToLower(text)
-	return strings.ContainsAny(text, "*{") || aliasList.MatchString(text) ||
-		slices.ContainsFunc(altered, func(a alteration) bool { return strings.Contains(text, strings.ToLower(lastPart(a.column))) })
+	return slices.ContainsFunc(altered, func(a alteration) bool { return need.MayRead(text, a.column) })
 }
 
-// inspect returns what altered columns do to the task that has some inputs. The step of the finding has no predecessor if that
-// is nothing.
-func (s *search) inspect(ctx context.Context, root *view.Node, inputs []reader, altered map[graph.ID][]alteration,
-	stored []link) (finding, error) {
-	task := inputs[0].task
-	var own []alteration
+// alterationsOf returns the altered columns of some inputs.
+func alterationsOf(inputs []reader, altered map[graph.ID][]alteration) (own []alteration) {
 	for _, r := range inputs {
 		own = append(own, altered[r.store]...)
 	}
-	// Most readers of a wide table have nothing to do with one of its columns, and need no analysis.
+	return own
+}
+
+// inspect returns what altered columns do to the job that has some inputs. The step of the finding has no predecessor if that
+// is nothing.
+func (s *search) inspect(ctx context.Context, root *view.Node, inputs []reader, altered map[graph.ID][]alteration,
+	stored []link) (finding, error) {
+	task, own := inputs[0].task, alterationsOf(inputs, altered)
 	if text := s.scripts.Text(task); text != "" && !s.scripts.IsService(task) && len(stored) == 0 && !mayName(text, own) {
 		return finding{}, nil
 	}
@@ -221,11 +277,6 @@ func (s *search) inspect(ctx context.Context, root *view.Node, inputs []reader, 
 	}
 	switch {
 	case code == nil || s.scripts.IsService(task) || slices.ContainsFunc(inputs, func(r reader) bool { return !code.Reads(r.store) }):
-		if s.scripts.IsService(task) { // the flows into its APIs with SQL have been inspected
-			stored = slices.DeleteFunc(slices.Clone(stored), func(l link) bool {
-				return !slices.ContainsFunc(inputs, func(r reader) bool { return slices.Contains(r.outputs, l.to.Base()) })
-			})
-		}
 		if s.Change == Retype { // the search follows the flows
 			s.noteUnchecked(root, inputs, stored)
 			return finding{}, nil
@@ -240,9 +291,10 @@ func (s *search) inspect(ctx context.Context, root *view.Node, inputs []reader, 
 		return f, nil
 	case s.Change == Retype:
 		s.noteUnchecked(root, nil, ofOtherVersions(code, own, stored))
-		return inspectTypes(ctx, code, own, root.Column, s.To), nil
+		return s.withNeeds(ctx, inspectTypes(ctx, code, own, root.Column, s.To), s.needs.JobSource(task, code), own), nil
 	}
-	f := s.inspectNames(ctx, code, own)
+	source := s.needs.JobSource(task, code)
+	f := s.inspectNames(ctx, source, own, len(stored) > 0)
 	named, err := s.findSelection(ctx, code, own, stored)
 	if !f.fails && named.fails {
 		f = named
@@ -251,7 +303,7 @@ func (s *search) inspect(ctx context.Context, root *view.Node, inputs []reader, 
 		f = s.inspectFlows(inputs, own, others, true)
 		f.step.doubt = otherVersion
 	}
-	return f, cmp.Or(err, ctx.Err())
+	return s.withNeeds(ctx, f, source, own), cmp.Or(err, ctx.Err())
 }
 
 // inspectFlows is inspect for a task of which only the stored flows are known. namesAll is set if it has no way to copy all columns.
@@ -262,7 +314,7 @@ func (s *search) inspectFlows(inputs []reader, own []alteration, stored []link, 
 				reason: phrase.New("READS", "reads {0}", inputColumn(a.column))}
 			switch store := a.step.node.ID; {
 			case l.from == store:
-				next.reason, next.doubt = mayRead(a), unknownColumns
+				next.reason, next.doubt = mayRead(a), need.UnknownColumns
 			case l.from != store.Column(a.column):
 				continue
 			case l.kinds&^graph.Identity == 0 && l.to.ColumnHash() == l.from.ColumnHash() && !namesAll:
@@ -273,7 +325,7 @@ func (s *search) inspectFlows(inputs []reader, own []alteration, stored []link, 
 		}
 	}
 	if a := own[0]; len(inputs[0].outputs) == 0 { // without an output it has no flows that could tell
-		return finding{fails: true, step: step{prev: a.step, cause: NamesColumn, reason: mayRead(a), doubt: unknownColumns}}
+		return finding{fails: true, step: step{prev: a.step, cause: NamesColumn, reason: mayRead(a), doubt: need.UnknownColumns}}
 	}
 	return finding{}
 }

@@ -21,7 +21,7 @@ func (c *catalog) placesOf(analysis *sql.Analysis, a alteration) (p places) {
 	for _, u := range analysis.ColumnUses(lastPart(a.column)) {
 		switch {
 		case u.Table == nil || u.Table.Temporary:
-		case c.code.Covers(c.node(u.Table.Parts), a.step.node.ID) && fieldpath.Within(u.Path, a.column):
+		case c.Code.Covers(c.Node(u.Table.Parts), a.step.node.ID) && fieldpath.Within(u.Path, a.column):
 			p.own = append(p.own, u.Span)
 		default:
 			p.others = append(p.others, u.Span)
@@ -34,6 +34,8 @@ func (c *catalog) placesOf(analysis *sql.Analysis, a alteration) (p places) {
 type quote struct {
 	code *script.Script
 	at   syntax.Span
+	// isStatement is set if the script is a single statement from a trace, and so has no lines to speak of.
+	isStatement bool
 }
 
 // The number of bytes on each side of a use that a reason shows, and that a Line does.
@@ -41,18 +43,22 @@ const reasonMargin, lineMargin = 40, 500
 
 // quoting adds the first of some places to the reason, if there is any.
 func (f finding) quoting(code *script.Script, at ...syntax.Span) finding {
-	if len(at) == 0 {
-		return f
-	}
-	f.step.quote = &quote{code, at[0]}
-	line, text := code.Line(at[0].Start), strings.Join(strings.Fields(excerpt(code.Text, at[0], reasonMargin)), " ")
-	if code.Compiled {
-		f.step.reason = phrase.New("IN_COMPILED_LINE",
-			"{0} in line {1} of its compiled SQL: {2}", f.step.reason, line, text)
-	} else {
-		f.step.reason = phrase.New("IN_LINE", "{0} in line {1}: {2}", f.step.reason, line, text)
+	if len(at) > 0 {
+		f.step.quote = &quote{code: code, at: at[0]}
 	}
 	return f
+}
+
+// addTo returns a reason with the quote.
+func (q *quote) addTo(reason phrase.Phrase) phrase.Phrase {
+	line, text := q.code.Line(q.at.Start), strings.Join(strings.Fields(excerpt(q.code.Text, q.at, reasonMargin)), " ")
+	switch {
+	case q.isStatement:
+		return phrase.New("IN_STATEMENT", "{0}: {1}", reason, text)
+	case q.code.Compiled:
+		return phrase.New("IN_COMPILED_LINE", "{0} in line {1} of its compiled SQL: {2}", reason, line, text)
+	}
+	return phrase.New("IN_LINE", "{0} in line {1}: {2}", reason, line, text)
 }
 
 // excerpt returns the line at which a span begins, up to a margin around that place.
@@ -119,7 +125,7 @@ func (r *Result) Lines(ctx context.Context, e *Entry, text string) (lines []Line
 			continue
 		}
 		for _, ref := range analysis.References {
-			if ref.Table != nil && code.Covers(c.node(ref.Table.Parts), a.step.node.ID) {
+			if ref.Table != nil && code.Covers(c.Node(ref.Table.Parts), a.step.node.ID) {
 				spans = append(spans, ref.Name.Span)
 			}
 		}

@@ -8,13 +8,23 @@ import (
 	"headwater/analysis/script"
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/internal/need"
 	"headwater/internal/phrase"
 )
 
 // A reader is a task that reads a data store, with the data stores that this flows into.
 type reader struct {
 	task, store graph.ID
-	outputs     []graph.ID
+	// operation is that of need.Unit. onlyWrites is set for one that does not read the data store; see users.
+	operation  string
+	onlyWrites bool
+	outputs    []graph.ID
+}
+
+func (r reader) unit() need.Unit { return need.Unit{Task: r.task, Operation: r.operation} }
+
+func (r reader) compare(o reader) int {
+	return cmp.Or(r.unit().Compare(o.unit()), r.store.Compare(o.store))
 }
 
 // readers returns the tasks that read data stores, sorted. They include those that write nothing, and data stores that report
@@ -29,13 +39,13 @@ func (s *search) readers(ctx context.Context, stores []graph.ID) ([]reader, erro
 		return nil, err
 	}
 	for _, l := range uses {
-		flows = append(flows, link{from: l.from, task: l.to})
+		flows = append(flows, link{from: l.from, task: l.to, operation: l.operation})
 	}
-	slices.SortStableFunc(flows, func(a, b link) int { return cmp.Or(a.task.Compare(b.task), a.from.Compare(b.from)) })
+	slices.SortStableFunc(flows, func(a, b link) int { return cmp.Or(a.unit().Compare(b.unit()), a.from.Compare(b.from)) })
 	var readers []reader
 	for _, l := range flows {
-		if last := len(readers) - 1; last < 0 || readers[last].task != l.task || readers[last].store != l.from {
-			readers = append(readers, reader{task: l.task, store: l.from})
+		if last := len(readers) - 1; last < 0 || readers[last].unit() != l.unit() || readers[last].store != l.from {
+			readers = append(readers, reader{task: l.task, operation: l.operation, store: l.from})
 		}
 		if r := &readers[len(readers)-1]; !l.to.IsZero() && !slices.Contains(r.outputs, l.to) {
 			r.outputs = append(r.outputs, l.to)
@@ -52,28 +62,53 @@ type failure struct {
 	others []graph.ID
 	// using are the outputs that an altered column flows into.
 	using []graph.ID
+	// needs are those of its statements that fail, if fixes are wanted.
+	needs []need.Need
 }
 
 // breakReaders breaks all that reads data stores which are missing.
 func (s *search) breakReaders(ctx context.Context, marks []mark) error {
 	ids, steps := index(marks)
-	readers, err := s.readers(ctx, ids)
+	find := s.readers
+	if len(marks) == 1 && marks[0].step.prev == nil { // writers can't do without the root either
+		find = s.users
+	}
+	readers, err := find(ctx, ids)
 	if err != nil {
 		return err
 	}
 	var failures []failure
 	for _, r := range readers {
-		if prev := steps[r.store]; prev != nil && prev.prev == nil {
-			failures = append(failures, failure{reader: r, step: step{prev: prev, cause: InputGone}})
-		} else if prev != nil {
+		switch prev := steps[r.store]; {
+		case prev == nil:
+		case prev.prev != nil:
 			failures = append(failures, failure{reader: r, step: step{prev: prev, cause: InputBreaks}})
+		case r.onlyWrites:
+			failures = append(failures, failure{reader: r, step: step{prev: prev, cause: InputGone, reason: writesGone}})
+		default:
+			failures = append(failures, failure{reader: r, step: step{prev: prev, cause: InputGone}})
 		}
+	}
+	if err := s.explainGone(ctx, failures); err != nil {
+		return err
 	}
 	return s.fail(ctx, failures)
 }
 
-// fail breaks all that failing tasks write. Of that, what has no rows of its own is missing to its readers, and the rest is stale.
+// fail applies failures.
 func (s *search) fail(ctx context.Context, failures []failure) error {
+	isJob := func(f failure) bool { return f.operation == "" }
+	if !slices.ContainsFunc(failures, func(f failure) bool { return !isJob(f) }) {
+		return s.failJobs(ctx, failures)
+	}
+	if err := s.failOperations(ctx, slices.DeleteFunc(slices.Clone(failures), isJob)); err != nil {
+		return err
+	}
+	return s.failJobs(ctx, slices.DeleteFunc(failures, func(f failure) bool { return !isJob(f) }))
+}
+
+// failJobs breaks all that failing jobs write. Of that, what has no rows of its own is missing to its readers, and the rest is stale.
+func (s *search) failJobs(ctx context.Context, failures []failure) error {
 	var processes []graph.ID
 	for _, f := range failures {
 		if f.task.Kind() == graph.ProcessKind {
@@ -116,6 +151,9 @@ func (s *search) fail(ctx context.Context, failures []failure) error {
 					"the job fails on a different output, but may still write this one"))
 			}
 			reached := s.reach(id, Breaks, next)
+			if reached != nil {
+				s.addFix(&f, reached)
+			}
 			if reached == nil || id.Kind() == graph.ProcessKind {
 				continue
 			}

@@ -7,6 +7,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/internal/need"
 	"headwater/internal/phrase"
 )
 
@@ -60,7 +61,7 @@ func (s *search) followColumns(ctx context.Context, marks []mark) error {
 			}
 		}
 		links = slices.DeleteFunc(links, func(l link) bool { return l.isStar })
-		if err := s.follow(ctx, links, steps, unknownColumns); err != nil {
+		if err := s.follow(ctx, links, steps, need.UnknownColumns); err != nil {
 			return err
 		}
 	}
@@ -91,7 +92,7 @@ func (s *search) followStars(ctx context.Context, marks []mark) error {
 	if err := s.follow(ctx, links, steps, ""); err != nil {
 		return err
 	}
-	return s.follow(ctx, coarse, steps, unknownColumns)
+	return s.follow(ctx, coarse, steps, need.UnknownColumns)
 }
 
 // follow marks the ends of links as changed, unless the scope excludes them.

@@ -32,7 +32,7 @@ func (s *search) separateInactive(ctx context.Context) (*Result, error) {
 		if !slices.ContainsFunc(active.Flows, func(f Flow) bool { return !s.stateOf(f).IsActive() }) {
 			break
 		}
-		again := newSearch(s.view, s.Options, s.scripts, s.jobs)
+		again := s.another(s.Options)
 		again.activeOnly = true
 		if err := again.complete(ctx); err != nil {
 			return nil, err
@@ -51,6 +51,14 @@ func (s *search) separateInactive(ctx context.Context) (*Result, error) {
 			active.Entries = append(active.Entries, e)
 		}
 	}
+	for _, f := range all.Fixes {
+		isSame := func(other *Fix) bool { return other.Needs[0].Unit == f.Needs[0].Unit }
+		if !f.Needs[0].Task.IsZero() && !slices.ContainsFunc(active.Fixes, isSame) {
+			s.markInactive(&f.Entry)
+			active.Fixes = append(active.Fixes, f)
+		}
+	}
+	active.sortFixes()
 	for _, n := range s.reached {
 		if active.nodes[n.ID] == nil {
 			active.nodes[n.ID], active.Flows = n, append(active.Flows, n.Inputs...)

@@ -11,12 +11,13 @@ import (
 	"headwater/ingest/sql"
 	"headwater/ingest/sql/syntax"
 	"headwater/internal/fieldpath"
+	"headwater/internal/need"
 	"headwater/internal/phrase"
 )
 
 // A catalog has the schemas of a script's tables, before or after columns are dropped or renamed.
 type catalog struct {
-	code    *script.Script
+	need.Schemas
 	altered []alteration
 	// edit returns the new name of an altered column, or "" if it is dropped.
 	edit func(column string) string
@@ -24,40 +25,21 @@ type catalog struct {
 
 // catalogBefore returns the catalog in which the altered columns are as they were.
 func catalogBefore(code *script.Script, altered []alteration) *catalog {
-	return &catalog{code, altered, func(column string) string { return column }}
+	return &catalog{need.Schemas{Code: code}, altered, func(column string) string { return column }}
 }
 
 // analyze analyzes the script with these schemas, and keeps what its names resolve to.
 func (c *catalog) analyze(ctx context.Context) *sql.Analysis {
-	return sql.AnalyzeScript(c.code.Script, c.code.DialectReason, sql.Options{
-		Connectors: true, Catalog: c, Defaults: c.code.Defaults, Definitions: true, References: true, Context: ctx,
-	})
-}
-
-// node returns the data store that a name means in the script, which may have completed it by a current schema.
-func (c *catalog) node(name []string) (id graph.ID) {
-	for _, t := range c.code.Tables {
-		if slices.Equal(t.Parts, name) { // "Loans" and loans may both be there
-			return c.code.Node(t)
-		}
-	}
-	for _, t := range c.code.Tables {
-		if extra := len(t.Parts) - len(name); extra >= 0 && slices.EqualFunc(t.Parts[extra:], name, strings.EqualFold) {
-			if id = c.code.Node(t); extra == 0 {
-				break
-			}
-		}
-	}
-	return id
+	return c.Analyze(ctx, sql.Options{Catalog: c, Definitions: true, References: true})
 }
 
 // Columns implements sql.Catalog.
 func (c *catalog) Columns(table []string) ([]string, bool) {
-	id := c.node(table)
-	columns := slices.Clone(c.code.Schema(id))
+	id := c.Node(table)
+	columns := slices.Clone(c.Code.Schema(id))
 	known := len(columns) > 0
 	for _, a := range c.altered {
-		if !c.code.Covers(id, a.step.node.ID) || len(columns) == 0 {
+		if !c.Code.Covers(id, a.step.node.ID) || len(columns) == 0 {
 			continue
 		}
 		if !slices.ContainsFunc(columns, func(path string) bool { return strings.EqualFold(path, a.column) }) {
@@ -82,7 +64,7 @@ func (c *catalog) Columns(table []string) ([]string, bool) {
 // has reports whether a column of a data store is among sources.
 func (c *catalog) has(sources []sql.Source, store graph.ID, column string) bool {
 	return column != "" && slices.ContainsFunc(sources, func(x sql.Source) bool {
-		return x.Table != nil && fieldpath.Within(x.Column, column) && c.code.Covers(c.node(x.Table.Parts), store)
+		return x.Table != nil && fieldpath.Within(x.Column, column) && c.Code.Covers(c.Node(x.Table.Parts), store)
 	})
 }
 
@@ -102,14 +84,46 @@ func (s *search) newName(column string) string {
 	return column[:len(column)-len(lastPart(column))] + cmp.Or(s.To, lastPart(column)+" renamed")
 }
 
-// inspectNames analyzes a script with the schemas before and after columns are dropped or renamed, and compares the results.
-func (s *search) inspectNames(ctx context.Context, code *script.Script, altered []alteration) finding {
-	old, now := catalogBefore(code, altered), &catalog{code, altered, s.newName}
+// inspectNames returns what it does to a script that reads columns if these are dropped or renamed. hasFlows is set if the graph
+// has flows from them.
+func (s *search) inspectNames(ctx context.Context, source *need.Source, altered []alteration, hasFlows bool) (named finding) {
+	mayDiffer := hasFlows || s.To != "" // a new name may collide with another
+	for _, a := range altered {
+		store := a.step.node.ID
+		for _, n := range source.Needs(ctx, store, a.column, sql.UseRead|sql.UseFilter) {
+			if f := namedIn(source, a, &n); f.outranks(&named) {
+				named = f
+			}
+		}
+		mayDiffer = mayDiffer || fieldpath.IsNested(a.column) || len(source.Needs(ctx, store, a.column, ^sql.UseByName)) > 0
+	}
+	if named.fails && named.step.doubt == "" || !mayDiffer {
+		return named
+	}
+	if f := s.compare(ctx, source, altered); !named.fails || f.outranks(&named) {
+		return f
+	}
+	return named
+}
+
+// namedIn returns the failure of a statement that names an altered column, or may.
+func namedIn(source *need.Source, a alteration, n *need.Need) finding {
+	if n.Columns[0].Name == "*" {
+		return fails(a, NamesColumn, mayRead(a), n.Doubt)
+	}
+	return fails(a, NamesColumn, namesColumn(a), n.Doubt).quoting(source.Code, n.At)
+}
+
+// compare analyzes a script that does not name altered columns with the schemas before and after they are dropped or renamed. The
+// difference shows what its stars do.
+func (s *search) compare(ctx context.Context, source *need.Source, altered []alteration) finding {
+	code := source.Code
+	old, now := catalogBefore(code, altered), &catalog{need.Schemas{Code: code}, altered, s.newName}
 	before, after := old.analyze(ctx), now.analyze(ctx)
 	if len(before.Flows) != len(code.Flows) || len(after.Flows) != len(code.Flows) {
-		return fails(altered[0], NamesColumn, mayRead(altered[0]), incompleteSQL)
+		return fails(altered[0], NamesColumn, mayRead(altered[0]), need.IncompleteSQL)
 	}
-	if f := s.findName(old, before, after); f.fails {
+	if f := s.findUnresolved(old, before, after); f.fails {
 		return f
 	}
 	var f finding
@@ -124,10 +138,7 @@ func (s *search) inspectNames(ctx context.Context, code *script.Script, altered 
 				input, altered[0].column)}
 	}
 	if !f.fails && s.Change == Drop {
-		old.inspectStars(&f)
-	}
-	if why := code.Placeholder(); !f.fails && why != "" {
-		return fails(altered[0], NamesColumn, mayRead(altered[0]), phrase.Text(why))
+		old.inspectStars(ctx, &f, source)
 	}
 	return f
 }
@@ -136,10 +147,10 @@ func fails(a alteration, cause Cause, reason, doubt phrase.Phrase) finding {
 	return finding{fails: true, step: step{prev: a.step, cause: cause, reason: reason, doubt: doubt}}
 }
 
-// findName returns a failure if the script names an altered column, wherever that is.
-func (s *search) findName(c *catalog, before, after *sql.Analysis) finding {
+// findUnresolved returns a failure if a name no longer resolves: that of a field, of an alias for a position, or the new one.
+func (s *search) findUnresolved(c *catalog, before, after *sql.Analysis) finding {
 	names := func(a alteration, doubt phrase.Phrase, at ...syntax.Span) finding {
-		return fails(a, NamesColumn, namesColumn(a), doubt).quoting(c.code, at...)
+		return fails(a, NamesColumn, namesColumn(a), doubt).quoting(c.Code, at...)
 	}
 	for _, u := range after.Unresolved {
 		if slices.ContainsFunc(before.Unresolved, func(o sql.Unresolved) bool { return o.Span == u.Span }) {
@@ -158,82 +169,12 @@ func (s *search) findName(c *catalog, before, after *sql.Analysis) finding {
 		}
 		if a := c.altered[0]; s.To != "" && strings.EqualFold(lastPart(u.Name), s.To) {
 			return fails(a, NamesColumn, phrase.New("AMBIGUOUS_NAME",
-				"cannot distinguish the new name in {0} from another column", input), "").quoting(c.code, u.Span)
+				"cannot distinguish the new name in {0} from another column", input), "").quoting(c.Code, u.Span)
 		} else if u.IsMissing() { // an alias that a list of columns gave it
 			return names(a, "", u.Span)
 		}
 	}
-	// The comparison shows nothing where a schema is unknown, in parts that were not parsed, and for names that are no expressions.
-	open := slices.ContainsFunc(c.code.Inputs, func(t *sql.Table) bool { return !t.Known })
-	for _, a := range c.altered {
-		store := a.step.node.ID
-		m := findMentions(before, lastPart(a.column))
-		if fieldpath.IsNested(a.column) { // see findSelection
-			m.any, m.bare = false, false
-		}
-		known, used := len(c.code.Schema(store)) > 0, c.uses(before, store, a.column)
-		at := c.placesOf(before, a)
-		switch {
-		case m.modifier != nil && len(c.code.Inputs) == 1:
-			return names(a, "", *m.modifier)
-		case m.using && used:
-			return names(a, "", at.own...)
-		case m.modifier != nil:
-			return names(a, ofOtherTable, at.own...)
-		case !known && m.any && (used || len(at.own) > 0 || len(c.code.Inputs) == 1):
-			return names(a, "", at.own...)
-		case !known && m.bare, open && used && m.bare:
-			return names(a, ofUnknownTable, at.own...)
-		case m.skipped:
-			return names(a, phrase.New("NAME_NOT_UNDERSTOOD",
-				"the name appears in SQL that could not be parsed"))
-		}
-	}
 	return finding{}
-}
-
-// mentions say where a script has a name, of whatever table: in any expression, in one without a table, in USING, and in
-// text that the parser skipped. modifier is its first place in EXCEPT, REPLACE or RENAME of a star.
-type mentions struct {
-	any, bare, using, skipped bool
-	modifier                  *syntax.Span
-}
-
-func findMentions(a *sql.Analysis, name string) (m mentions) {
-	isName := func(id syntax.Ident) bool { return strings.EqualFold(id.Text, name) }
-	noteModifier := func(idents ...syntax.Ident) {
-		if i := slices.IndexFunc(idents, isName); i >= 0 && m.modifier == nil {
-			m.modifier = &idents[i].Span
-		}
-	}
-	for _, statement := range a.Statements {
-		for _, w := range statement.Warnings {
-			if w.Error {
-				w.End = statement.End
-			}
-			m.skipped = m.skipped || strings.Contains(strings.ToLower(w.In(a.Text)), strings.ToLower(name))
-		}
-		syntax.Inspect(statement.Tree, func(n syntax.Node) bool {
-			switch x := n.(type) {
-			case *syntax.Ref:
-				if slices.ContainsFunc(x.Parts, isName) {
-					m.any, m.bare = true, m.bare || len(x.Parts) == 1
-				}
-			case *syntax.Join:
-				m.using = m.using || slices.ContainsFunc(x.Using, isName)
-			case *syntax.Star:
-				noteModifier(x.Except...)
-				for _, item := range x.Replace {
-					noteModifier(item.Alias)
-				}
-				for _, pair := range x.Rename {
-					noteModifier(pair[0])
-				}
-			}
-			return true
-		})
-	}
-	return m
 }
 
 // compareWrite adds to a finding what a write does differently, although the script names no altered column.
@@ -271,11 +212,11 @@ func (s *search) compareWrite(f *finding, c *catalog, written graph.ID, was, now
 					f.step = step{prev: a.step, cause: ColumnCount, reason: phrase.New("FIXED_COLUMNS",
 						"selects * from {0} into a fixed column list that requires {1}", input, a.column)}
 				}
-			case kept < 0 && c.code.SettingWith(name) != "":
+			case kept < 0 && c.Code.SettingWith(name) != "":
 				if !f.fails {
 					f.fails = true
 					f.step = step{prev: a.step, cause: NamesColumn, reason: phrase.New("SETTING_NAMES",
-						"selects * from {0}, and its setting {1} names {2}", input, c.code.SettingWith(name), name)}
+						"selects * from {0}, and its setting {1} names {2}", input, c.Code.SettingWith(name), name)}
 				}
 			case written.IsZero():
 			case kept < 0 && script.Creates(was) && !fixed:

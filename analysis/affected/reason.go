@@ -32,13 +32,10 @@ var generalTexts = func() (texts [len(generalReasons)]string) {
 	return texts
 }()
 
-// Doubts that arise in several places.
 var (
-	unknownColumns = phrase.New("COLUMNS_UNKNOWN", "Headwater cannot tell which columns the job reads")
-	incompleteSQL  = phrase.New("SQL_INCOMPLETE", "the job's SQL was only partly analyzed")
-	ofOtherTable   = phrase.New("OTHER_TABLE", "the name may refer to a column of another table")
-	ofUnknownTable = phrase.New("OTHER_UNKNOWN_TABLE",
-		"the name may refer to a column of another table, whose schema is not known")
+	noLongerWritten = phrase.New("NO_LONGER_WRITTEN", "is no longer written by {0}", inputName)
+	writesGone      = phrase.New("WRITES_GONE", "writes {0}, which will no longer exist", input)
+	ofOtherTable    = phrase.New("OTHER_TABLE", "the name may refer to a column of another table")
 )
 
 func mayRead(a alteration) phrase.Phrase {
@@ -64,6 +61,9 @@ func (e *Entry) Reason() string {
 // ReasonPhrase returns Reason for translation.
 func (e *Entry) ReasonPhrase() phrase.Phrase {
 	reason, name := cmp.Or(e.step.reason, generalReasons[e.step.cause]), phrase.Text(e.step.prev.node.label())
+	if e.step.quote != nil {
+		reason = e.step.quote.addTo(reason)
+	}
 	return e.withHeldValues(phrase.Phrase(strings.Replace(string(reason), inputName, string(name), 1)))
 }
 

@@ -11,6 +11,7 @@ import (
 	"headwater/graph/walk"
 	"headwater/internal/fieldpath"
 	"headwater/internal/jobs/jobstate"
+	"headwater/internal/need"
 	"headwater/internal/phrase"
 )
 
@@ -26,6 +27,11 @@ type search struct {
 	scripts *script.Loader
 	result  *Result
 	jobs    *jobstate.Index
+	needs   *need.Finder
+	// outputs caches the results of outputsOf.
+	outputs map[need.Unit]*need.Outputs
+	// onlyReaders leaves out what fails because it writes an altered column.
+	onlyReaders bool
 	// activeOnly leaves out the inactive flows of the jobs that have been loaded.
 	activeOnly bool
 
@@ -35,6 +41,11 @@ type search struct {
 	next        []mark // the frontier of the next level
 	verdicts    map[Flow]*verdict
 	failed      []*step // of the processes that break
+	// fixes has the units that need what is altered, and waiting the jobs whose input is missing.
+	fixes   map[need.Unit]*Fix
+	waiting map[need.Unit]bool
+	// copies are the columns that broken units fill with values of altered ones.
+	copies []graph.ID
 	// containers caches the results of containerOf.
 	containers map[graph.ID]container
 }
@@ -88,16 +99,15 @@ type link struct {
 	bySQL          bool // it is derived from SQL
 	stated         bool // it is from the definition of a page or an API
 	stored         view.StoredEnds
-	isStar         bool // it joins data stores, but carries columns by name
+	isStar         bool   // it joins data stores, but carries columns by name
+	operation      string // see need.Unit
 }
+
+func (l link) unit() need.Unit { return need.Unit{Task: l.task, Operation: l.operation} }
 
 func (s *search) run(ctx context.Context) error {
 	for _, root := range s.Roots {
-		if n := s.result.nodes[root.ID.Base()]; n == nil {
-			n = s.add(root.ID.Base())
-			n.root, n.scope, n.step = true, s.Scope, &step{node: n}
-			s.roots++
-		}
+		s.addRoot(root.ID.Base())
 	}
 	if err := s.checkColumns(ctx); err != nil {
 		return err
@@ -170,8 +180,7 @@ func (s *search) start(ctx context.Context, root *view.Node) error {
 			next := step{prev: at, task: l.from, cause: Rows,
 				reason: phrase.New("WRITTEN_BY", "is written by {0}", inputName)}
 			if s.Change == Drop {
-				next.cause, next.reason = Stale, phrase.New("NO_LONGER_WRITTEN",
-					"is no longer written by {0}", inputName)
+				next.cause, next.reason = Stale, noLongerWritten
 			}
 			if reached := s.reach(l.to, Changes, next); reached != nil {
 				s.narrow(reached.node, s.Scope)
@@ -190,9 +199,19 @@ func (s *search) start(ctx context.Context, root *view.Node) error {
 		if s.Change == Retype {
 			s.mark(root.ID, changed, at)
 		}
-		return s.alterColumn(ctx, root, at)
+		return s.alterColumns(ctx, root, map[graph.ID][]alteration{at.node.ID: {{root.Name.Column, at}}})
 	}
 	return nil
+}
+
+func (s *search) addRoot(id graph.ID) *state {
+	n := s.result.nodes[id]
+	if n == nil {
+		n = s.add(id)
+		n.root, n.scope, n.step = true, s.Scope, &step{node: n}
+		s.roots++
+	}
+	return n
 }
 
 func (s *search) add(id graph.ID) *state {
@@ -273,7 +292,10 @@ func (s *search) links(ctx context.Context, from []graph.ID, q view.FlowQuery) (
 				system := graph.System(f.Contribution.Origin)
 				l := link{f.From, f.To, f.Contribution.Subject, f.Kinds &^ graph.FieldsKept, bySQL,
 					!bySQL && (system == "page" || system == "api"), f.Stored,
-					!f.To.IsColumn() && fieldpath.IsStarFlow(f.Kinds, f.Coarse)}
+					!f.To.IsColumn() && fieldpath.IsStarFlow(f.Kinds, f.Coarse), ""}
+				if s.Change != Data { // only failures are those of one operation
+					l.operation = need.UnitOf(f.Contribution).Operation
+				}
 				// Each source of a job repeats its flows.
 				if !slices.Contains(links[max(0, len(links)-4):], l) {
 					links = append(links, l)
@@ -304,7 +326,7 @@ func (s *search) links(ctx context.Context, from []graph.ID, q view.FlowQuery) (
 			return a.to.Compare(b.to)
 		}
 		return cmp.Or(a.from.Compare(b.from), a.task.Compare(b.task), cmp.Compare(a.kinds, b.kinds), graph.CompareBools(a.bySQL, b.bySQL),
-			cmp.Compare(a.stored.From, b.stored.From), cmp.Compare(a.stored.To, b.stored.To))
+			cmp.Compare(a.stored.From, b.stored.From), cmp.Compare(a.stored.To, b.stored.To), cmp.Compare(a.operation, b.operation))
 	})
 	return slices.Compact(links), cmp.Or(err, ctx.Err())
 }

@@ -11,6 +11,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/internal/fieldpath"
+	"headwater/internal/need"
 	"headwater/internal/phrase"
 )
 
@@ -47,7 +48,7 @@ func (s *search) findSelection(
 			switch isSame := strings.EqualFold(x.Path, a.column); {
 			case isSame && code.Covers(table, store):
 			case isSame && x.Table == nil:
-				doubt = ofUnknownTable
+				doubt = need.OfUnknownTable
 			case x.Table == nil || !x.Table.Temporary || !isUsed:
 				continue
 			}

@@ -160,3 +160,8 @@ func misuses(code *script.Script, column string, now family) (at []syntax.Span) 
 	}
 	return at
 }
+
+func isNumber(e syntax.Expr) bool {
+	l, ok := e.(*syntax.Literal)
+	return ok && l.Kind == "NUMBER"
+}

@@ -12,6 +12,8 @@ import (
 	"headwater/graph/view"
 	"headwater/ingest/sql"
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/fieldpath"
+	"headwater/internal/need"
 	"headwater/internal/phrase"
 )
 
@@ -19,8 +21,8 @@ import (
 type writer struct {
 	task, store graph.ID
 	code        *script.Script
-	// endpoint is set if the task is a service, and code is that of one of its APIs.
-	endpoint graph.ID
+	// operation is set if the task is a service, and code is that of one of its APIs.
+	operation string
 }
 
 // writers returns the tasks that write data stores, sorted. If there are keywords, it analyzes and returns only those whose SQL
@@ -51,7 +53,7 @@ func (s *search) writers(ctx context.Context, stores []graph.ID, keywords ...str
 		}
 		for _, api := range apis {
 			if api.Script != nil {
-				list = append(list, writer{l.to, l.from, api.Script, api.Endpoint})
+				list = append(list, writer{l.to, l.from, api.Script, api.Origin})
 			}
 		}
 		text := strings.ToLower(s.scripts.Text(l.to))
@@ -83,29 +85,42 @@ func (s *search) breakTableWriters(ctx context.Context, at *step) error {
 	writers, err := s.writers(ctx, []graph.ID{at.node.ID})
 	for _, w := range writers {
 		fills := len(w.code.Writes(w.store)) > 0 || w.code.Has("TRUNCATE", w.store)
-		if fills && !w.code.Rebuilds(w.store) && !w.code.Has("CREATE", w.store) {
-			s.failWriter(w, step{prev: at, cause: InputGone,
-				reason: phrase.New("WRITES_GONE", "writes {0}, which will no longer exist", input)})
+		creates := w.code.Rebuilds(w.store) || w.code.Has("CREATE", w.store)
+		if !fills || creates || w.operation != "" {
+			continue
 		}
+		f := finding{step: step{prev: at, cause: InputGone, reason: writesGone}}
+		if s.Fixes {
+			f.needs = s.needs.JobSource(w.task, w.code).Needs(ctx, w.store, "", need.AnyUse)
+		}
+		s.failWriter(w, f)
 	}
 	return err
 }
 
-// breakWriters adds the tasks that write a table with an altered column, and fail for that. Their failure is not followed.
+// breakWriters adds the jobs that write a table with an altered column, and fail for that. Their failure is not followed.
 func (s *search) breakWriters(ctx context.Context, root *view.Node, altered map[graph.ID][]alteration) error {
 	writers, err := s.writers(ctx, slices.SortedFunc(maps.Keys(altered), graph.ID.Compare))
 	for _, w := range writers {
-		if w.code.Rebuilds(w.store) {
+		if w.code.Rebuilds(w.store) || w.operation != "" {
 			continue
 		}
-		if f := s.inspectWriter(ctx, root, w, altered[w.store]); f.fails {
-			s.failWriter(w, f.step)
+		var f finding
+		source, own := s.needs.JobSource(w.task, w.code), altered[w.store]
+		if s.Change == Retype {
+			f = inspectTypes(ctx, w.code, own, root.Column, s.To)
+		} else {
+			f = s.inspectWrites(ctx, source, own)
+		}
+		if f.fails {
+			s.failWriter(w, s.withNeeds(ctx, f, source, own))
 		}
 	}
 	return cmp.Or(err, s.breakForms(ctx, altered), ctx.Err())
 }
 
-// breakForms adds the pages and APIs that state, without SQL, that they fill an altered column.
+// breakForms adds the pages and APIs that state, without SQL, that they fill an altered column. In the past, traced
+// endpoints have no SQL either.
 func (s *search) breakForms(ctx context.Context, altered map[graph.ID][]alteration) error {
 	if s.Change == Retype {
 		return nil
@@ -118,7 +133,10 @@ func (s *search) breakForms(ctx context.Context, altered map[graph.ID][]alterati
 		}
 	}
 	links, err := s.links(ctx, graph.SortedSet(columns), view.FlowQuery{Layer: graph.ColumnLayer, Dir: graph.Upstream})
-	links = slices.DeleteFunc(links, func(l link) bool { return !l.stated || !l.to.IsColumn() || l.task == l.from.Base() })
+	links = slices.DeleteFunc(links, func(l link) bool {
+		isStated := l.stated && l.to.IsColumn() && l.task != l.from.Base()
+		return !isStated && !(s.Past && l.unit().IsTraced())
+	})
 	if err != nil || len(links) == 0 {
 		return err
 	}
@@ -128,53 +146,77 @@ func (s *search) breakForms(ctx context.Context, altered map[graph.ID][]alterati
 	}
 	isForm := map[graph.ID]bool{}
 	gaps, err := s.view.Nodes(ctx, graph.SortedSet(sources), view.WantBrief, func(n view.Node) error {
-		isForm[n.ID] = n.Facts.Kind == "API" || n.Facts.Kind == "PAGE"
+		isForm[n.ID] = n.Facts.Kind == "API" || n.Facts.Kind == "PAGE" || s.Past && n.Facts.Kind == "ENDPOINT"
 		return nil
 	})
 	s.result.Gaps = append(s.result.Gaps, gaps...)
+	var failures []failure
 	for _, l := range links {
 		if a, ok := byColumn[l.from]; ok && isForm[l.to.Base()] && (l.task == l.to.Base() || !script.IsVirtual(s.Roots[0].Facts.Kind)) {
-			s.failWriter(writer{task: l.task, endpoint: l.to.Base()}, step{prev: a.step, cause: NamesColumn, reason: writesColumn(a)})
+			form := reader{task: l.task, operation: l.operation, store: l.from.Base(), onlyWrites: true}
+			failures = append(failures, failure{reader: form, step: step{prev: a.step, cause: NamesColumn, reason: writesColumn(a)}})
 		}
 	}
-	return err
+	return cmp.Or(err, s.failOperations(ctx, failures))
 }
 
-// failWriter records that a writer breaks. Of a service only the API does, and with it all that calls it.
-func (s *search) failWriter(w writer, at step) {
-	at.task = w.task
-	if w.endpoint.IsZero() {
-		s.failed = append(s.failed, &at)
-	} else if reached := s.reach(w.endpoint, Breaks, at); reached != nil {
-		s.mark(w.endpoint, missing, reached)
+// failWriter records that a job breaks which writes what is altered.
+func (s *search) failWriter(w writer, f finding) {
+	f.step.task = w.task
+	s.failed = append(s.failed, &f.step)
+
+	// Whether the job gets an entry of its own is only known in the end.
+	at := f.step
+	at.node = &state{Entry: Entry{ID: w.task}}
+	at.doubted = at.node
+	if !s.activeOnly || s.stateOf(Flow{w.store, w.task, w.task}).IsActive() {
+		s.addFix(&failure{reader: reader{task: w.task, store: w.store, onlyWrites: true}, step: f.step, needs: f.needs}, &at)
 	}
 }
 
-func (s *search) inspectWriter(ctx context.Context, root *view.Node, w writer, altered []alteration) finding {
-	if s.Change == Retype {
-		return inspectTypes(ctx, w.code, altered, root.Column, s.To)
-	}
+// inspectWrites returns a failure if a script fills a dropped or renamed column, or names it where it changes its table.
+func (s *search) inspectWrites(ctx context.Context, source *need.Source, altered []alteration) (found finding) {
 	for _, a := range altered {
-		for _, t := range w.code.Writes(w.store) {
+		store := a.step.node.ID
+		writes := source.Code.Writes(store)
+		if len(writes) == 0 {
+			continue
+		}
+		choosesRows := func(t *sql.Target) bool {
+			return script.InPlace(t) && (&catalog{Schemas: need.Schemas{Code: source.Code}}).has(t.Dependencies, store, a.column)
+		}
+		byRows := phrase.New("CHANGES_ROWS_BY", "chooses which rows to modify using {0}", inputColumn(a.column))
+		for _, n := range source.Needs(ctx, store, a.column, sql.UseByName|sql.UseCount) {
+			var f finding
 			switch {
-			case !slices.ContainsFunc(t.Outputs, func(out sql.Output) bool { return strings.EqualFold(out.Name, a.column) }):
-			case !fillsByPosition(t):
-				return fails(a, NamesColumn, writesColumn(a), "")
-			case s.Change == Drop:
-				return fails(a, ColumnCount, writesColumn(a), "")
+			case n.Use&sql.UseWrite != 0:
+				f = fails(a, NamesColumn, writesColumn(a), n.Doubt)
+			case n.Use&sql.UseByName != 0 && slices.ContainsFunc(writes, choosesRows):
+				f = fails(a, NamesColumn, byRows, n.Doubt)
+			case n.Use&sql.UseByName != 0:
+				f = namedIn(source, a, &n)
+			case s.Change == Drop && slices.ContainsFunc(writes, fillsByPosition):
+				f = fails(a, ColumnCount, writesColumn(a), n.Doubt)
 			}
-			if script.InPlace(t) && (&catalog{code: w.code}).has(t.Dependencies, w.store, a.column) {
-				return fails(a, NamesColumn, phrase.New("CHANGES_ROWS_BY",
-					"chooses which rows to modify using {0}", inputColumn(a.column)), "")
+			if f.outranks(&found) {
+				found = f
 			}
 		}
+		if !found.fails && fieldpath.IsNested(a.column) && slices.ContainsFunc(writes, choosesRows) {
+			found = fails(a, NamesColumn, byRows, "")
+		}
 	}
-	return finding{}
+	return found
 }
 
 func fillsByPosition(t *sql.Target) bool {
-	insert, ok := t.Statement.Tree.Body.(*syntax.Insert)
-	return ok && len(insert.Columns) == 0 && len(insert.Set) == 0 && !insert.ByName
+	switch x := t.Statement.Tree.Body.(type) {
+	case *syntax.Insert:
+		return len(x.Columns) == 0 && len(x.Set) == 0 && !x.ByName
+	case *syntax.Copy:
+		return len(x.Columns) == 0
+	}
+	return false
 }
 
 // listFailedTasks makes an entry of each broken task that no other entry names. An entry has one task, and a table can have

@@ -93,7 +93,8 @@ func (m *Model) Unused(q UnusedQuery) (*report.Report, error) {
 	r := &report.Report{
 		Columns: append(columnsOf("saving", "Saves"),
 			report.Column{Key: "data_stores", Title: "Data stores", Type: report.Number}, report.Column{Key: "tasks", Title: "Tasks", Type: report.Number},
-			report.Column{Key: "reads", Title: "Reads", Type: report.Number}, report.Column{Key: "columns", Title: "Columns", Type: report.Number}),
+			report.Column{Key: "reads", Title: "Reads", Type: report.Number}, report.Column{Key: "columns", Title: "Columns", Type: report.Number},
+			report.Column{Key: "column_names", Title: "Column names", Type: report.Text}),
 		Kinds: slices.Clone(unusedKinds),
 	}
 	if q.Gaps {

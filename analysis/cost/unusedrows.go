@@ -2,6 +2,7 @@ package cost
 
 import (
 	"fmt"
+	"strings"
 
 	"headwater/analysis/report"
 	"headwater/graph/snapshot"
@@ -24,11 +25,13 @@ func (u *unused) Subject(row int) report.Subject {
 
 // Cell implements report.Rows.
 func (u *unused) Cell(i, column int) report.Cell {
-	const stores, tasks, reads, columns = measures, measures + 1, measures + 2, measures + 3
+	const stores, tasks, reads, columns, names = measures, measures + 1, measures + 2, measures + 3, measures + 4
 	switch row := &u.rows[i]; {
 	case column == reads:
 		return u.Demand.ReadsCell(row.node)
-	case row.kind.isOfColumns() != (column == columns):
+	case column == names && row.kind.isOfColumns():
+		return report.TextCell(strings.Join(u.columns[row.node], ", "))
+	case column == names, row.kind.isOfColumns() != (column == columns):
 		return report.Cell{}
 	case column == columns:
 		return report.NumberCell(len(u.columns[row.node]))

@@ -132,6 +132,8 @@ type API struct {
 	Endpoint graph.ID
 	// Script is nil if the analysis exceeds its time limit.
 	Script *Script
+	// Origin is that of the API's contribution to its service.
+	Origin string
 }
 
 // APIs returns those APIs of a service that has been loaded whose SQL reads or writes one of some data stores. Unlike the
@@ -160,7 +162,7 @@ func (l *Loader) APIs(ctx context.Context, service graph.ID, stores ...graph.ID)
 		if err != nil {
 			return nil, err
 		}
-		apis = append(apis, API{endpoint, code})
+		apis = append(apis, API{endpoint, code, r.Record.Origin})
 	}
 	return apis, nil
 }
@@ -205,6 +207,15 @@ func (l *Loader) Script(ctx context.Context, subject graph.ID) (*Script, error) 
 		l.reports[subject] = nil
 	}
 	return s, err
+}
+
+// Statement returns the analysis of SQL that a subject runs without reporting it as its own, as a traced service does.
+// The datasets of the content name its tables. Like Script, it returns nil if there is no analysis.
+func (l *Loader) Statement(ctx context.Context, subject graph.Name, c *graph.Content) (*Script, error) {
+	if l.deriver == nil {
+		return nil, nil
+	}
+	return l.analyze(ctx, &report{Version: plan.Version{Record: plan.Record{Subject: subject}, Content: c}})
 }
 
 // analyze returns the analysis of a report, or nil if that exceeds its time limit.

@@ -148,13 +148,26 @@ func (r *affectedReport) print(out io.Writer) error {
 	if len(r.Tests) > 0 {
 		w.line("tests that break: %d", len(r.Tests))
 	}
-	for _, t := range r.Tests {
+	for _, t := range r.otherTests() {
 		w.line("  %s: %s", t.Name, t.Reason)
 		if t.Doubt != "" {
 			w.line("    in doubt: %s", t.Doubt)
 		}
 	}
-	if len(r.Affected) == 0 {
+	for _, line := range apiclient.Observed(r.RootUsage, r.TracedDays) {
+		w.line("%s", line)
+	}
+	for _, list := range apiclient.ByStage(r.Fixes) {
+		w.line("")
+		w.line("%s: %d", strings.ToLower(list.Heading), len(list.Fixes))
+		for _, f := range list.Fixes {
+			printFix(w, f, statementsShown)
+			if f.Doubt != "" {
+				w.line("    in doubt: %s", f.Doubt)
+			}
+		}
+	}
+	if len(r.Affected)+len(r.Fixes) == 0 {
 		w.line(examinedLine, "readers of "+r.Root.Name)
 	}
 	for _, o := range r.Owners {
@@ -191,6 +204,25 @@ func (r *affectedReport) print(out io.Writer) error {
 	return w.err
 }
 
+// statementsShown is how many statements of one job or endpoint are printed.
+const statementsShown = 3
+
+func printFix(w *lineWriter, f apiclient.Fix, statements int) {
+	w.line("  %s", f.Title())
+	for _, line := range f.Details(statements) {
+		w.line("    %s", line)
+	}
+}
+
+// otherTests returns the tests that break and are not among the fixes, which servers of earlier releases lack.
+func (r *affectedReport) otherTests() []apiclient.BrokenTest {
+	isFix := map[string]bool{}
+	for _, f := range r.Fixes {
+		isFix[f.Needs[0].Name] = true
+	}
+	return slices.DeleteFunc(slices.Clone(r.Tests), func(t apiclient.BrokenTest) bool { return isFix[t.Name] })
+}
+
 // printAffected prints an entry. names has those of the nodes on its path, by ID.
 func printAffected(w *lineWriter, e *apiclient.Affected, names map[string]string) {
 	facts := []string{strings.ToLower(e.Node.Kind)}
@@ -198,7 +230,8 @@ func printAffected(w *lineWriter, e *apiclient.Affected, names map[string]string
 		facts = append(facts, e.Priority)
 	}
 	if e.Usage != nil {
-		facts = append(facts, fmt.Sprintf("reads in 30 days: %d, users: %d", e.Usage.Reads, e.Usage.Users))
+		days := apiclient.Days(cmp.Or(e.Usage.LoggedDays, 30))
+		facts = append(facts, fmt.Sprintf("reads in %s: %d, users: %d", days, e.Usage.Reads, e.Usage.Users))
 	}
 	w.line("  %-7s  %s (%s)", e.Effect, fullName(e.Node), strings.Join(facts, ", "))
 	detail := func(label string, parts []string, separator string) {

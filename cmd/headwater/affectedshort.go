@@ -14,7 +14,8 @@ import (
 // namesShown is how many names a line of a short answer lists.
 const namesShown = 3
 
-// printShort prints the answer for a terminal: what breaks, what changes for each owner, and each doubt once.
+// printShort prints the answer for a terminal: what to fix, what else breaks, what changes for each owner, and each
+// doubt once.
 func (r *affectedReport) printShort(out io.Writer) error {
 	var broken []apiclient.Affected
 	changed, changes, inactive := map[string]string{}, 0, 0
@@ -35,15 +36,28 @@ func (r *affectedReport) printShort(out io.Writer) error {
 	w.line("This change breaks %s%s and changes the data in %d more.", atLeast, plural(len(broken), "downstream node"),
 		changes)
 
-	if len(broken)+len(r.Tests) > 0 {
-		w.line("Breaks")
+	isFix := map[string]bool{}
+	for _, list := range apiclient.ByStage(r.Fixes) {
+		w.line("%s", list.Heading)
+		for _, f := range list.Fixes {
+			printFix(w, f, 1)
+			isFix[f.Node.ID] = true
+		}
+	}
+	broken = slices.DeleteFunc(broken, func(e apiclient.Affected) bool { return isFix[e.Node.ID] })
+	tests := r.otherTests()
+	if heading := "Breaks"; len(broken)+len(tests) > 0 {
+		if len(r.Fixes) > 0 {
+			heading = "Fails until these are fixed"
+		}
+		w.line("%s", heading)
 	}
 	for _, e := range broken {
 		facts := slices.Concat([]string{strings.ToLower(e.Node.Kind)}, strings.Fields(e.Priority), e.Owners)
 		w.line("  %s (%s)", e.Node.Name, strings.Join(facts, ", "))
 		w.line("    %s", e.Reason)
 	}
-	for _, t := range r.Tests {
+	for _, t := range tests {
 		w.line("  %s (test)", t.Name)
 		w.line("    %s", strings.TrimSuffix(t.Reason+"; "+t.Doubt, "; "))
 	}
@@ -63,6 +77,9 @@ func (r *affectedReport) printShort(out io.Writer) error {
 	}
 
 	r.printSharedDoubts(w)
+	for _, line := range apiclient.Observed(r.RootUsage, r.TracedDays) {
+		w.line("note: %s", line)
+	}
 	if inactive > 0 {
 		w.line("note: the totals exclude %s affected only through inactive jobs", plural(inactive, "node"))
 	}
@@ -84,8 +101,17 @@ var inheritedDoubt = regexp.MustCompile(`^this result depends on (.+?), where |^
 func (r *affectedReport) printSharedDoubts(w *lineWriter) {
 	var texts []string
 	places, counts := map[string][]string{}, map[string]int{}
+	var doubts [][2]string
 	for _, e := range r.Affected {
-		place, text := e.Node.Name, e.Doubt
+		doubts = append(doubts, [2]string{e.Node.Name, e.Doubt})
+	}
+	for _, f := range r.Fixes {
+		if d := [2]string{cmp.Or(f.Needs[0].Name, f.Node.Name), f.Doubt}; f.Doubt != "" && !slices.Contains(doubts, d) {
+			doubts = append(doubts, d)
+		}
+	}
+	for _, d := range doubts {
+		place, text := d[0], d[1]
 		if m := inheritedDoubt.FindStringSubmatch(text); m != nil {
 			place, text = m[1]+m[2], text[len(m[0]):]
 		}

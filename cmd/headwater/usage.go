@@ -72,6 +72,17 @@ type usageReport apiclient.UsageAnswer
 
 func (r *usageReport) print(out io.Writer) error {
 	defer printCoverage(out, r.Complete, r.Gaps, r.Doubts)
+	if err := r.printLogged(out); err != nil {
+		return err
+	}
+	var rows [][]any
+	for _, n := range r.Traced {
+		rows = append(rows, []any{n.Who(), n.How(), strings.TrimSuffix(n.Usage()+"; "+n.Doubt, "; ")})
+	}
+	return printTable(out, "\nTRACED ENDPOINT OR TASK\tUSE\tCALLS", rows)
+}
+
+func (r *usageReport) printLogged(out io.Writer) error {
 	if !r.Logged {
 		_, err := fmt.Fprintf(out, "not known: no query log has covered this table %s\n", sinceDay(r.From))
 		return err

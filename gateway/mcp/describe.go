@@ -71,6 +71,11 @@ func describe(ctx context.Context, c *call, in describeArguments) error {
 			return err
 		}
 	}
+	if root.Type == "DataStore" && (root.Kind == "API" || root.Kind == "ENDPOINT") {
+		if err := addTables(ctx, c, of); err != nil {
+			return err
+		}
+	}
 	d.addLists(c, results)
 	for _, v := range d.Variants {
 		c.add("Variants", v.String())
@@ -81,6 +86,19 @@ func describe(ctx context.Context, c *call, in describeArguments) error {
 		return addWritersSQL(ctx, c, of)
 	default:
 		c.note("The SQL is not shown because %d jobs write to this table. Describe one of the jobs to see its SQL.", len(d.Producers))
+	}
+	return nil
+}
+
+// addTables adds the statements of an endpoint with the tables that they need, whether or not values flow from these.
+func addTables(ctx context.Context, c *call, of apiclient.NodeRef) error {
+	data, err := apiclient.Needs(ctx, c.api, of, "UPSTREAM", maxPage)
+	if err != nil {
+		return err
+	}
+	c.cover(data.Needs.Complete, data.Needs.Gaps, data.Needs.Truncated)
+	for _, n := range data.Needs.Needs {
+		c.add("Tables that it needs", n.DataStore.Name, sentences(n.How(), n.Usage(), labelled("in doubt", n.Doubt)))
 	}
 	return nil
 }

@@ -73,7 +73,27 @@ func impact(ctx context.Context, c *call, in impactArguments) error {
 	if owners := ownersToTell(all); len(owners) > 0 {
 		c.note("Owners to notify: %s.", strings.Join(owners, ", "))
 	}
+	for _, line := range apiclient.Observed(listed.RootUsage, listed.TracedDays) {
+		c.note("Evidence: %s.", line)
+	}
+
+	// The fixes come first. An endpoint that is among them is not listed again.
+	doubt := doubtsOnce()
+	isFix := map[string]bool{}
+	for _, list := range apiclient.ByStage(listed.Fixes) {
+		for _, f := range list.Fixes {
+			if f.Needs[0].Kind == "TEST" && f.Stage == "FIRST" { // a note below has these
+				continue
+			}
+			c.add(list.Heading, f.Title(), sentences(append(f.Details(1), doubt(f.Doubt))...))
+			isFix[f.Node.ID] = isFix[f.Node.ID] || f.Needs[0].Kind == "ENDPOINT"
+		}
+	}
 	for _, a := range listed.Affected {
+		if isFix[a.Node.ID] {
+			effects[effectOf(a.Effect, a.Activity)]--
+			continue
+		}
 		var columns []string
 		for _, column := range a.Columns {
 			columns = append(columns, column.Path)
@@ -87,7 +107,7 @@ func impact(ctx context.Context, c *call, in impactArguments) error {
 		}
 		effect := effectOf(a.Effect, a.Activity)
 		c.add(effectSections[effect], sentences(c.listed(a.Node), plural(a.Distance, "hop"), labelled("owner", enumerate(a.Owners)), labelled("priority", a.Priority)),
-			sentences(a.Reason, labelled("columns", enumerate(columns)), labelled("job", job), labelled("in doubt", a.Doubt)))
+			sentences(a.Reason, labelled("columns", enumerate(columns)), labelled("job", job), doubt(a.Doubt)))
 		effects[effect]--
 	}
 	for _, effect := range []string{"BREAKS", "CHANGES", inactive} {
@@ -110,6 +130,21 @@ func impact(ctx context.Context, c *call, in impactArguments) error {
 		c.note("These tests may reference it: %s.", enumerate(doubted))
 	}
 	return nil
+}
+
+// doubtsOnce returns a function that words the doubt of an entry. It spells out each doubt only the first time.
+func doubtsOnce() func(doubt string) string {
+	numbers := map[string]int{}
+	return func(doubt string) string {
+		if doubt == "" {
+			return ""
+		}
+		if n := numbers[doubt]; n > 0 {
+			return fmt.Sprintf("in doubt: see [%d]", n)
+		}
+		numbers[doubt] = len(numbers) + 1
+		return fmt.Sprintf("in doubt: %s [%d]", doubt, len(numbers))
+	}
 }
 
 // ownersToTell returns the owners of the affected nodes, and then those who own only a job that writes one.

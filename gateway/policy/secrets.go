@@ -173,6 +173,18 @@ func (v *View) secretsOf(ctx context.Context, nodes []graph.ID) (map[graph.ID]*s
 	return found, nil
 }
 
+// Secrets returns two tests for the texts that the inner view has of a process: whether the reader must not see its SQL
+// or other output of a program, and whether that holds for a name or a sentence.
+func (v *View) Secrets(ctx context.Context, subject graph.ID) (inSQL, inProse func(text string) bool, err error) {
+	_, inner := v.Unrestricted(subject)
+	found, err := v.secretsOf(ctx, inner)
+	if err != nil {
+		return nil, nil, err
+	}
+	s := found[inner[0]]
+	return func(text string) bool { return s.output(text) != text }, s.mentionedIn, nil
+}
+
 // neighbours returns those of some data stores and processes, and calls learn for all. It adds those that report SQL to hasSQL.
 func (v *View) neighbours(ctx context.Context, nodes []graph.ID, hasSQL map[graph.ID]bool) (map[graph.ID][]graph.ID, []view.Gap, error) {
 	names := map[graph.ID][]graph.ID{} // neither the keys nor the values are resolved yet

@@ -7,10 +7,12 @@ import (
 	"strings"
 
 	"headwater/analysis/report"
+	"headwater/analysis/script"
 	"headwater/graph"
 	"headwater/graph/snapshot"
 	"headwater/graph/view"
 	"headwater/ingest/usage"
+	"headwater/internal/need"
 )
 
 // A columnGroup is a top-level column with its fields.
@@ -38,6 +40,7 @@ func (in *Input) unreadColumns(
 	}
 
 	unread := map[snapshot.Node][]string{}
+	var candidates []snapshot.Node
 	for _, n := range stores {
 		var all usage.Count
 		if d.Reads[n] > 0 && len(in.gaps) == 0 {
@@ -62,11 +65,43 @@ func (in *Input) unreadColumns(
 				unread[n] = append(unread[n], g.path)
 			}
 		}
+		if len(unread[n]) > 0 {
+			candidates = append(candidates, n)
+		}
+	}
+	for batch := range slices.Chunk(candidates, needBatch) {
+		drop := func(v view.View) ([]view.Gap, error) { return in.dropNeeded(ctx, v, s, batch, unread) }
+		if len(in.gaps) > 0 {
+			break
+		}
+		if err := in.Read(ctx, drop); err != nil {
+			return nil, fmt.Errorf("what needs the columns: %w", err)
+		}
 	}
 	if len(in.gaps) > 0 {
 		return nil, nil
 	}
 	return unread, nil
+}
+
+// needBatch is of how many data stores the users are analyzed in one view.
+const needBatch = 50
+
+// dropNeeded removes from the unread columns of some data stores those that a statement, a test or an object of a
+// database needs, although no value flows.
+func (in *Input) dropNeeded(
+	ctx context.Context, v view.View, s *snapshot.Snapshot, stores []snapshot.Node, unread map[snapshot.Node][]string,
+) ([]view.Gap, error) {
+	scripts := script.NewLoader(v, in.SQL)
+	finder, columns := need.NewFinder(v, scripts), map[graph.ID][]string{}
+	for _, n := range stores {
+		columns[s.ID(n)] = unread[n]
+	}
+	err := finder.KeepUnneeded(ctx, columns, in.Option(whichColumns) == "unread")
+	for _, n := range stores {
+		unread[n] = columns[s.ID(n)]
+	}
+	return slices.Concat(finder.Gaps, scripts.Gaps), err
 }
 
 // columnsWithoutFlows adds to found the top-level columns of some sorted data stores that no flow reads any part of.

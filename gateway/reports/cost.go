@@ -40,9 +40,15 @@ var fewReads = Option{Name: "few-reads", Description: "The maximum number of rea
 var minDays = Option{Name: "min-days", Description: "The minimum number of days that a query log must cover to show " +
 	"that data is unused.", Default: "7", Min: 1, Max: 3650}
 
+var whichColumns = Option{
+	Name: "columns", Default: "unneeded", Choices: []string{"unneeded", "unread"},
+	Description: "Which columns to list: those that you can drop without breaking anything (unneeded), or also " +
+		"those that only the job that fills them still needs (unread).",
+}
+
 var unusedReport = Definition{
 	Name: "unused", Title: "Unused", Description: "Tables, columns and materialized views with little or no use, and what removing them would save.",
-	Options: []Option{Days, fewReads, minDays},
+	Options: []Option{Days, fewReads, minDays, whichColumns},
 	Compute: func(ctx context.Context, in *Input) (*report.Report, error) {
 		m, err := in.costs(ctx)
 		if err != nil {

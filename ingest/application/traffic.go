@@ -61,10 +61,34 @@ type Access struct {
 	Sends bool `json:"sends,omitempty"`
 	// Unclear is set if the spans do not tell whether the store is read or written.
 	Unclear bool `json:"unclear,omitempty"`
+	// Partial is set if the statement is withheld or cut off, or a sanitizer has hidden names in it.
+	Partial bool `json:"partial,omitempty"`
+	// AtLimit is set if the statement has the length at which the service's exporter cuts attributes.
+	AtLimit bool `json:"atLimit,omitempty"`
+	// Superseded is set if the versions that had the access seem to have stopped, and others do without it.
+	Superseded *Supersession `json:"superseded,omitempty"`
 	// Called is a call as its spans name it, if Stores has endpoints of other regions instead, or it has no address.
 	Called *Store `json:"called,omitempty"`
 	// End is what links a call or a topic with its counterparts.
 	End *tracelink.State `json:"end,omitempty"`
+}
+
+// A Supersession is the evidence that the current versions of a service no longer have an access.
+type Supersession struct {
+	// Requests is how many the operation has handled in those versions.
+	Requests int64 `json:"requests"`
+	// Ended is set once the earlier versions have been silent for so long that the access no longer counts.
+	Ended bool `json:"ended,omitempty"`
+}
+
+// A VersionUse is how often one version of a service has shown an operation or an access.
+type VersionUse struct {
+	Version string `json:"version"`
+	// Requests counts traces. Unlike calls, they are not scaled up for sampling.
+	Requests int64 `json:"requests"`
+	// First and Last are only set for an operation.
+	First time.Time `json:"first,omitzero"`
+	Last  time.Time `json:"last,omitzero"`
 }
 
 // A Store is a data store that an operation uses.
@@ -100,6 +124,8 @@ type Usage struct {
 	NamesVersion int `json:"namesVersion,omitempty"`
 	// Senders says whose traces have shown it, so that they can be retracted.
 	Senders []arrival.Span `json:"senders,omitempty"`
+	// Versions has the versions of the service that have shown it lately. The one that did so last is at the end.
+	Versions []VersionUse `json:"versions,omitempty"`
 }
 
 // A Day is the usage of one day in UTC.
@@ -115,9 +141,18 @@ const facetPrefix = "traffic "
 // Facet returns the name of the facet for the operation.
 func (o Operation) Facet() string { return strings.TrimSpace(facetPrefix + o.Kind + " " + o.Name) }
 
+// OperationOfFacet returns the operation that a facet with a name is for, or false if the facet is another one.
+func OperationOfFacet(name string) (o Operation, ok bool) {
+	if !strings.HasPrefix(name+" ", facetPrefix) {
+		return o, false
+	}
+	o.Kind, o.Name, _ = strings.Cut(name[min(len(name), len(facetPrefix)):], " ")
+	return o, true
+}
+
 // ParseTraffic returns the traffic in a facet, or false if the facet is another one or reports no traffic.
 func ParseTraffic(name string, facet []byte) (t Traffic, ok bool) {
-	if !strings.HasPrefix(name+" ", facetPrefix) {
+	if _, ok := OperationOfFacet(name); !ok {
 		return t, false
 	}
 	err := json.Unmarshal(facet, &t)

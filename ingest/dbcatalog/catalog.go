@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 
 	"headwater/graph"
 	"headwater/ingest"
@@ -22,7 +23,7 @@ import (
 )
 
 // reporter is the reporter of the data stores of a listing.
-const reporter = "catalog"
+const reporter = metadata.CatalogReporter
 
 // maxPartitions is how many partitions of a table are listed: the last, which are usually the newest.
 const maxPartitions = 100
@@ -203,8 +204,10 @@ func (c *catalog) listing() ingest.Listing {
 	}
 	slices.SortFunc(c.tables, func(a, b *metadata.DataStore) int { return cmp.Compare(a.Name, b.Name) })
 	l.Items = slices.Grow(l.Items, len(c.tables)+len(c.tasks)+len(c.further))[:len(c.tables)]
+	c.listTasks(&l) // before the tables are encoded, since triggers add to them
 	parallel.For(len(c.tables), func(n int) {
 		t := c.tables[n]
+		tidyDependents(t)
 		t.Description, t.Location = redact.Text(t.Description), redact.Address(t.Location)
 		for i := range t.Columns {
 			t.Columns[i].Description = redact.Text(t.Columns[i].Description)
@@ -214,7 +217,6 @@ func (c *catalog) listing() ingest.Listing {
 		t.Partitions = t.Partitions[max(len(t.Partitions)-maxPartitions, 0):]
 		l.Items[n] = ingest.Item{Where: t.Name, Body: t.Message()}
 	})
-	c.listTasks(&l)
 	slices.SortStableFunc(c.further, func(a, b *metadata.DataStore) int { return cmp.Compare(a.Namespace+" "+a.Name, b.Namespace+" "+b.Name) })
 	for _, d := range c.further {
 		l.Items = append(l.Items, ingest.Item{Where: d.Name, Body: d.Message()})
@@ -232,6 +234,7 @@ func (c *catalog) listTasks(l *ingest.Listing) {
 	var callers []caller
 	known := schemasOf(c.tables)
 	known.hidden = c.hiddenColumns
+	tables := sync.OnceValue(func() map[graph.ID]*metadata.DataStore { return tablesByID(c.tables) })
 	slices.SortFunc(c.tasks, func(a, b *task.Task) int { return cmp.Compare(a.ID, b.ID) })
 	for t, analyzed := range analyzeTasks(c.tasks, known) {
 		where := strings.TrimSuffix(t.ID, viewSuffix)
@@ -249,6 +252,9 @@ func (c *catalog) listTasks(l *ingest.Listing) {
 				l.Unread = append(l.Unread, unreadOfText(where, broken[0], t.SQL, mention.BrokenSQL))
 			}
 			l.Unread = append(l.Unread, c.unreadOfChildren(where, analysis, names)...)
+			if t.Type == "trigger" {
+				addTriggerNeeds(t, analyzed, tables())
+			}
 			script := routines.Summarize(analysis)
 			c.functions.Add(script)
 			callers = append(callers, caller{where, script})

@@ -132,6 +132,9 @@ func describe(t *testing.T, l ingest.Listing) string {
 		for _, column := range table.Columns {
 			line("  ", column.Name, column.Type, column.Description)
 		}
+		for _, d := range table.Dependents {
+			line("  needed by ", d.Kind, d.Name, fmt.Sprint(d.Columns, " own=", d.Own), d.Definition)
+		}
 		if len(table.Partitions) > 0 {
 			line("  partitions ", table.Partitions...)
 		}

@@ -151,6 +151,7 @@ func (s *mysqlServer) read(ctx context.Context, database string) error {
 	if err := s.readViews(ctx, database, tables); err != nil {
 		return err
 	}
+	s.readDependents(ctx, database, tables)
 	s.noteHiddenRoutines(ctx, database, tables)
 	return s.readRoutines(ctx, database)
 }

@@ -4,10 +4,12 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/jackc/pgx/v5"
 
 	"headwater/ingest"
+	"headwater/ingest/metadata"
 	"headwater/internal/mention"
 	"headwater/internal/problem"
 )
@@ -48,14 +50,16 @@ const dependentsQuery = `
 		WHEN d.classid = 'pg_class'::regclass THEN d.objid = c.oid AND d.objsubid > 0
 		ELSE d.deptype = 'n' AND d.classid NOT IN ('pg_proc'::regclass, 'pg_constraint'::regclass) END`
 
-// readDependents adds an unread part for each object that PostgreSQL knows to use a table, and whose lineage is not read: rules,
-// policies, generated columns, the conditions of triggers and publications, and views whose definition could not be printed.
+// readDependents adds a dependent and an unread part for each object that PostgreSQL knows to use a table, and whose
+// lineage is not read: rules, policies, generated columns, the conditions of triggers and publications, and views whose
+// definition could not be printed.
 func (d *postgresDatabase) readDependents(ctx context.Context) error {
 	parts := map[string]*ingest.Unread{}
 	var object, class, schema, name, column string
 	var owner, table uint32
 	rows, _ := d.tx.Query(ctx, dependentsQuery, d.schemas, d.unreadViews)
 	_, err := pgx.ForEachRow(rows, []any{&object, &class, &owner, &table, &schema, &name, &column}, func() error {
+		addDependent(d.relations[table], postgresDependent(class, object, owner == table), column)
 		isRule := class == "pg_rewrite"
 		u := parts[object]
 		if u == nil {
@@ -92,4 +96,32 @@ func (d *postgresDatabase) readDependents(ctx context.Context) error {
 		d.unreadParts = append(d.unreadParts, *u)
 	}
 	return err
+}
+
+// postgresDependent returns the dependent for an object of a system catalog, as pg_describe_object calls it.
+func postgresDependent(class, object string, isOwn bool) metadata.Dependent {
+	d := metadata.Dependent{Kind: "DATABASE_OBJECT", Name: object, Own: isOwn}
+	switch class {
+	case "pg_policy":
+		d.Kind, d.Name = policyKind, strings.TrimPrefix(object, "policy ")
+	case "pg_attrdef", "pg_class":
+		d.Kind, d.Name = generatedKind, strings.TrimPrefix(object, "column ")
+	}
+	return d
+}
+
+// readForeignKeys adds each foreign key to the table that it refers to. A key is dropped with its own columns, so it
+// does not need those.
+func (d *postgresDatabase) readForeignKeys(ctx context.Context) error {
+	key := metadata.Dependent{Kind: foreignKeyKind}
+	var table uint32
+	var column string
+	return d.each(ctx, `
+		SELECT k.confrelid, a.attname, format('%s on table %s', k.conname, k.conrelid::regclass),
+			k.conrelid = k.confrelid, pg_get_constraintdef(k.oid)
+		FROM pg_constraint k JOIN pg_attribute a ON a.attrelid = k.confrelid AND a.attnum = ANY(k.confkey)
+		WHERE k.contype::text = $1 AND k.conparentid = 0`,
+		"f", []any{&table, &column, &key.Name, &key.Own, &key.Definition}, func() {
+			addDependent(d.relations[table], key, column)
+		})
 }

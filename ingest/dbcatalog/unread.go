@@ -99,6 +99,7 @@ func unreadOfText(where string, p ingest.Problem, definition string, language me
 
 // noteExpression records that a column is computed from those of its table that an expression names. That may be empty.
 func (c *catalog) noteExpression(t *metadata.DataStore, column, expression string) {
+	addGenerated(t, column, expression)
 	u := ingest.Unread{Where: t.Name + "#" + column, Extent: ingest.UnreadColumns}.
 		Because(problem.GeneratedColumn.New())
 	u.Mentions.Add(mention.Named(t.Name, mention.Reads))

@@ -56,6 +56,8 @@ type DataStore struct {
 	TestReads []TestRead `json:"testReads,omitempty"`
 	// TestDetails go with Tests, too.
 	TestDetails []TestDetail `json:"testDetails,omitempty"`
+	// Dependents, unless nil, replace those that were reported before.
+	Dependents []Dependent `json:"dependents,omitzero"`
 	// Schema has the columns instead; see SchemaColumns.
 	Schema Text `json:"schema,omitempty"`
 	// Location is the URL of the folder with its files, which becomes an alias.
@@ -103,6 +105,24 @@ type TestDetail struct {
 // details its TestDetails.
 const TestsFacet = "definedTests"
 
+// A Dependent is an object that a database holds, and that needs a data store or some of its columns.
+type Dependent struct {
+	// Kind is FOREIGN_KEY, GENERATED_COLUMN, POLICY, TRIGGER, or any other word.
+	Kind    string   `json:"kind"`
+	Name    string   `json:"name"`
+	Columns []string `json:"columns,omitempty"`
+	// Own is set if it is a part of the data store, and so is dropped with it.
+	Own        bool   `json:"own,omitzero"`
+	Definition string `json:"definition,omitempty"`
+}
+
+// DependentsFacet is the name of the facet of a data store whose member objects has its Dependents.
+const DependentsFacet = "dependents"
+
+// CatalogReporter is the Reporter of scans of databases. Their descriptions list all dependents, so one without any
+// removes them.
+const CatalogReporter = "catalog"
+
 // Message returns the message that reports the data store.
 func (s *DataStore) Message() []byte { return ingest.Marshal(Member, s) }
 
@@ -143,6 +163,8 @@ func Unmarshal(body []byte) (*DataStore, []ingest.Rejected) {
 		return reject(fmt.Sprintf(".columns[%d].name", unnamed), "is missing")
 	case slices.ContainsFunc(s.Tests, func(t Test) bool { return t.Name == "" }):
 		return reject(".tests", "has one without a name")
+	case slices.ContainsFunc(s.Dependents, func(d Dependent) bool { return d.Name == "" || d.Kind == "" }):
+		return reject(".dependents", "has one without a name or a kind")
 	case s.Schema != "" && len(s.Columns) > 0:
 		return reject(".schema", "can't be combined with columns")
 	case s.Schema != "":
@@ -204,6 +226,12 @@ func (s *DataStore) delta(m ingest.Message) graph.Delta {
 			facet["details"] = s.TestDetails
 		}
 		d.Observed = append(d.Observed, graph.Observation{Name: name, Facets: ingest.Marshal(TestsFacet, facet)})
+	}
+	if s.Dependents != nil || s.Reporter == CatalogReporter {
+		facet := struct {
+			Objects []Dependent `json:"objects,omitempty"`
+		}{s.Dependents}
+		d.Observed = append(d.Observed, graph.Observation{Name: name, Facets: ingest.Marshal(DependentsFacet, facet)})
 	}
 	d.Content.Writes = []graph.Dataset{w}
 	return d

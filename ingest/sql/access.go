@@ -56,6 +56,10 @@ func (r *resolver) walkAccess(x syntax.Expr, s *scope, role Kind, in selectClaus
 				c = r.fieldColumn(c, name, x)
 			}
 			r.recordReference(ref, x.Range().End, c, s)
+			r.needNamed(ref.Span, ref.Parts, m.col, role)
+			if len(names) > 0 { // m.col may be a whole row
+				r.needNamed(x.Range(), []syntax.Ident{{Text: names[0]}}, c, role)
+			}
 			r.addColumn(c, role, to)
 		}
 		return

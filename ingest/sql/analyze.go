@@ -57,6 +57,9 @@ func (r *resolver) resolveScript(o Options) {
 	if !r.sequence.isOpen {
 		r.contractFlows()
 	}
+	if r.listsNeeds {
+		r.finishNeeds()
+	}
 	r.done = nil
 	_ = budget.SQLSteps.Check(r.steps) // for its peak; the limit has been enforced
 	for _, t := range r.tables[1:] {

@@ -47,6 +47,7 @@ func (r *resolver) resolveSet(x *syntax.Set, outer *scope) {
 			r.addReturned(v, a.Value)
 		}
 		for _, name := range a.Targets {
+			r.needAssignedField(name)
 			r.setVariable(name, v)
 		}
 	}

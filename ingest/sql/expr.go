@@ -189,6 +189,10 @@ func (r *resolver) walkRef(x *syntax.Ref, s *scope, role Kind, in selectClause, 
 		r.addConjunctRef(x.Span, c)
 	}
 	r.recordReference(x, x.End, c, s)
+	r.needNamed(x.Span, x.Parts, m.col, role)
+	if c != m.col { // m.col may be a whole row, such as NEW in a trigger
+		r.needNamed(x.Span, x.Parts, c, role)
+	}
 	r.addColumn(c, role, to)
 }
 
@@ -227,6 +231,9 @@ func (r *resolver) walkSub(x *syntax.Subquery, s *scope, role Kind, in selectCla
 	rel := r.resolveQuery(x.Query, s)
 	to.subqueries = append(to.subqueries, rel.node)
 	to.deps = appendRowDeps(to.deps, rel.deps, subqueryRowRole(role))
+	if x.Kind != "EXISTS" && !x.Query.ForJSON {
+		r.needColumns(x, rel, len(rel.cols), UsePosition)
+	}
 	switch x.Kind {
 	case "EXISTS":
 		return

@@ -57,7 +57,11 @@ func TestAnalyze(t *testing.T) {
 			d.MaybeScanArgs(t, "catalog", &o.Defaults.Catalog)
 			d.MaybeScanArgs(t, "database", &o.Defaults.Database)
 			o.Alternatives = d.HasArg("alternatives")
+			o.Needs = d.Cmd == "needs"
 			a := Analyze(d.Input, o)
+			if o.Needs {
+				return describeNeeds(a)
+			}
 			switch d.Cmd {
 			case "outcomes":
 				return lineageText(a, a.Flows) + outcomesText(a)

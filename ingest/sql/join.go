@@ -118,6 +118,14 @@ func (f *fromBuilder) mergeColumns(start, mid int, name string, x *syntax.Join) 
 	defer r.release(buf)
 	f.addMergeSide(start, mid, name, x, buf)
 	f.addMergeSide(mid, end, name, x, buf)
+	if at := slices.IndexFunc(x.Using, func(id syntax.Ident) bool { return id.Text == name }); at >= 0 {
+		for _, c := range buf.inputs {
+			r.needNamed(x.Using[at].Span, x.Using[at:at+1], c, Join)
+		}
+		if r.listsNeeds && len(buf.inputs) < 2 { // one side has several tables that may have it
+			r.addNeed(x.Using[at].Span, unknownTable, name, UseFilter)
+		}
+	}
 	deps := normalize(buf.deps)
 	f.acc.deps = appendDeps(f.acc.deps, deps, Join)
 	r.addClauseColumns(f.node, buf.inputs)

@@ -131,6 +131,12 @@ func (r *resolver) combineBranches(rels []*relation, label string, x *syntax.Set
 	node := r.newNode(OpSetOp, label, x)
 	for _, rel := range rels {
 		r.addInput(node, rel.node)
+		if !x.ByName {
+			r.needColumns(x, rel, len(rel.cols), UseCount)
+		}
+		if x.Op != "UNION" || !x.All {
+			r.needColumns(x, rel, len(rel.cols), UseCompare)
+		}
 	}
 	out := &relation{table: -1, node: node}
 	// If the first branch has a star of unknown columns, take the names from one that has none.

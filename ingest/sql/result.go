@@ -24,6 +24,8 @@ type Options struct {
 	Definitions bool
 	// References fills Analysis.References.
 	References bool
+	// Needs fills Analysis.Needs.
+	Needs bool
 	// Connectors replaces each table of Flink SQL by the topics, tables or files behind its connector or catalog. A Session
 	// ignores it.
 	Connectors bool
@@ -173,6 +175,8 @@ type Analysis struct {
 	Tables []*Table
 	// References are the places that name them, if Options.References is set. They are in any order, and may repeat.
 	References []Reference
+	// Needs are the places at which statements depend on tables and columns, in order, if Options.Needs is set.
+	Needs []Need
 	// Declared are the tables of Flink whose connectors were followed. They are in no other list.
 	Declared []*Table
 	// Changes are the DDL operations on tables, in order.

@@ -277,7 +277,11 @@ func (r *resolver) projectSelect(sel *selectList, f *fromBuilder, order []syntax
 		}
 	}
 	f.node = node
+	r.needOrdinals(x, order, list)
 	if x.Distinct {
+		if len(x.DistinctOn) == 0 {
+			r.needOutputs(x, list, UseCompare)
+		}
 		f.node = r.newNode(OpAggregate, "DISTINCT", itemsSpan(x))
 		r.addInput(f.node, node)
 	}

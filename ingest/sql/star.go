@@ -174,6 +174,7 @@ func (r *resolver) expandQualifiedStar(x *syntax.Star, s *scope, list []outputCo
 		return list
 	}
 	c := m.col
+	r.needNamed(x.Span, x.Qualifier, c, Identity)
 	for i := m.parts; i < len(x.Qualifier); i++ {
 		c = r.fieldColumn(c, x.Qualifier[i].Text, x)
 	}

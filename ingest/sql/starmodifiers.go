@@ -11,6 +11,7 @@ import (
 // applyStarModifiers applies EXCEPT, REPLACE, RENAME and patterns to list[start:].
 func (r *resolver) applyStarModifiers(x *syntax.Star, s *scope, list []outputColumn, start int) []outputColumn {
 	x = r.exceptFields(x, s, list[start:])
+	r.needModified(x, list[start:])
 	kept := list[:start]
 	replaced := make([]bool, len(x.Replace))
 	unlisted := false // some columns are not known by name

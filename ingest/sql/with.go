@@ -208,6 +208,10 @@ func (r *resolver) renameColumns(rel *relation, names []syntax.Ident) *relation 
 	out := *rel
 	out.index, out.table = nil, -1
 	r.allColumns(rel)
+	r.needColumns(spanNode{names[0].Start, names[len(names)-1].End}, rel, len(names), UsePosition)
+	if r.listsNeeds && rel.table >= 0 && r.hasStar(rel) {
+		r.addNeed(names[0].Span, rel.table, "*", UsePosition)
+	}
 	out.cols = rel.cols
 	out.names = slices.Clone(rel.names)
 	if r.hasStar(rel) || len(rel.cols) == 0 && len(rel.openSources) > 0 {

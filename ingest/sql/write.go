@@ -60,6 +60,9 @@ func (r *resolver) emitTarget(w tableWrite) *Target {
 	for _, in := range t.Inputs {
 		r.addInputTable(in.id)
 	}
+	if r.listsNeeds {
+		r.needTarget(&w)
+	}
 	r.applyGuards(t)
 	t.NoFlow = len(t.Inputs) == 0 && w.mode != "QUERY"
 	if w.mode == "DELETE" && len(t.Inputs) == 0 {

@@ -13,7 +13,7 @@ import (
 // conventions set the same field.
 type attributes struct {
 	// Of a resource.
-	service, application, language, environment string
+	service, application, language, environment, version string
 
 	// HTTP.
 	method, route, path, url, template, scheme, host, port, referer, page string
@@ -22,6 +22,8 @@ type attributes struct {
 	rpcSystem, rpcService, rpcMethod, rpcOriginal string
 
 	messagingSystem, destination, messagingOperation, routingKey string
+	// destinationTemplate is the form that all destinations of a kind share. cluster identifies a cluster of Kafka.
+	destinationTemplate, cluster string
 	// task is the kind of job in a queue that carries several.
 	task string
 
@@ -33,6 +35,9 @@ type attributes struct {
 	collection string
 	// summary has the operations and the tables of the statement, in order.
 	summary string
+
+	// Object stores.
+	bucket, objectKey, copySource string
 
 	peerService string
 	// spanName is no attribute, but may be all that names a command.
@@ -55,6 +60,8 @@ func (a *attributes) read(m pcommon.Map) {
 			a.service = v.AsString()
 		case "service.namespace":
 			a.application = v.AsString()
+		case "service.version":
+			a.version = v.AsString()
 		case "deployment.environment.name":
 			a.environment = v.Str()
 		case "deployment.environment":
@@ -102,6 +109,10 @@ func (a *attributes) read(m pcommon.Map) {
 			a.messagingSystem = v.Str()
 		case "messaging.destination.name", "messaging.destination":
 			a.destination = v.Str()
+		case "messaging.destination.template":
+			a.destinationTemplate = v.Str()
+		case "messaging.kafka.cluster.id":
+			a.cluster = v.Str()
 		case "messaging.operation.type", "messaging.operation":
 			a.messagingOperation = v.Str()
 		case "messaging.rabbitmq.destination.routing_key", "messaging.rabbitmq.routing_key":
@@ -141,6 +152,13 @@ func (a *attributes) read(m pcommon.Map) {
 		case "oracle.db.service":
 			a.oracleService = v.Str()
 
+		case "aws.s3.bucket":
+			a.bucket = v.Str()
+		case "aws.s3.key":
+			a.objectKey = v.Str()
+		case "aws.s3.copy_source":
+			a.copySource = v.Str()
+
 		case "peer.service", "service.peer.name":
 			a.peerService = v.Str()
 
@@ -156,6 +174,7 @@ func (a *attributes) read(m pcommon.Map) {
 			}
 		}
 	}
+	a.destination = cmp.Or(a.destinationTemplate, a.destination)
 }
 
 // first returns a string, or the first string of a list.

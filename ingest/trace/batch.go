@@ -41,6 +41,7 @@ const maxSenders = 16
 // count adds a span to the usage of an operation, or to that of one of its accesses.
 func (o *operationFlows) count(u *usage, s *span, now time.Time) {
 	o.stale = u.add(now, s) || o.stale
+	o.stale = u.countVersion(s, now, u == &o.usage) || o.stale
 	o.addSender(u, s.from)
 	for c := s.copies; c != nil; c = c.next {
 		o.addSender(u, c.batch)

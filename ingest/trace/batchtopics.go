@@ -51,6 +51,7 @@ func (d *detail) readMessageBatch(a *attributes, in ptrace.Span, of *service) bo
 	d.access, d.more = &accesses[0], accesses[1:]
 	if !sends {
 		d.operation = application.Operation{Kind: application.KindTask, Name: name}
+		d.receives = in.Kind() == ptrace.SpanKindClient || a.messagingOperation == "receive"
 	}
 	if len(accesses) == 1 && !d.access.unclear {
 		d.links = links[0]
@@ -65,7 +66,7 @@ func (a *attributes) linkedTopics(all ptrace.SpanLinkSlice, sends bool, of *serv
 	accesses []access, links [][]tracelink.SpanHash) {
 	for _, l := range all.All() {
 		message := *a
-		message.marks = nil
+		message.marks, message.destinationTemplate = nil, ""
 		message.read(l.Attributes())
 		if message.destination == "" && message.routingKey == "" {
 			continue

@@ -30,6 +30,8 @@ type contentBuilder struct {
 	unclear []string
 	// masked has those of [mention.MaskedTag].
 	masked []string
+	// cut has those of [mention.CutTag].
+	cut []string
 	// guessed are the tables whose schema only a default gives.
 	guessed []graph.Name
 }
@@ -95,6 +97,9 @@ func (b *contentBuilder) addAccess(a access, login bool) {
 			b.guessed = append(b.guessed, s.Name)
 		}
 		b.noteMasked(w.uses, s.Name)
+		if w.uses.hidesTables && isUnknownTables(s.Name.Name) {
+			b.cut = append(b.cut, s.Name.Name)
+		}
 	}
 	switch {
 	case login:
@@ -151,7 +156,9 @@ func (b *contentBuilder) write(n graph.Name, kind string) *output {
 func (b *contentBuilder) build() (content graph.Content, marked *graph.Content) {
 	logins := b.operation.loginLookups()
 	for _, a := range b.operation.sortedAccesses() {
-		b.addAccess(a, logins[a])
+		if !hasEnded(b.operation.accesses[a].superseded) {
+			b.addAccess(a, logins[a])
+		}
 	}
 	if len(b.unclear) > 0 {
 		b.content.Facts.Tags = []graph.Tag{{Name: mention.UnclearTag, Value: mention.JoinUnresolved(b.unclear)}}
@@ -162,6 +169,9 @@ func (b *contentBuilder) build() (content graph.Content, marked *graph.Content) 
 	if len(b.masked) > 0 {
 		tag := graph.Tag{Name: mention.MaskedTag, Value: mention.JoinUnresolved(b.masked)}
 		b.content.Facts.Tags = append(b.content.Facts.Tags, tag)
+	}
+	if len(b.cut) > 0 {
+		b.content.Facts.Tags = append(b.content.Facts.Tags, graph.Tag{Name: mention.CutTag, Value: mention.JoinUnresolved(b.cut)})
 	}
 	forgetIdentity(b.reads)
 	marked = new(graph.Content)

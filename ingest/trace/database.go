@@ -27,6 +27,8 @@ func (a *attributes) databaseAccesses(of *service) (first *access, more []access
 				SQL: template, Dialect: c.Dialect, Namespace: c.Namespace, Database: c.Database, Schema: c.Schema,
 			}}}
 		}
+	case a.summary != "" && c.Kind == "" && !withoutSQL[c.Scheme] && (a.collection == "" || hasSQL):
+		list = a.summaryAccesses(c)
 	case a.collection != "":
 		list = a.collectionAccesses(c)
 	case c.Kind == kindKeyValue:

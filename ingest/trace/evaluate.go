@@ -1,6 +1,7 @@
 package trace
 
 import (
+	"strings"
 	"time"
 
 	"headwater/ingest/application"
@@ -26,6 +27,8 @@ type evaluator struct {
 	libraries map[siblingStatement]*detail
 	path      []int32
 	consumed  []consumption
+	// requests counts the traces that have been evaluated.
+	requests uint32
 	// scanned, unless nil, has the tables of catalogs.
 	scanned func(namespace string) scanned.Tables
 	// scripts caches parsed statements.
@@ -56,8 +59,13 @@ func (e *evaluator) evaluate(spans []span, now time.Time, final bool) bool {
 	if !e.index(spans) && !final {
 		return false
 	}
-	if e.splitGraphQL(spans) {
+	isSplit := e.splitGraphQL(spans)
+	if e.joinReceives(spans) || isSplit {
 		e.index(spans)
+	}
+	e.requests++
+	for i := range spans {
+		spans[i].request = e.requests
 	}
 	e.dropDoubles(spans)
 	e.completeNames(spans)
@@ -85,7 +93,38 @@ func (e *evaluator) evaluate(spans []span, now time.Time, final bool) bool {
 			}
 		}
 	}
+	for _, s := range e.flows.grown {
+		if s.mayHaveLanguages {
+			e.flows.joinLanguages(s)
+		}
+	}
+	e.flows.grown = e.flows.grown[:0]
 	return true
+}
+
+// joinReceives makes the spans by which an operation asks for a message a part of that operation. It reports whether
+// there are any. One whose parent has sent the message stays a task of its own.
+func (e *evaluator) joinReceives(spans []span) (joined bool) {
+	for i := range spans {
+		d := spans[i].detail
+		if d == nil || !d.receives {
+			continue
+		}
+		at, _ := e.parent(spans, int32(i))
+		if at == none || e.first[at] < 0 || !spans[at].service.is(spans[i].service) {
+			continue
+		}
+		sender, _ := e.sender(spans, int32(i))
+		if outer := &spans[e.first[at]]; outer.begins() && outer.detail.answers() && !e.hasSent(spans, sender) {
+			d.operation, joined = application.Operation{}, true
+		}
+	}
+	return joined
+}
+
+func (e *evaluator) hasSent(spans []span, id spanID) bool {
+	at, ok := e.byID[spanKey{id, false}]
+	return ok && spans[at].produces()
 }
 
 // index sets byID and first. It returns false if the trace lacks spans that are needed.
@@ -184,6 +223,10 @@ func (e *evaluator) begin(spans []span, i int32, now time.Time) {
 	if !answers || o.operation.Kind != application.KindEndpoint {
 		return
 	}
+	if s.begins() && s.detail.operation != o.operation && isTranslated(o.operation) { // definitions may use this name
+		own, _ := s.detail.operation.Store(s.service.Service)
+		o.addAddress(&access{store: own})
+	}
 	if caller == none {
 		e.noteRequest(o, spans, i, now)
 		if s.detail != nil && !missing {
@@ -198,6 +241,7 @@ func (e *evaluator) begin(spans []span, i int32, now time.Time) {
 	if by := e.operation(spans, e.first[caller]); by != nil && by != o {
 		call := *s
 		call.from, call.copies = spans[caller].from, spans[caller].copies // the call is retracted together with its operation
+		call.service = spans[caller].service
 		w := e.flows.use(by, access{store: store}, &call, now)
 		by.noteAnswer(w, store, now)
 		if e.effects[i] != usesData { // an endpoint that only reads was asked a question
@@ -212,7 +256,7 @@ func (o *operationFlows) calledAt(call *access, of *service) {
 		return
 	}
 	address := *call
-	address.store.Name = tracelink.WithoutValues(address.store.Name, o.operation.Name)
+	address.store.Name = tracelink.WithoutValues(address.store.Name, strings.Replace(o.operation.Name, anyLanguage, "", 1))
 	o.addAddress(&address)
 }
 
@@ -224,8 +268,10 @@ func (e *evaluator) fromPage(s *span, endpoint application.Store, now time.Time)
 	}
 	browser := application.Service{Region: s.service.Region, Application: s.service.Application, Name: "browser"}
 	if o := e.flows.operation(browser, application.Operation{Kind: application.KindPage, Name: clean(page.Namespace + page.Name)}); o != nil {
-		o.count(&o.usage, s, now)
-		e.flows.use(o, access{store: endpoint}, s, now)
+		call := *s
+		call.service = &service{Service: browser} // the version is that of the endpoint
+		o.count(&o.usage, &call, now)
+		e.flows.use(o, access{store: endpoint}, &call, now)
 	}
 }
 
@@ -236,7 +282,7 @@ func (e *evaluator) operation(spans []span, i int32) *operationFlows {
 	}
 	s := &spans[i]
 	if s.begins() {
-		return e.flows.operation(s.service.Service, s.detail.operation)
+		return e.flows.tracedOperation(s.service.Service, s.detail.operation)
 	}
 	o := application.Operation{Kind: application.KindTask, Name: foldName(s.name)}
 	if parent, _ := e.parent(spans, i); parent != none {
@@ -271,6 +317,9 @@ func (e *evaluator) access(spans []span, i int32, now time.Time) {
 		return
 	}
 	w := e.flows.use(o, *d.access, s, now)
+	if w != nil && d.access.statement.SQL != "" {
+		w.length = max(w.length, int(d.length))
+	}
 	e.noteAccess(o, d.access, w, spans, i, now)
 	for _, a := range d.more {
 		e.flows.use(o, a, s, now)

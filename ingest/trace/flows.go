@@ -34,6 +34,11 @@ type flows struct {
 	recent recentSpans
 	// expiry is Options.Expiry.
 	expiry time.Duration
+	// isRestored is set if flows were read from the store. restored is then the time of the first trace since.
+	isRestored bool
+	restored   time.Time
+	// grown has the services that have got an operation since the last trace.
+	grown []*serviceFlows
 }
 
 // serviceFlows has what one service does.
@@ -42,6 +47,8 @@ type serviceFlows struct {
 	operations map[application.Operation]*operationFlows
 	// retired are operations that only the store still has.
 	retired []*operationFlows
+	// hasLanguages is set once routes have been joined; see languages.go. mayHaveLanguages is set while that is due.
+	hasLanguages, mayHaveLanguages bool
 }
 
 // operationFlows has what one operation does.
@@ -74,8 +81,27 @@ type accessFlows struct {
 	uses *uses
 	// sends is set for a call that hands data over.
 	sends bool
+	// length is that of the longest text of its statement since the start, and isAtLimit the result of markCut.
+	length    int
+	isAtLimit bool
+	// superseded is nil while current versions of the service may have it.
+	superseded *application.Supersession
 	// end is that of a call or a topic. It is nil until it is needed.
 	end *end
+}
+
+// tracedOperation is operation for the name that a span has, which may have a language in it.
+func (f *flows) tracedOperation(of application.Service, o application.Operation) *operationFlows {
+	if w := f.find(of, o); w != nil {
+		return w
+	}
+	if s := f.services[of]; s != nil {
+		o = s.inAnyLanguage(o)
+		if s.mayHaveLanguages {
+			f.grown = append(f.grown, s)
+		}
+	}
+	return f.operation(of, o)
 }
 
 // operation returns the flows of an operation, or nil if there are too many services.
@@ -122,6 +148,9 @@ func (f *flows) use(o *operationFlows, a access, s *span, now time.Time) *access
 		f.accesses++
 	}
 	o.count(&w.usage, s, now)
+	if w.superseded != nil {
+		w.superseded, o.changed = nil, true
+	}
 	return w
 }
 
@@ -145,7 +174,11 @@ func addMarks(list *[]mark, marks []mark) (added bool) {
 
 // addAddress adds a name under which clients know the endpoint.
 func (o *operationFlows) addAddress(a *access) {
-	if a != nil && a.store.Kind == application.KindEndpoint && len(o.addresses) < maxAddresses && !slices.Contains(o.addresses, a.store) {
+	limit := maxAddresses
+	if isTranslated(o.operation) {
+		limit = maxLanguages
+	}
+	if a != nil && a.store.Kind == application.KindEndpoint && len(o.addresses) < limit && !slices.Contains(o.addresses, a.store) {
 		o.addresses = append(o.addresses, a.store)
 		o.changed = true
 	}
@@ -182,7 +215,7 @@ func (o *operationFlows) sortedAccesses() []access {
 	slices.SortFunc(list, func(a, b access) int {
 		return cmp.Or(cmp.Compare(a.store.Namespace, b.store.Namespace), cmp.Compare(a.store.Name, b.store.Name), cmp.Compare(a.statement.Namespace, b.statement.Namespace),
 			cmp.Compare(a.statement.Database, b.statement.Database), cmp.Compare(a.statement.SQL, b.statement.SQL), graph.CompareBools(a.store.Writes, b.store.Writes),
-			graph.CompareBools(a.unclear, b.unclear))
+			graph.CompareBools(a.unclear, b.unclear), graph.CompareBools(a.lacksColumns, b.lacksColumns))
 	})
 	return list
 }

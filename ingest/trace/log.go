@@ -22,6 +22,7 @@ type logLine struct {
 	Application string `json:"application"`
 	Service     string `json:"service"`
 	Environment string `json:"environment"`
+	Version     string `json:"version"`
 
 	// One of these says what was handled.
 	Request string `json:"request"` // GET /orders/{id}
@@ -142,7 +143,7 @@ func parseLogLine(b []byte) ([]span, error) {
 	if l.Service == "" {
 		return nil, errors.New("service is missing")
 	}
-	of := &service{Service: application.Service{Application: clean(l.Application), Name: clean(l.Service)}}
+	of := &service{Service: application.Service{Application: clean(l.Application), Name: clean(l.Service)}, version: clean(l.Version)}
 	of.setEnvironment(l.Environment)
 	operation := application.Operation{Kind: application.KindTask, Name: foldName(l.Task)}
 	switch {

@@ -136,7 +136,7 @@ func (u *uses) hideColumns() {
 
 // noteMasked records a table whose columns a statement hides. The placeholder has a doubt of its own.
 func (b *contentBuilder) noteMasked(u *uses, table graph.Name) {
-	if u.masked && !isUnknownTables(table.Name) {
+	if lacksColumns := u.masked || u.isCut && !u.hidesTables; lacksColumns && !isUnknownTables(table.Name) {
 		b.masked = append(b.masked, table.Name)
 	}
 }

@@ -2,8 +2,6 @@ package trace
 
 import (
 	"context"
-	"crypto/sha256"
-	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -14,18 +12,17 @@ import (
 	"headwater/graph/view"
 	"headwater/ingest"
 	"headwater/ingest/application"
+	"headwater/internal/traced"
 )
 
 // The origins of what traces report: flows that follow from calls and statements, and those that applications mark.
 const (
-	Origin       = "trace"
-	OriginMarked = "marked"
+	Origin       = traced.System
+	OriginMarked = traced.MarkedSystem
 )
 
-// origin returns the origin of one operation's contribution, so that a change concerns no other operation of the service.
 func origin(system string, o application.Operation) string {
-	sum := sha256.Sum256([]byte(o.Kind + " " + o.Name))
-	return system + "/" + hex.EncodeToString(sum[:8])
+	return traced.Origin(system, o.Kind, o.Name)
 }
 
 // An update is what the store lacks of one operation.
@@ -106,8 +103,21 @@ func (r *Receiver) updates(ctx context.Context, now, since time.Time) (updates [
 				updates = append(updates, reporter.end(s, o))
 			}
 		}
+		if !r.flows.isRestored || !r.flows.restored.IsZero() {
+			s.followReleases(r.flows.restored)
+		}
+		hasNews := false
 		for _, o := range s.operations {
 			known.invalidate(ctx, o)
+			if o.changed || o.stale {
+				hasNews = true
+				reporter.analyze(s, o)
+			}
+		}
+		if hasNews {
+			s.markCut()
+		}
+		for _, o := range s.operations {
 			if o.gone(since) {
 				updates = append(updates, reporter.end(s, o))
 			} else if o.changed || o.stale {
@@ -190,17 +200,24 @@ func (r *reporter) inRegion(s application.Service) application.Service {
 
 func (r *reporter) process(s application.Service) graph.Name { return r.inRegion(s).Process() }
 
+// analyze finds out what the accesses of an operation read and write, as far as that is not known.
+func (r *reporter) analyze(s *serviceFlows, o *operationFlows) {
+	for a, w := range o.accesses {
+		if w.uses == nil {
+			w.uses = r.uses(a, r.process(s.service), w.isAtLimit)
+		}
+	}
+}
+
 // update returns the update with everything that an operation does.
 func (r *reporter) update(s *serviceFlows, o *operationFlows) update {
 	process := r.process(s.service)
 	b := newContentBuilder(r.inRegion(s.service), o)
 	traffic := application.Traffic{Operation: o.operation, Usage: o.report(), Addresses: o.addresses, URLs: o.urls, Marks: marksOf(o.marks)}
 	traffic.End = o.end.stored()
+	r.analyze(s, o)
 	for _, a := range o.sortedAccesses() {
 		w := o.accesses[a]
-		if w.uses == nil {
-			w.uses = r.uses(a, process)
-		}
 		traffic.NeedsSchemas = traffic.NeedsSchemas || len(w.uses.schemas) > 0
 		traffic.Accesses = append(traffic.Accesses, w.traffic(a))
 	}
@@ -230,24 +247,25 @@ func (r *reporter) update(s *serviceFlows, o *operationFlows) update {
 	return u
 }
 
-// uses returns what an access reads and writes.
-func (r *reporter) uses(a access, by graph.Name) *uses {
+// uses returns what an access reads and writes. isCut is set if its statement is known to be cut off.
+func (r *reporter) uses(a access, by graph.Name, isCut bool) *uses {
 	if a.statement.SQL != "" {
-		return usesOf(a.statement, by, r.options.Naming, r.columns)
+		return usesOf(a.statement, by, r.options.Naming, r.columns, isCut)
 	}
 	if a.calls() && a.store.Namespace == "" {
 		return &uses{}
 	}
 	n := a.store.DataStore(r.options.Region)
 	if a.store.Writes {
-		return &uses{writes: []graph.Dataset{{Name: n, Facts: graph.Facts{Kind: a.store.Kind}, Lineage: &graph.Lineage{Complete: true}}}}
+		return &uses{writes: []graph.Dataset{{Name: n, Facts: graph.Facts{Kind: a.store.Kind}, Lineage: &graph.Lineage{Complete: true}}}, masked: a.lacksColumns}
 	}
-	return &uses{reads: []graph.Source{{Name: n}}}
+	return &uses{reads: []graph.Source{{Name: n}}, masked: a.lacksColumns}
 }
 
 // traffic returns an access as the facet of its operation has it.
 func (w *accessFlows) traffic(a access) application.Access {
 	t := application.Access{Usage: w.report(), Marks: marksOf(w.marks), Sends: w.sends, End: w.end.stored()}
+	t.Partial, t.AtLimit, t.Superseded = w.uses.masked || w.uses.isCut, w.isAtLimit, w.superseded
 	if a.calls() {
 		t.Stores = w.called(a)
 		if len(t.Stores) != 1 || t.Stores[0] != a.store {

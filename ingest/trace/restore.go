@@ -24,6 +24,7 @@ func (r *Receiver) restore(ctx context.Context) (err error) {
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	r.flows.isRestored = len(services) > 0
 	for s, operations := range services {
 		s.Region = "" // the flows are all of one region
 		for _, t := range operations {
@@ -42,7 +43,9 @@ func (f *flows) restore(s application.Service, t application.Traffic) {
 	o.usage, o.addresses, o.marks, o.marked, o.changed = restoredUsage(t.Usage), t.Addresses, restoredMarks(t.Marks), len(t.Marks) > 0, false
 	o.coarse, o.needsSchemas, o.urls = t.Coarse, t.NeedsSchemas, t.URLs
 	o.end = restoredEnd(t.End, application.Store{})
-	f.needsUpgrade = f.needsUpgrade || o.outdated()
+	_, hasLanguage := translatedRouteOf(t.Operation)
+	f.needsUpgrade = f.needsUpgrade || o.outdated() || hasLanguage
+	f.services[s].hasLanguages = f.services[s].hasLanguages || isTranslated(t.Operation)
 	for _, a := range t.Accesses {
 		for _, store := range a.Stores {
 			if o.outdated() && isSystemTable(store.Namespace, store.Name) {
@@ -56,11 +59,12 @@ func (f *flows) restore(s application.Service, t application.Traffic) {
 		case a.Called != nil:
 			key.store = *a.Called
 		case len(a.Stores) == 1:
-			key.store, key.unclear = a.Stores[0], a.Unclear
+			key.store, key.unclear, key.lacksColumns = a.Stores[0], a.Unclear, a.Partial
 		default:
 			continue
 		}
 		w := &accessFlows{usage: restoredUsage(a.Usage), marks: restoredMarks(a.Marks), sends: a.Sends, end: restoredEnd(a.End, key.store)}
+		w.isAtLimit, w.superseded = a.AtLimit, a.Superseded
 		o.marked = o.marked || len(w.marks) > 0
 		o.accesses[key] = w
 		f.accesses++

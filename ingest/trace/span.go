@@ -26,7 +26,9 @@ type span struct {
 	duration float32 // in milliseconds
 	// weight is how many calls the span represents, if the trace was sampled.
 	weight float32
-	failed bool
+	// request numbers its trace among those that have been evaluated.
+	request uint32
+	failed  bool
 	// copies has the batches in which other senders have sent it too.
 	copies *batchList
 }
@@ -38,6 +40,7 @@ type service struct {
 	application.Service
 	// browser is set if the service is the part of an application that runs in browsers.
 	browser bool
+	version string
 	// Outside production, environment is the suffix of the application, and production the same service without it.
 	environment string
 	production  application.Service
@@ -65,6 +68,10 @@ type detail struct {
 	library string
 	// database is set for such a span, and double if another one reports the same.
 	database, double bool
+	// length is that of its statement, in characters.
+	length int32
+	// receives is set if the application asks for a message, rather than being handed one.
+	receives bool
 	// start is when the span of a database client began, in nanoseconds since 1970.
 	start uint64
 	// session is set if it has a statement for PostgreSQL.
@@ -96,6 +103,8 @@ type access struct {
 	statement application.Statement
 	// unclear is set if the span does not tell whether it reads or writes the store.
 	unclear bool
+	// lacksColumns is set if the store is a table of a statement that the span withholds.
+	lacksColumns bool
 }
 
 // calls reports whether the access is the call of an endpoint.
@@ -116,6 +125,7 @@ func (r *Receiver) newSpan(in ptrace.Span, of *service, library string) span {
 	var d detail
 	switch kind := in.Kind(); {
 	case a.dbSystem != "":
+		d.length = int32(utf8.RuneCountInString(a.statement))
 		d.session = a.sessionUse()
 		if d.session == nil || a.statement != "" {
 			d.access, d.more = a.databaseAccesses(of)
@@ -127,7 +137,7 @@ func (r *Receiver) newSpan(in ptrace.Span, of *service, library string) span {
 		d.shared = foldName(a.destination)
 		if !store.Writes {
 			d.operation = application.Operation{Kind: application.KindTask, Name: store.Name}
-			d.links = spanLinks(in.Links())
+			d.links, d.receives = spanLinks(in.Links()), kind == ptrace.SpanKindClient || a.messagingOperation == "receive"
 		}
 		d.access = &access{store: store}
 	case a.isMessageBatch(in) && d.readMessageBatch(&a, in, of):
@@ -146,6 +156,10 @@ func (r *Receiver) newSpan(in ptrace.Span, of *service, library string) span {
 			d.access = a.address(graph.FoldPlaceholders(application.WithoutSlash(d.operation.Name)))
 		} else {
 			d.server = new(a.server())
+		}
+	case kind == ptrace.SpanKindClient && a.callsObjectStore():
+		if list := a.objectAccesses(); len(list) > 0 {
+			d.access, d.more = &list[0], list[1:]
 		}
 	case kind == ptrace.SpanKindClient:
 		d.access = a.call(of)
@@ -291,7 +305,11 @@ func (a *attributes) topic(sends bool, of *service) application.Store {
 	if a.task != "" {
 		store.Name += "/" + foldName(a.task)
 	}
-	if a.host == "" { // nothing else tells the brokers of two environments apart
+	switch {
+	case a.host != "":
+	case a.cluster != "":
+		store.Namespace = naming.Server(system, clean(a.cluster), "")
+	default: // nothing else tells the brokers of two environments apart
 		store.Namespace += of.environment
 	}
 	return store

@@ -12,6 +12,7 @@ import (
 	"headwater/ingest/sql"
 	"headwater/ingest/sql/syntax"
 	"headwater/internal/fieldpath"
+	"headwater/internal/traced"
 )
 
 // uses is what one access reads and writes.
@@ -26,13 +27,14 @@ type uses struct {
 	schemas map[graph.Name][]string
 	// masked is set if a sanitizer has hidden names in the statement, so that its columns are not known.
 	masked bool
+	// isCut is set if the statement is cut off, and endsEarly if its text shows that. hidesTables is set if the rest may
+	// name any table of the database.
+	isCut, endsEarly, hidesTables bool
 }
 
-// typedLiteral matches what a template has left of a literal such as date '2026-01-01' or N'text'.
-var typedLiteral = regexp.MustCompile(`(?i)\b(date|time|timestamp|timestamptz|(time|timestamp) with(out)? time zone|uuid|n|e|x|b) ?\?`)
-
-// usesOf returns what a statement does, according to the naming rules for the SQL of a service.
-func usesOf(s application.Statement, by graph.Name, rules derive.Naming, columns func(graph.Name) []string) *uses {
+// usesOf returns what a statement does, according to the naming rules for the SQL of a service. isCut is set if it
+// is known to be cut off.
+func usesOf(s application.Statement, by graph.Name, rules derive.Naming, columns func(graph.Name) []string, isCut bool) *uses {
 	catalog, database := s.Database, s.Schema
 	if s.Schema == "" && !hasOwnSchemas(s.Namespace) {
 		catalog, database = "", s.Database
@@ -40,12 +42,18 @@ func usesOf(s application.Statement, by graph.Name, rules derive.Naming, columns
 	// The tables that no rule names belong to the namespace of the database.
 	subject := graph.Name{Kind: graph.ProcessKind, Region: by.Region, Namespace: s.Namespace, Name: by.Name}
 	deriver := derive.Deriver{Naming: rules.Within(by.Namespace, &catalog, &database)}
-	content := &graph.Content{SQL: typedLiteral.ReplaceAllString(s.SQL, "?"), Dialect: s.Dialect}
+	content := &graph.Content{SQL: traced.Parsable(s.SQL), Dialect: s.Dialect}
 	template := content.SQL
 	content.SQL = withMaskedNames(template)
 	analyze := func(columns derive.Columns) *uses {
 		t := translator{statement: s, region: by.Region, uses: new(uses)}
 		t.analysis, t.names = deriver.Analyze(subject, content, columns)
+		t.endsEarly = endsEarly(t.analysis)
+		t.isCut = isCut || t.endsEarly
+		t.hidesTables = t.isCut && !insertsValues(t.analysis)
+		if whole := withoutLastWord(content.SQL); t.isCut && whole != content.SQL {
+			t.analysis, t.names = deriver.Analyze(subject, &graph.Content{SQL: whole, Dialect: s.Dialect}, columns)
+		}
 		for _, statement := range t.analysis.Statements {
 			if query := returnedRows(statement, t.analysis.Text); query != "" {
 				returned := translator{statement: s, region: by.Region, uses: t.uses}
@@ -53,7 +61,7 @@ func usesOf(s application.Statement, by graph.Name, rules derive.Naming, columns
 				returned.readResults()
 			}
 		}
-		if hidesTables(t.analysis) {
+		if t.hidesTables || hidesTables(t.analysis) {
 			t.reads = append(t.reads, graph.Source{Name: unknownTables(s.Namespace, s.Database).DataStore(by.Region)})
 		}
 		return t.translate()
@@ -86,8 +94,6 @@ func hasOwnSchemas(namespace string) bool {
 var (
 	upsertClause  = regexp.MustCompile(`(?i)\b(do|duplicate key) update\b`)
 	procedureCall = regexp.MustCompile(`(?i)^[{?= ]*(call|exec|execute)\b`)
-	// selectsColumn matches a query that begins with a qualified column, and so needs a table.
-	selectsColumn = regexp.MustCompile(`(?i)^select (distinct )?[^\s(@,]+\.[^\s(,]+( ?,| as |$)`)
 	dataStatement = regexp.MustCompile(`(?i)^[( ]*(select|with|insert|update|delete|merge)\b`)
 )
 
@@ -117,14 +123,13 @@ func returnedRows(s *sql.Statement, script string) string {
 	return prefix + " returned_rows AS (" + strings.TrimRight(script[start:s.End], "; ") + ") SELECT * FROM returned_rows"
 }
 
-// hidesTables reports whether SQL uses tables without naming any: it calls a routine, or was cut before the first one.
+// hidesTables reports whether SQL uses tables without naming any: it calls a routine, or was not understood.
 func hidesTables(a *sql.Analysis) bool {
 	if procedureCall.MatchString(a.Text) || callsOwnFunction(a) {
 		return true
 	}
 	named := slices.ContainsFunc(a.Tables, func(t *sql.Table) bool { return t.Kind != sql.QueryTable })
-	return !named && dataStatement.MatchString(a.Text) &&
-		(a.Confidence < 1 || selectsColumn.MatchString(a.Text) || strings.HasSuffix(a.Text, "."))
+	return !named && dataStatement.MatchString(a.Text) && a.Confidence < 1
 }
 
 // A translator turns the analysis of a statement into its uses.

@@ -163,7 +163,7 @@ func describe(b *strings.Builder, d *graph.Delta) {
 		}
 	}
 	for _, tag := range d.Content.Facts.Tags {
-		if tag.Name == mention.MaskedTag {
+		if tag.Name == mention.MaskedTag || tag.Name == mention.CutTag {
 			fmt.Fprintf(b, "  %s: %s\n", tag.Name, tag.Value)
 		}
 	}

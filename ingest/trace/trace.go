@@ -157,7 +157,7 @@ func (r *Receiver) add(t ptrace.Traces, from *batch, now time.Time) rejectedSpan
 func newService(a *attributes) *service {
 	s := &service{
 		Service: application.Service{Application: clean(a.application), Name: cmp.Or(clean(a.service), "unknown_service")},
-		browser: a.language == "webjs",
+		browser: a.language == "webjs", version: clean(a.version),
 	}
 	s.setEnvironment(a.environment)
 	return s
@@ -172,6 +172,9 @@ func (r *Receiver) evaluate(traces []*pendingTrace, now time.Time, final bool) {
 	defer r.mu.Unlock()
 	if r.flows.needsUpgrade {
 		r.flows.upgrade()
+	}
+	if r.flows.isRestored && r.flows.restored.IsZero() {
+		r.flows.restored = now
 	}
 	for _, t := range traces {
 		if !r.evaluator.evaluate(t.spans, now, final) {

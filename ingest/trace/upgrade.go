@@ -29,29 +29,34 @@ func (f *flows) upgrade() {
 			case full && len(o.accesses) == 0: // probably the path of a scan
 				f.retire(s, o)
 			default:
-				f.rename(s, o)
+				f.rename(s, o, currentName(o.operation))
 			}
 		}
+		f.joinLanguages(s)
 	}
 }
 
-// rename gives an operation, its accesses and its addresses their current names.
-func (f *flows) rename(s *serviceFlows, o *operationFlows) {
-	name := o.operation
-	if name.Kind == application.KindEndpoint {
-		name.Name = currentEndpoint(name.Name)
+func currentName(o application.Operation) application.Operation {
+	if o.Kind == application.KindEndpoint {
+		o.Name = currentEndpoint(o.Name)
 	} else {
-		name.Name = withoutSecrets(name.Name)
+		o.Name = withoutSecrets(o.Name)
 	}
+	return o
+}
+
+// rename gives an operation a name, which another may have already, and its accesses and addresses their current names.
+func (f *flows) rename(s *serviceFlows, o *operationFlows, name application.Operation) {
 	f.release(o)
 	accesses, addresses, to := o.accesses, o.addresses, o
 	f.accesses -= len(accesses)
 	o.accesses, o.addresses = map[access]*accessFlows{}, nil
 	if name != o.operation {
 		f.retire(s, o)
-		if to = f.operation(s.service, name); to.FirstSeen.IsZero() {
-			to.usage, to.marks = o.usage, o.marks
-		}
+		to = f.operation(s.service, name)
+		to.merge(&o.usage)
+		to.news = append(to.news, o.news...)
+		addMarks(&to.marks, o.marks)
 		if former, ok := o.operation.Store(s.service); ok && withoutSecrets(former.Name) == former.Name {
 			to.addAddress(&access{store: former}) // definitions and links may use it
 		}
@@ -63,7 +68,9 @@ func (f *flows) rename(s *serviceFlows, o *operationFlows) {
 		to.addAddress(&access{store: a})
 	}
 	for a, w := range accesses {
-		if a = a.current(); to.accesses[a] == nil && !isSystemTable(a.store.Namespace, a.store.Name) {
+		if a = a.current(); to.accesses[a] != nil {
+			to.accesses[a].merge(&w.usage)
+		} else if !isSystemTable(a.store.Namespace, a.store.Name) {
 			w.uses, to.accesses[a] = nil, w
 			f.accesses++
 		}

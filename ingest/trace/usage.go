@@ -3,9 +3,11 @@ package trace
 import (
 	"math"
 	"slices"
+	"strings"
 	"time"
 
 	"headwater/ingest/application"
+	"headwater/internal/arrival"
 )
 
 // maxDays is the number of days for which usage is kept.
@@ -18,6 +20,8 @@ type usage struct {
 	today int64
 	// reported is how many calls of today the store has.
 	reported float64
+	// request is the last one that countVersion has seen.
+	request uint32
 }
 
 // add counts a call that arrived at now. It returns true if the store should have the new numbers.
@@ -45,7 +49,7 @@ func (u *usage) add(now time.Time, s *span) bool {
 // report returns the numbers for the store.
 func (u *usage) report() application.Usage {
 	r := u.Usage
-	r.Days = slices.Clone(r.Days)
+	r.Days, r.Versions = slices.Clone(r.Days), slices.Clone(r.Versions)
 	for i := range r.Days {
 		d := &r.Days[i]
 		d.Calls, d.Errors = math.Round(d.Calls), math.Round(d.Errors)
@@ -58,4 +62,42 @@ func (u *usage) report() application.Usage {
 		u.reported = u.Days[n-1].Calls
 	}
 	return r
+}
+
+// merge adds the calls of another usage.
+func (u *usage) merge(other *usage) {
+	if u.FirstSeen.IsZero() {
+		*u = *other
+		return
+	}
+	u.FirstSeen, u.LastSeen = earlier(u.FirstSeen, other.FirstSeen), later(u.LastSeen, other.LastSeen)
+	u.today = max(u.today, other.today)
+	for _, day := range other.Days {
+		byDate := func(d application.Day, date string) int { return strings.Compare(d.Date, date) }
+		at, found := slices.BinarySearchFunc(u.Days, day.Date, byDate)
+		if !found {
+			u.Days = slices.Insert(u.Days, at, application.Day{Date: day.Date})
+		}
+		u.Days[at].Calls += day.Calls
+		u.Days[at].Errors += day.Errors
+		u.Days[at].Latencies.Merge(day.Latencies)
+	}
+	for _, v := range other.Versions {
+		at := indexOfVersion(u.Versions, v.Version)
+		if at < 0 {
+			u.Versions = slices.Insert(u.Versions, 0, v)
+			continue
+		}
+		own := &u.Versions[at]
+		own.Requests, own.First, own.Last = own.Requests+v.Requests, earlier(own.First, v.First), later(own.Last, v.Last)
+	}
+	for _, s := range other.Senders {
+		at := slices.IndexFunc(u.Senders, func(own arrival.Span) bool { return own.SenderID == s.SenderID })
+		if at < 0 {
+			u.Senders = append(u.Senders, s)
+			continue
+		}
+		own := &u.Senders[at]
+		own.First, own.Last = earlier(own.First, s.First), later(own.Last, s.Last)
+	}
 }

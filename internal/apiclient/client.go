@@ -119,9 +119,10 @@ func (c *Client) sendOrOlder(ctx context.Context, query string, variables map[st
 	if lacks("activity") || lacks("successor") {
 		older = activityFields.ReplaceAllString(older, "")
 	}
-	for _, field := range []string{"formerJob", "problemCode", "formerStableId"} {
+	for _, field := range []string{"formerJob", "problemCode", "formerStableId", "fixes", "rootUsage", "tracedDays",
+		"loggedDays", "traced"} {
 		if lacks(field) {
-			older = strings.ReplaceAll(older, field, "")
+			older = withoutField(older, field)
 		}
 	}
 	if older == query {

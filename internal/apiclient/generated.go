@@ -115,6 +115,8 @@ type AffectedUsage struct {
 	Reads int `json:"reads"`
 	// The number of distinct users.
 	Users int `json:"users"`
+	// How many of the 30 days a query log covers.
+	LoggedDays int `json:"loggedDays"`
 }
 
 // GetReads returns AffectedUsage.Reads, and is useful for accessing the field via an interface.
@@ -122,6 +124,9 @@ func (v *AffectedUsage) GetReads() int { return v.Reads }
 
 // GetUsers returns AffectedUsage.Users, and is useful for accessing the field via an interface.
 func (v *AffectedUsage) GetUsers() int { return v.Users }
+
+// GetLoggedDays returns AffectedUsage.LoggedDays, and is useful for accessing the field via an interface.
+func (v *AffectedUsage) GetLoggedDays() int { return v.LoggedDays }
 
 // AliasesCatalog includes the requested fields of the GraphQL type Catalog.
 // The GraphQL type's documentation follows.
@@ -413,6 +418,28 @@ type BackfillResponse struct {
 
 // GetAnswer returns BackfillResponse.Answer, and is useful for accessing the field via an interface.
 func (v *BackfillResponse) GetAnswer() BackfillAnswer { return v.Answer }
+
+// BrokenTest includes the requested fields of the GraphQL type BrokenTest.
+// The GraphQL type's documentation follows.
+//
+// A data test that can no longer run after a change.
+type BrokenTest struct {
+	// The name of the test.
+	Name string `json:"name"`
+	// A description of what the test reads.
+	Reason string `json:"reason"`
+	// Why the test might still run, or null if it definitely breaks.
+	Doubt string `json:"doubt"`
+}
+
+// GetName returns BrokenTest.Name, and is useful for accessing the field via an interface.
+func (v *BrokenTest) GetName() string { return v.Name }
+
+// GetReason returns BrokenTest.Reason, and is useful for accessing the field via an interface.
+func (v *BrokenTest) GetReason() string { return v.Reason }
+
+// GetDoubt returns BrokenTest.Doubt, and is useful for accessing the field via an interface.
+func (v *BrokenTest) GetDoubt() string { return v.Doubt }
 
 // CatalogDifference includes the requested fields of the GraphQL type CatalogDifference.
 // The GraphQL type's documentation follows.
@@ -2064,6 +2091,48 @@ type FindTablesSearchNodeConnection struct {
 // GetNodes returns FindTablesSearchNodeConnection.Nodes, and is useful for accessing the field via an interface.
 func (v *FindTablesSearchNodeConnection) GetNodes() []Node { return v.Nodes }
 
+// FixesAnswer includes the requested fields of the GraphQL type Impact.
+// The GraphQL type's documentation follows.
+//
+// The nodes that a change would break or otherwise affect.
+type FixesAnswer struct {
+	// What has to be edited for a drop, a rename or a new type, beginning with what fails at once. The other nodes in
+	// `affected` need no edit: they fail or go stale only until these are fixed. Empty for a change of data.
+	Fixes []Fix `json:"fixes"`
+	// Why the answer was truncated, or null if it was not. You cannot fetch the remainder with a cursor.
+	Truncated Truncation `json:"truncated"`
+	// The regions that did not respond.
+	Gaps []Gap `json:"gaps"`
+	// True if the answer has no doubts.
+	Certain bool `json:"certain"`
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
+	Doubts []Doubt `json:"doubts"`
+}
+
+// GetFixes returns FixesAnswer.Fixes, and is useful for accessing the field via an interface.
+func (v *FixesAnswer) GetFixes() []Fix { return v.Fixes }
+
+// GetTruncated returns FixesAnswer.Truncated, and is useful for accessing the field via an interface.
+func (v *FixesAnswer) GetTruncated() Truncation { return v.Truncated }
+
+// GetGaps returns FixesAnswer.Gaps, and is useful for accessing the field via an interface.
+func (v *FixesAnswer) GetGaps() []Gap { return v.Gaps }
+
+// GetCertain returns FixesAnswer.Certain, and is useful for accessing the field via an interface.
+func (v *FixesAnswer) GetCertain() bool { return v.Certain }
+
+// GetDoubts returns FixesAnswer.Doubts, and is useful for accessing the field via an interface.
+func (v *FixesAnswer) GetDoubts() []Doubt { return v.Doubts }
+
+// FixesResponse is returned by Fixes on success.
+type FixesResponse struct {
+	// Returns the nodes that would break or change if you changed a column, data store or job.
+	Impact FixesAnswer `json:"impact"`
+}
+
+// GetImpact returns FixesResponse.Impact, and is useful for accessing the field via an interface.
+func (v *FixesResponse) GetImpact() FixesAnswer { return v.Impact }
+
 // FlagFlowResponse is returned by FlagFlow on success.
 type FlagFlowResponse struct {
 	// Flags an edge as wrong or missing, unless the same flag is already open. Any reader can flag an edge. The lineage does
@@ -2286,6 +2355,15 @@ func (v *GraphDoubtsResponse) GetOverview() GraphDoubtsOverview { return v.Overv
 type ImpactAnswer struct {
 	// The node that changes.
 	Root Node `json:"root"`
+	// What has to be edited for a drop, a rename or a new type, beginning with what fails at once. The other nodes in
+	// `affected` need no edit: they fail or go stale only until these are fixed. Empty for a change of data.
+	Fixes []Fix `json:"fixes"`
+	// The logged queries of the last 30 days that read the column or data store that changes, or may have. `users` is
+	// always for the whole data store. Null if no query log covers it.
+	RootUsage *RootUsage `json:"rootUsage"`
+	// For how many days, up to 30, traces have covered all services that use the data store. Null if no traced service uses
+	// it, and for a change of data.
+	TracedDays int `json:"tracedDays"`
 	// The affected nodes. Nodes that break come first, then nodes that change, each group sorted nearest first. Inactive
 	// nodes come last. Nodes hidden by filters in the Headwater catalog are included.
 	Affected []Affected `json:"affected"`
@@ -2295,7 +2373,7 @@ type ImpactAnswer struct {
 	// The data tests, such as dbt tests, that depend on the dropped or renamed node, or on a column copied from it by
 	// `SELECT *`. Current tests are used, even with `asOf`. Restricted readers get only the tests that belong to these data
 	// stores.
-	Tests []ImpactAnswerTestsBrokenTest `json:"tests"`
+	Tests []BrokenTest `json:"tests"`
 	// The edges that `scope` excludes.
 	Excluded []ImpactAnswerExcludedExcludedFlow `json:"excluded"`
 	// Whether no limit was reached and all regions responded.
@@ -2313,6 +2391,15 @@ type ImpactAnswer struct {
 // GetRoot returns ImpactAnswer.Root, and is useful for accessing the field via an interface.
 func (v *ImpactAnswer) GetRoot() Node { return v.Root }
 
+// GetFixes returns ImpactAnswer.Fixes, and is useful for accessing the field via an interface.
+func (v *ImpactAnswer) GetFixes() []Fix { return v.Fixes }
+
+// GetRootUsage returns ImpactAnswer.RootUsage, and is useful for accessing the field via an interface.
+func (v *ImpactAnswer) GetRootUsage() *RootUsage { return v.RootUsage }
+
+// GetTracedDays returns ImpactAnswer.TracedDays, and is useful for accessing the field via an interface.
+func (v *ImpactAnswer) GetTracedDays() int { return v.TracedDays }
+
 // GetAffected returns ImpactAnswer.Affected, and is useful for accessing the field via an interface.
 func (v *ImpactAnswer) GetAffected() []Affected { return v.Affected }
 
@@ -2320,7 +2407,7 @@ func (v *ImpactAnswer) GetAffected() []Affected { return v.Affected }
 func (v *ImpactAnswer) GetOwners() []ImpactAnswerOwnersAffectedOwner { return v.Owners }
 
 // GetTests returns ImpactAnswer.Tests, and is useful for accessing the field via an interface.
-func (v *ImpactAnswer) GetTests() []ImpactAnswerTestsBrokenTest { return v.Tests }
+func (v *ImpactAnswer) GetTests() []BrokenTest { return v.Tests }
 
 // GetExcluded returns ImpactAnswer.Excluded, and is useful for accessing the field via an interface.
 func (v *ImpactAnswer) GetExcluded() []ImpactAnswerExcludedExcludedFlow { return v.Excluded }
@@ -2388,28 +2475,6 @@ func (v *ImpactAnswerOwnersAffectedOwner) GetChanges() int { return v.Changes }
 
 // GetNodes returns ImpactAnswerOwnersAffectedOwner.Nodes, and is useful for accessing the field via an interface.
 func (v *ImpactAnswerOwnersAffectedOwner) GetNodes() []string { return v.Nodes }
-
-// ImpactAnswerTestsBrokenTest includes the requested fields of the GraphQL type BrokenTest.
-// The GraphQL type's documentation follows.
-//
-// A data test that can no longer run after a change.
-type ImpactAnswerTestsBrokenTest struct {
-	// The name of the test.
-	Name string `json:"name"`
-	// A description of what the test reads.
-	Reason string `json:"reason"`
-	// Why the test might still run, or null if it definitely breaks.
-	Doubt string `json:"doubt"`
-}
-
-// GetName returns ImpactAnswerTestsBrokenTest.Name, and is useful for accessing the field via an interface.
-func (v *ImpactAnswerTestsBrokenTest) GetName() string { return v.Name }
-
-// GetReason returns ImpactAnswerTestsBrokenTest.Reason, and is useful for accessing the field via an interface.
-func (v *ImpactAnswerTestsBrokenTest) GetReason() string { return v.Reason }
-
-// GetDoubt returns ImpactAnswerTestsBrokenTest.Doubt, and is useful for accessing the field via an interface.
-func (v *ImpactAnswerTestsBrokenTest) GetDoubt() string { return v.Doubt }
 
 // ImpactCounts includes the GraphQL fields of Impact requested by the fragment ImpactCounts.
 // The GraphQL type's documentation follows.
@@ -3307,6 +3372,15 @@ func (v *LineageRun) GetOutputs() []RunData { return v.Outputs }
 // The nodes that a change would break or otherwise affect.
 type ListImpactImpact struct {
 	ImpactCounts `json:"-"`
+	// What has to be edited for a drop, a rename or a new type, beginning with what fails at once. The other nodes in
+	// `affected` need no edit: they fail or go stale only until these are fixed. Empty for a change of data.
+	Fixes []Fix `json:"fixes"`
+	// The logged queries of the last 30 days that read the column or data store that changes, or may have. `users` is
+	// always for the whole data store. Null if no query log covers it.
+	RootUsage *RootUsage `json:"rootUsage"`
+	// For how many days, up to 30, traces have covered all services that use the data store. Null if no traced service uses
+	// it, and for a change of data.
+	TracedDays int `json:"tracedDays"`
 	// The data tests, such as dbt tests, that depend on the dropped or renamed node, or on a column copied from it by
 	// `SELECT *`. Current tests are used, even with `asOf`. Restricted readers get only the tests that belong to these data
 	// stores.
@@ -3315,6 +3389,15 @@ type ListImpactImpact struct {
 	// nodes come last. Nodes hidden by filters in the Headwater catalog are included.
 	Affected []ListImpactImpactAffected `json:"affected"`
 }
+
+// GetFixes returns ListImpactImpact.Fixes, and is useful for accessing the field via an interface.
+func (v *ListImpactImpact) GetFixes() []Fix { return v.Fixes }
+
+// GetRootUsage returns ListImpactImpact.RootUsage, and is useful for accessing the field via an interface.
+func (v *ListImpactImpact) GetRootUsage() *RootUsage { return v.RootUsage }
+
+// GetTracedDays returns ListImpactImpact.TracedDays, and is useful for accessing the field via an interface.
+func (v *ListImpactImpact) GetTracedDays() int { return v.TracedDays }
 
 // GetTests returns ListImpactImpact.Tests, and is useful for accessing the field via an interface.
 func (v *ListImpactImpact) GetTests() []ListImpactImpactTestsBrokenTest { return v.Tests }
@@ -3368,6 +3451,12 @@ func (v *ListImpactImpact) UnmarshalJSON(b []byte) error {
 }
 
 type __premarshalListImpactImpact struct {
+	Fixes []Fix `json:"fixes"`
+
+	RootUsage *RootUsage `json:"rootUsage"`
+
+	TracedDays int `json:"tracedDays"`
+
 	Tests []ListImpactImpactTestsBrokenTest `json:"tests"`
 
 	Affected []ListImpactImpactAffected `json:"affected"`
@@ -3396,6 +3485,9 @@ func (v *ListImpactImpact) MarshalJSON() ([]byte, error) {
 func (v *ListImpactImpact) __premarshalJSON() (*__premarshalListImpactImpact, error) {
 	var retval __premarshalListImpactImpact
 
+	retval.Fixes = v.Fixes
+	retval.RootUsage = v.RootUsage
+	retval.TracedDays = v.TracedDays
 	retval.Tests = v.Tests
 	retval.Affected = v.Affected
 	retval.Complete = v.ImpactCounts.Complete
@@ -3578,6 +3670,52 @@ type NamingRulesResponse struct {
 
 // GetCatalog returns NamingRulesResponse.Catalog, and is useful for accessing the field via an interface.
 func (v *NamingRulesResponse) GetCatalog() NamingRulesCatalog { return v.Catalog }
+
+// NeedsAnswer includes the requested fields of the GraphQL type Needs.
+// The GraphQL type's documentation follows.
+//
+// What needs a data store or column, or what a job or an endpoint needs.
+type NeedsAnswer struct {
+	// The needs, sorted by the name of the job or endpoint. Tests and objects in a database come last.
+	Needs []Need `json:"needs"`
+	// Whether no limit was reached and all regions responded.
+	Complete bool `json:"complete"`
+	// Why the answer was truncated, or null if it was not.
+	Truncated Truncation `json:"truncated"`
+	// The regions that did not respond.
+	Gaps []Gap `json:"gaps"`
+	// True if the answer has no doubts.
+	Certain bool `json:"certain"`
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
+	Doubts []Doubt `json:"doubts"`
+}
+
+// GetNeeds returns NeedsAnswer.Needs, and is useful for accessing the field via an interface.
+func (v *NeedsAnswer) GetNeeds() []Need { return v.Needs }
+
+// GetComplete returns NeedsAnswer.Complete, and is useful for accessing the field via an interface.
+func (v *NeedsAnswer) GetComplete() bool { return v.Complete }
+
+// GetTruncated returns NeedsAnswer.Truncated, and is useful for accessing the field via an interface.
+func (v *NeedsAnswer) GetTruncated() Truncation { return v.Truncated }
+
+// GetGaps returns NeedsAnswer.Gaps, and is useful for accessing the field via an interface.
+func (v *NeedsAnswer) GetGaps() []Gap { return v.Gaps }
+
+// GetCertain returns NeedsAnswer.Certain, and is useful for accessing the field via an interface.
+func (v *NeedsAnswer) GetCertain() bool { return v.Certain }
+
+// GetDoubts returns NeedsAnswer.Doubts, and is useful for accessing the field via an interface.
+func (v *NeedsAnswer) GetDoubts() []Doubt { return v.Doubts }
+
+// NeedsResponse is returned by Needs on success.
+type NeedsResponse struct {
+	// Returns the statements, tests and database objects that need a data store or column, or what a job or endpoint needs.
+	Needs NeedsAnswer `json:"needs"`
+}
+
+// GetNeeds returns NeedsResponse.Needs, and is useful for accessing the field via an interface.
+func (v *NeedsResponse) GetNeeds() NeedsAnswer { return v.Needs }
 
 // NodeIDResponse is returned by NodeID on success.
 type NodeIDResponse struct {
@@ -7614,6 +7752,9 @@ func (v *TrackQualityResponse) GetAnswer() Change { return v.Answer }
 // How often a data store was read. A query counts once for each data store that it reads, whether directly or through a
 // view.
 type UsageAnswer struct {
+	// The statements with which traced services use the data store. They cover up to 30 days, whatever `days` is, and are
+	// not added to the counts from query logs.
+	Traced []Need `json:"traced"`
 	// Whether a query log covers the data store on any of the days. If not, nothing is known about its reads.
 	Logged bool `json:"logged"`
 	// The number of queries.
@@ -7639,6 +7780,9 @@ type UsageAnswer struct {
 	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []Doubt `json:"doubts"`
 }
+
+// GetTraced returns UsageAnswer.Traced, and is useful for accessing the field via an interface.
+func (v *UsageAnswer) GetTraced() []Need { return v.Traced }
 
 // GetLogged returns UsageAnswer.Logged, and is useful for accessing the field via an interface.
 func (v *UsageAnswer) GetLogged() bool { return v.Logged }
@@ -8356,6 +8500,26 @@ func (v *__FindTablesInput) GetName() string { return v.Name }
 // GetNamespace returns __FindTablesInput.Namespace, and is useful for accessing the field via an interface.
 func (v *__FindTablesInput) GetNamespace() string { return v.Namespace }
 
+// __FixesInput is used internally by genqlient
+type __FixesInput struct {
+	Of     NodeRef `json:"of"`
+	Change string  `json:"change"`
+	To     string  `json:"to"`
+	Limit  int     `json:"limit"`
+}
+
+// GetOf returns __FixesInput.Of, and is useful for accessing the field via an interface.
+func (v *__FixesInput) GetOf() NodeRef { return v.Of }
+
+// GetChange returns __FixesInput.Change, and is useful for accessing the field via an interface.
+func (v *__FixesInput) GetChange() string { return v.Change }
+
+// GetTo returns __FixesInput.To, and is useful for accessing the field via an interface.
+func (v *__FixesInput) GetTo() string { return v.To }
+
+// GetLimit returns __FixesInput.Limit, and is useful for accessing the field via an interface.
+func (v *__FixesInput) GetLimit() int { return v.Limit }
+
 // __FlagFlowInput is used internally by genqlient
 type __FlagFlowInput struct {
 	Kind string  `json:"kind"`
@@ -8579,6 +8743,22 @@ func (v *__ListImpactInput) GetTo() string { return v.To }
 
 // GetLimit returns __ListImpactInput.Limit, and is useful for accessing the field via an interface.
 func (v *__ListImpactInput) GetLimit() int { return v.Limit }
+
+// __NeedsInput is used internally by genqlient
+type __NeedsInput struct {
+	Of        NodeRef `json:"of"`
+	Direction string  `json:"direction"`
+	Limit     int     `json:"limit"`
+}
+
+// GetOf returns __NeedsInput.Of, and is useful for accessing the field via an interface.
+func (v *__NeedsInput) GetOf() NodeRef { return v.Of }
+
+// GetDirection returns __NeedsInput.Direction, and is useful for accessing the field via an interface.
+func (v *__NeedsInput) GetDirection() string { return v.Direction }
+
+// GetLimit returns __NeedsInput.Limit, and is useful for accessing the field via an interface.
+func (v *__NeedsInput) GetLimit() int { return v.Limit }
 
 // __NodeIDInput is used internally by genqlient
 type __NodeIDInput struct {
@@ -11685,6 +11865,92 @@ func FindTables(
 	return data_, err_
 }
 
+// The query executed by Fixes.
+const Fixes_Operation = `
+query Fixes ($of: NodeRef!, $change: ImpactChange!, $to: String, $limit: Int!) {
+	impact(of: $of, change: $change, to: $to, limit: $limit) {
+		fixes {
+			stage
+			node {
+				__typename
+				id
+				region
+				namespace
+				name
+				... on DataStore {
+					kind
+				}
+			}
+			process {
+				id
+				namespace
+				name
+				kind
+			}
+			reason
+			doubt
+			owners
+			active
+			needs {
+				kind
+				name
+				file
+				uses
+			}
+		}
+		truncated {
+			reason
+		}
+		gaps {
+			region
+			reason
+		}
+		certain
+		doubts {
+			kind
+			message
+			remedy
+			files {
+				source
+				path
+				line
+			}
+		}
+	}
+}
+`
+
+func Fixes(
+	ctx_ context.Context,
+	client_ graphql.Client,
+	of NodeRef,
+	change string,
+	to string,
+	limit int,
+) (data_ *FixesResponse, err_ error) {
+	req_ := &graphql.Request{
+		OpName: "Fixes",
+		Query:  Fixes_Operation,
+		Variables: &__FixesInput{
+			Of:     of,
+			Change: change,
+			To:     to,
+			Limit:  limit,
+		},
+	}
+
+	data_ = &FixesResponse{}
+	resp_ := &graphql.Response{Data: data_}
+
+	err_ = client_.MakeRequest(
+		ctx_,
+		req_,
+		resp_,
+	)
+
+	return data_, err_
+}
+
 // The mutation executed by FlagFlow.
 const FlagFlow_Operation = `
 mutation FlagFlow ($kind: FlowFlagKind!, $from: NodeRef, $to: NodeRef!, $why: String) {
@@ -11972,6 +12238,51 @@ query Impact ($of: NodeRef!, $change: ImpactChange!, $to: String, $dependencies:
 				}
 			}
 		}
+		fixes {
+			stage
+			node {
+				__typename @skip(if: true)
+				id
+				region
+				namespace
+				name
+				... on DataStore {
+					kind
+				}
+			}
+			process {
+				id
+				namespace
+				name
+			}
+			reason
+			doubt
+			owners
+			active
+			needs {
+				kind
+				name
+				uses
+				columns {
+					name
+					uses
+				}
+				statement
+				file
+				line
+				doubt
+				callsPerDay
+				observedDays
+				lastUsedAt
+				version
+			}
+		}
+		rootUsage {
+			reads
+			users
+			loggedDays
+		}
+		tracedDays
 		affected {
 			node {
 				__typename @skip(if: true)
@@ -11997,6 +12308,7 @@ query Impact ($of: NodeRef!, $change: ImpactChange!, $to: String, $dependencies:
 			usage {
 				reads
 				users
+				loggedDays
 			}
 		}
 		owners {
@@ -12863,6 +13175,51 @@ const ListImpact_Operation = `
 query ListImpact ($of: NodeRef!, $change: ImpactChange!, $to: String, $limit: Int!) {
 	impact(of: $of, change: $change, to: $to, limit: $limit) {
 		... ImpactCounts
+		fixes {
+			stage
+			node {
+				__typename @skip(if: true)
+				id
+				region
+				namespace
+				name
+				... on DataStore {
+					kind
+				}
+			}
+			process {
+				id
+				namespace
+				name
+			}
+			reason
+			doubt
+			owners
+			active
+			needs {
+				kind
+				name
+				uses
+				columns {
+					name
+					uses
+				}
+				statement
+				file
+				line
+				doubt
+				callsPerDay
+				observedDays
+				lastUsedAt
+				version
+			}
+		}
+		rootUsage {
+			reads
+			users
+			loggedDays
+		}
+		tracedDays
 		tests {
 			name
 			doubt
@@ -13071,6 +13428,93 @@ func NamingRules(
 	}
 
 	data_ = &NamingRulesResponse{}
+	resp_ := &graphql.Response{Data: data_}
+
+	err_ = client_.MakeRequest(
+		ctx_,
+		req_,
+		resp_,
+	)
+
+	return data_, err_
+}
+
+// The query executed by Needs.
+const Needs_Operation = `
+query Needs ($of: NodeRef!, $direction: Direction!, $limit: Int!) {
+	needs(of: $of, direction: $direction, limit: $limit) {
+		needs {
+			kind
+			name
+			node {
+				__typename
+				id
+				region
+				namespace
+				name
+				... on DataStore {
+					kind
+				}
+				owners
+			}
+			dataStore {
+				namespace
+				name
+			}
+			uses
+			columns {
+				name
+				uses
+			}
+			statement
+			file
+			doubt
+			callsPerDay
+			observedDays
+			lastUsedAt
+			version
+		}
+		complete
+		truncated {
+			reason
+		}
+		gaps {
+			region
+			reason
+		}
+		certain
+		doubts {
+			kind
+			message
+			remedy
+			files {
+				source
+				path
+				line
+			}
+		}
+	}
+}
+`
+
+func Needs(
+	ctx_ context.Context,
+	client_ graphql.Client,
+	of NodeRef,
+	direction string,
+	limit int,
+) (data_ *NeedsResponse, err_ error) {
+	req_ := &graphql.Request{
+		OpName: "Needs",
+		Query:  Needs_Operation,
+		Variables: &__NeedsInput{
+			Of:        of,
+			Direction: direction,
+			Limit:     limit,
+		},
+	}
+
+	data_ = &NeedsResponse{}
 	resp_ := &graphql.Response{Data: data_}
 
 	err_ = client_.MakeRequest(
@@ -16570,6 +17014,30 @@ func TrackQuality(
 const Usage_Operation = `
 query Usage ($of: NodeRef!, $days: Int!) {
 	answer: usage(of: $of, days: $days) {
+		traced {
+			kind
+			name
+			node {
+				__typename @skip(if: true)
+				namespace
+				name
+			}
+			dataStore {
+				namespace
+				name
+			}
+			uses
+			columns {
+				name
+				uses
+			}
+			statement
+			doubt
+			callsPerDay
+			observedDays
+			lastUsedAt
+			version
+		}
 		logged
 		reads
 		readsOfUnknownColumns

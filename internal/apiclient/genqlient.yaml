@@ -17,8 +17,10 @@ bindings:
   GatewaysChange: {type: headwater/internal/apiclient.Change}
   Doubt: {type: headwater/internal/apiclient.Doubt}
   Finding: {type: headwater/internal/apiclient.Finding}
+  Fix: {type: headwater/internal/apiclient.Fix}
   Gap: {type: headwater/internal/apiclient.Gap}
   GraphChange: {type: headwater/internal/cluster/undo.Change}
+  Need: {type: headwater/internal/apiclient.Need}
   RankedDoubtCause: {type: headwater/internal/apiclient.RankedCause}
   ReportedName: {type: headwater/internal/apiclient.ReportedName}
   Tag: {type: headwater/internal/apiclient.Tag}

@@ -169,6 +169,7 @@ func (f *finder) lookUp(n *view.Node) {
 	f.lookUpName(n, n.ID, n.Name.Name, use)
 	f.notePending(n.ID, n.ID, n.Name, use)
 	f.lookUpBorder(n, use)
+	f.lookUpDatabases(n, use)
 	for _, d := range f.Alike.Guesses(n.Name) {
 		f.guessTwin(d, n.ID, use)
 	}

@@ -48,6 +48,8 @@ type Lead struct {
 	// Reads and Writes are the data stores that it is known to use, and Mentions has those that it may.
 	Reads, Writes []graph.ID
 	Mentions      mention.Set
+	// Databases are those of which it may read any table.
+	Databases []Database `json:",omitempty"`
 	// Platforms are those of its source: on others, a mere word is no table. If Confined is set it can use no others at all, and no
 	// database but Database unless that is empty.
 	Platforms []string
@@ -165,6 +167,8 @@ type Part struct {
 	byName   map[mention.Word][]posting
 	byNode   map[graph.ID][]*Lead
 	byColumn map[mention.Word][]*Lead
+	// ofDatabases has the leads with Databases. The operations of a service have equal ones, of which it has the first.
+	ofDatabases []*Lead
 	// columnsOnly has the jobs of which all tables are known, and precise those with a precise lead.
 	columnsOnly, precise map[graph.ID]bool
 	// sources has the names of those of its files.
@@ -216,6 +220,10 @@ func (p *Part) indexed() *Part {
 				if !id.IsZero() {
 					p.byNode[id] = append(p.byNode[id], l)
 				}
+			}
+			isEqual := func(o *Lead) bool { return o.Subject == l.Subject && slices.Equal(o.Databases, l.Databases) }
+			if len(l.Databases) > 0 && !slices.ContainsFunc(p.ofDatabases, isEqual) {
+				p.ofDatabases = append(p.ofDatabases, l)
 			}
 			for _, word := range l.Mentions.Columns {
 				if l.Mentions.Unnamed != 0 {

@@ -2,8 +2,10 @@ package doubt
 
 import (
 	"slices"
+	"strings"
 
 	"headwater/graph"
+	"headwater/graph/view"
 	"headwater/internal/mention"
 	"headwater/internal/problem"
 )
@@ -11,7 +13,44 @@ import (
 // OfUnclearUses returns the leads for the data stores that an operation of a service uses in a way that its spans do
 // not tell. They concern these and the operation's own endpoint, but not the rest of the service.
 func OfUnclearUses(service graph.Name, c *graph.Content) []Lead {
-	return append(ofUnclearTag(service, c, mention.UnclearTag), ofUnclearTag(service, c, mention.MaskedTag)...)
+	return slices.Concat(ofUnclearTag(service, c, mention.UnclearTag), ofUnclearTag(service, c, mention.MaskedTag),
+		ofCutTag(service, c))
+}
+
+// ofCutTag returns the lead for an operation whose statements are cut off. It concerns all tables of their databases.
+func ofCutTag(service graph.Name, c *graph.Content) []Lead {
+	at := slices.IndexFunc(c.Facts.Tags, func(t graph.Tag) bool { return t.Name == mention.CutTag })
+	if at < 0 {
+		return nil
+	}
+	listed := mention.SplitUnresolved(c.Facts.Tags[at].Value)
+	l := Lead{Kind: PartlyUnderstood, Subject: "the service " + service.Name}.Because(problem.TraceSQLCut.New())
+	for _, d := range c.Reads {
+		if name := d.Name.Name; slices.Contains(listed, name) {
+			l.Databases = append(l.Databases, Database{d.Name.Namespace, name[:strings.LastIndexByte(name, '.')+1]})
+		}
+	}
+	return []Lead{l}
+}
+
+// A Database has the tables of a namespace whose names begin with a prefix, which may be empty.
+type Database struct{ Namespace, Prefix string }
+
+func (d Database) has(table graph.Name) bool {
+	name := table.Name
+	return table.Namespace == d.Namespace && strings.EqualFold(name[:min(len(name), len(d.Prefix))], d.Prefix)
+}
+
+// lookUpDatabases finds the leads that may read any table in the database of a node.
+func (f *finder) lookUpDatabases(n *view.Node, use mention.Use) {
+	hasNode := func(d Database) bool { return d.has(n.Name) || slices.ContainsFunc(n.Aliases, d.has) }
+	for _, p := range f.parts {
+		for _, l := range p.ofDatabases {
+			if use&mention.Reads != 0 && slices.ContainsFunc(l.Databases, hasNode) {
+				f.hit(l, n.ID, n.Name.Name, mention.Reads, 0)
+			}
+		}
+	}
 }
 
 func ofUnclearTag(service graph.Name, c *graph.Content, tag string) []Lead {

@@ -37,6 +37,10 @@ const UnclearTag = "use-unclear"
 // MaskedTag is like [UnclearTag] for the tables of which only the columns are unclear, since a sanitizer hides them.
 const MaskedTag = "columns-masked"
 
+// CutTag marks a service with statements that are cut off, and so may read any table of some databases. Its value lists
+// the placeholders for their unknown tables.
+const CutTag = "sql-cut"
+
 // TemplateTag has the checksum of a template that could not be fully rendered. It makes an edit a new version of the
 // job even if the part that can be rendered stays the same.
 const TemplateTag = "template-checksum"

@@ -38,6 +38,10 @@ var (
 		"its traces do not show exactly what it reads and writes in %s",
 		"{0} で何を読み書きするか、トレースからは正確にわかりません",
 		"链路追踪未能准确显示它在 {0} 中读写的内容")
+	TraceSQLCut = define("TRACE_SQL_CUT", other,
+		"the SQL in its spans is cut off; raise OTEL_ATTRIBUTE_VALUE_LENGTH_LIMIT",
+		"スパン内の SQL が途中で切れています。OTEL_ATTRIBUTE_VALUE_LENGTH_LIMIT を引き上げてください",
+		"其 span 中的 SQL 被截断；请调高 OTEL_ATTRIBUTE_VALUE_LENGTH_LIMIT")
 	DataStoresUnknown = define("DATA_STORES_UNKNOWN", other,
 		"no data store is known for %s",
 		"{0} に対応するデータストアが不明です",

@@ -11,9 +11,9 @@
 // above. An attribute that is given several times is a list. A span takes 5 ms, and the time of those below it.
 //
 // These are not attributes of the span: language is telemetry.sdk.language of the service, tracestate that of the span,
-// environment the deployment.environment.name of the service, library the name of the instrumentation scope,
-// parent the number of another parent, counted from 1, and link a linked span, as the ID of its trace and its number: 7/2.
-// An attribute after the prefix link. belongs to the last link.
+// environment the deployment.environment.name of the service, version its service.version, library the name of the
+// instrumentation scope, parent the number of another parent, counted from 1, and link a linked span, as the ID of
+// its trace and its number: 7/2. An attribute after the prefix link. belongs to the last link.
 package spantext
 
 import (
@@ -133,6 +133,8 @@ func (p *parser) set(key, value string) error {
 		p.resource.Attributes().PutStr("telemetry.sdk.language", value)
 	case key == "environment":
 		p.resource.Attributes().PutStr("deployment.environment.name", value)
+	case key == "version":
+		p.resource.Attributes().PutStr("service.version", value)
 	case key == "library":
 		all := p.traces.ResourceSpans()
 		all.At(all.Len() - 1).ScopeSpans().At(0).Scope().SetName(value)

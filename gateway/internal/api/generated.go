@@ -123,6 +123,7 @@ type QueryResolver interface {
 	TagSettings(ctx context.Context) (*TagSettings, error)
 	TagRuleDryRun(ctx context.Context, rules []*TagRuleInput, first int) (*TagRuleDryRun, error)
 	Impact(ctx context.Context, of NodeRef, change affected.Change, to *string, dependencies []graph.Kinds, scope []*RowCondition, asOf *string, limit int) (*impact, error)
+	Needs(ctx context.Context, of NodeRef, direction graph.Direction, limit int) (*needs, error)
 	Backfill(ctx context.Context, of []*NodeRef, from *string, to *string, partitionColumn *string, first []*NodeRef, last []*NodeRef, filter *BackfillFilter, dependencies []graph.Kinds, limit int, runID *string) (*backfillPlan, error)
 	AnalyzeSQL(ctx context.Context, sql string, dialect string, namespace *string, catalog *string, database *string) (*SQLAnalysis, error)
 	Paths(ctx context.Context, from NodeRef, to NodeRef, granularity graph.Granularity, dependencies []graph.Kinds, asOf *string, maxDepth int, first int) (*paths, error)
@@ -1426,6 +1427,11 @@ type Usage {
   days: [DayUsage!]! @filtered
   "The columns that were read, most read first."
   columns: [ColumnUsage!]! @filtered
+  """
+  The statements with which traced services use the data store. They cover up to 30 days, whatever ` + "`" + `days` + "`" + ` is, and are
+  not added to the counts from query logs.
+  """
+  traced: [Need!]! @filtered @cost(times: "100")
   "Whether all regions responded."
   complete: Boolean! @filtered
   "Warnings that the answer may be incomplete or wrong. See Doubt."
@@ -1713,6 +1719,21 @@ type Impact {
   "The node that changes."
   root: Node! @filtered
   """
+  What has to be edited for a drop, a rename or a new type, beginning with what fails at once. The other nodes in
+  ` + "`" + `affected` + "`" + ` need no edit: they fail or go stale only until these are fixed. Empty for a change of data.
+  """
+  fixes: [Fix!]! @filtered
+  """
+  The logged queries of the last 30 days that read the column or data store that changes, or may have. ` + "`" + `users` + "`" + ` is
+  always for the whole data store. Null if no query log covers it.
+  """
+  rootUsage: AffectedUsage @filtered
+  """
+  For how many days, up to 30, traces have covered all services that use the data store. Null if no traced service uses
+  it, and for a change of data.
+  """
+  tracedDays: Int @filtered
+  """
   The affected nodes. Nodes that break come first, then nodes that change, each group sorted nearest first. Inactive
   nodes come last. Nodes hidden by filters in the Headwater catalog are included.
   """
@@ -1756,6 +1777,140 @@ type BrokenTest {
   doubt: String @filtered
   "` + "`" + `doubt` + "`" + ` in a translatable form."
   doubtPhrase: Phrase @filtered
+}
+
+"Something that has to be edited for a change: a job, an endpoint, a test, or an object in a database."
+type Fix {
+  "Whether it fails at once."
+  stage: FixStage! @filtered
+  """
+  What breaks: an endpoint, the output of a job, or else the job or service itself. For a test or an object in a
+  database, this is the data store that it needs.
+  """
+  node: Node! @filtered
+  "The job or service to edit, if there is one."
+  process: Process @filtered
+  "Why it has to be edited."
+  reason: String! @filtered
+  "` + "`" + `reason` + "`" + ` in a translatable form."
+  reasonPhrase: Phrase! @filtered
+  "Why it might not need an edit, or null if it definitely does."
+  doubt: String @filtered
+  "` + "`" + `doubt` + "`" + ` in a translatable form."
+  doubtPhrase: Phrase @filtered
+  "The node's owners or, if it has none, the owners of its job."
+  owners: [String!]! @filtered
+  "False if the change reaches it only through jobs that no longer run."
+  active: Boolean! @filtered
+  "The statements to edit. There is at least one, and the most relevant comes first."
+  needs: [Need!]! @filtered
+}
+
+"When something that has to be edited starts to fail."
+enum FixStage {
+  "It fails as soon as you make the change."
+  FIRST
+  """
+  It does not fail for the change at once. It needs a copy of the column that a broken job makes, it waits for another
+  broken job, or its code gets the column from a ` + "`" + `SELECT *` + "`" + `.
+  """
+  LATER
+}
+
+"What needs a data store or column, or what a job or an endpoint needs."
+type Needs {
+  "The needs, sorted by the name of the job or endpoint. Tests and objects in a database come last."
+  needs: [Need!]! @filtered
+  "Whether no limit was reached and all regions responded."
+  complete: Boolean! @filtered
+  "Warnings that the answer may be incomplete or wrong. See Doubt."
+  doubts: [Doubt!]! @filtered @cost(times: "10")
+  "True if the answer has no doubts."
+  certain: Boolean! @filtered
+  "Why the answer was truncated, or null if it was not."
+  truncated: Truncation @filtered
+  "The regions that did not respond."
+  gaps: [Gap!]! @filtered
+}
+
+"What one statement needs of one data store. A statement needs every column that it names, even if no value flows."
+type Need {
+  "What runs the statement."
+  kind: NeedKind! @filtered
+  "The job, endpoint or page, or the service of a task. Null for a test or an object in a database."
+  node: Node @filtered
+  "The name of a service's task, of a test or of an object in a database."
+  name: String @filtered
+  "The data store that is needed."
+  dataStore: DataStore! @filtered
+  "How it is needed. If you asked about a column, these are the uses of that column."
+  uses: [NeedUse!]! @filtered
+  "The top-level columns that are needed. If you asked about a column, the others are left out."
+  columns: [NeededColumn!]! @filtered
+  "The SQL. Null if it is unknown or withheld."
+  statement: String @filtered
+  "The file that defines the job, if known."
+  file: String @filtered
+  "The line of the first use in the job's SQL."
+  line: Int @filtered
+  "Why the need might not exist, or no longer."
+  doubt: String @filtered
+  "` + "`" + `doubt` + "`" + ` in a translatable form."
+  doubtPhrase: Phrase @filtered
+  "How often a day the statement runs, according to traces or to the usual time between the job's runs."
+  callsPerDay: Float @filtered
+  "For a traced statement, the number of days that ` + "`" + `callsPerDay` + "`" + ` is the average of, at most 30."
+  observedDays: Int @filtered
+  "When the statement or job last ran. For a traced statement, this can be up to a day behind."
+  lastUsedAt: DateTime @filtered
+  "The version of the service that last ran the statement, or that of the job's definition."
+  version: String @filtered
+}
+
+"A column that a statement needs."
+type NeededColumn {
+  "The name of the column, or ` + "`" + `*` + "`" + ` for any number of columns that are not known."
+  name: String! @filtered
+  "How it is needed."
+  uses: [NeedUse!]! @filtered
+}
+
+"What has a need."
+enum NeedKind {
+  "A job, which may also define a view, a routine or a chart."
+  JOB
+  "An endpoint, an API or a page."
+  ENDPOINT
+  "Work of a service that answers no request, such as a scheduled task or the consumer of a topic."
+  TASK
+  "A data test."
+  TEST
+  "A foreign key."
+  FOREIGN_KEY
+  "A generated column."
+  GENERATED_COLUMN
+  "A row security policy."
+  POLICY
+  "A trigger."
+  TRIGGER
+  "Another object in a database, such as a rule or a publication."
+  DATABASE_OBJECT
+}
+
+"How a statement needs a table or column."
+enum NeedUse {
+  "It selects the values or computes with them."
+  READS
+  "It filters, joins, groups or sorts rows by the column."
+  FILTERS
+  "It inserts, assigns or deletes."
+  WRITES
+  "It adds rows to the table."
+  INSERTS
+  "It relies on the position or number of the columns, as an INSERT without a column list does."
+  POSITION
+  "It takes the column along without naming it, as ` + "`" + `SELECT *` + "`" + ` does."
+  STAR
 }
 
 "A node that a change affects."
@@ -1829,6 +1984,8 @@ type AffectedUsage {
   reads: Int! @filtered
   "The number of distinct users."
   users: Int! @filtered
+  "How many of the 30 days a query log covers."
+  loggedDays: Int! @filtered
 }
 
 "The affected nodes that belong to one owner. A node with several owners is counted for each of them."
@@ -3467,6 +3624,15 @@ type Query {
     "The maximum number of affected nodes, nearest first. Accepts the same range as ` + "`" + `limit` + "`" + ` in ` + "`" + `lineage` + "`" + `."
     limit: Int! = 1000
   ): Impact! @requires(right: READ) @filtered @cost(times: "limit", walks: true)
+  "Returns the statements, tests and database objects that need a data store or column, or what a job or endpoint needs."
+  needs(
+    "A data store or column. With UPSTREAM, a job, an endpoint or a page."
+    of: NodeRef!
+    "DOWNSTREAM for what needs the node, or UPSTREAM for what it needs."
+    direction: Direction! = DOWNSTREAM
+    "The maximum number of needs. Accepts the same range as ` + "`" + `limit` + "`" + ` in ` + "`" + `lineage` + "`" + `."
+    limit: Int! = 1000
+  ): Needs! @requires(right: READ) @filtered @cost(times: "limit", walks: true)
   """
   Returns the smallest set of jobs to rerun after data has been corrected. The jobs are grouped into waves, and each
   comes with the dates to run it for.
@@ -5506,6 +5672,8 @@ func (ec *executionContext) childFields_AffectedUsage(ctx context.Context, field
 		return ec.fieldContext_AffectedUsage_reads(ctx, field)
 	case "users":
 		return ec.fieldContext_AffectedUsage_users(ctx, field)
+	case "loggedDays":
+		return ec.fieldContext_AffectedUsage_loggedDays(ctx, field)
 	}
 	return nil, fmt.Errorf("no field named %q was found under type AffectedUsage", field.Name)
 }
@@ -6434,6 +6602,32 @@ func (ec *executionContext) childFields_Finding(ctx context.Context, field graph
 	return nil, fmt.Errorf("no field named %q was found under type Finding", field.Name)
 }
 
+func (ec *executionContext) childFields_Fix(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "stage":
+		return ec.fieldContext_Fix_stage(ctx, field)
+	case "node":
+		return ec.fieldContext_Fix_node(ctx, field)
+	case "process":
+		return ec.fieldContext_Fix_process(ctx, field)
+	case "reason":
+		return ec.fieldContext_Fix_reason(ctx, field)
+	case "reasonPhrase":
+		return ec.fieldContext_Fix_reasonPhrase(ctx, field)
+	case "doubt":
+		return ec.fieldContext_Fix_doubt(ctx, field)
+	case "doubtPhrase":
+		return ec.fieldContext_Fix_doubtPhrase(ctx, field)
+	case "owners":
+		return ec.fieldContext_Fix_owners(ctx, field)
+	case "active":
+		return ec.fieldContext_Fix_active(ctx, field)
+	case "needs":
+		return ec.fieldContext_Fix_needs(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type Fix", field.Name)
+}
+
 func (ec *executionContext) childFields_FlowFlag(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
 	switch field.Name {
 	case "number":
@@ -6676,6 +6870,12 @@ func (ec *executionContext) childFields_Impact(ctx context.Context, field graphq
 	switch field.Name {
 	case "root":
 		return ec.fieldContext_Impact_root(ctx, field)
+	case "fixes":
+		return ec.fieldContext_Impact_fixes(ctx, field)
+	case "rootUsage":
+		return ec.fieldContext_Impact_rootUsage(ctx, field)
+	case "tracedDays":
+		return ec.fieldContext_Impact_tracedDays(ctx, field)
 	case "affected":
 		return ec.fieldContext_Impact_affected(ctx, field)
 	case "owners":
@@ -6940,6 +7140,70 @@ func (ec *executionContext) childFields_NamingRule(ctx context.Context, field gr
 		return ec.fieldContext_NamingRule_why(ctx, field)
 	}
 	return nil, fmt.Errorf("no field named %q was found under type NamingRule", field.Name)
+}
+
+func (ec *executionContext) childFields_Need(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "kind":
+		return ec.fieldContext_Need_kind(ctx, field)
+	case "node":
+		return ec.fieldContext_Need_node(ctx, field)
+	case "name":
+		return ec.fieldContext_Need_name(ctx, field)
+	case "dataStore":
+		return ec.fieldContext_Need_dataStore(ctx, field)
+	case "uses":
+		return ec.fieldContext_Need_uses(ctx, field)
+	case "columns":
+		return ec.fieldContext_Need_columns(ctx, field)
+	case "statement":
+		return ec.fieldContext_Need_statement(ctx, field)
+	case "file":
+		return ec.fieldContext_Need_file(ctx, field)
+	case "line":
+		return ec.fieldContext_Need_line(ctx, field)
+	case "doubt":
+		return ec.fieldContext_Need_doubt(ctx, field)
+	case "doubtPhrase":
+		return ec.fieldContext_Need_doubtPhrase(ctx, field)
+	case "callsPerDay":
+		return ec.fieldContext_Need_callsPerDay(ctx, field)
+	case "observedDays":
+		return ec.fieldContext_Need_observedDays(ctx, field)
+	case "lastUsedAt":
+		return ec.fieldContext_Need_lastUsedAt(ctx, field)
+	case "version":
+		return ec.fieldContext_Need_version(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type Need", field.Name)
+}
+
+func (ec *executionContext) childFields_NeededColumn(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "name":
+		return ec.fieldContext_NeededColumn_name(ctx, field)
+	case "uses":
+		return ec.fieldContext_NeededColumn_uses(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type NeededColumn", field.Name)
+}
+
+func (ec *executionContext) childFields_Needs(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "needs":
+		return ec.fieldContext_Needs_needs(ctx, field)
+	case "complete":
+		return ec.fieldContext_Needs_complete(ctx, field)
+	case "doubts":
+		return ec.fieldContext_Needs_doubts(ctx, field)
+	case "certain":
+		return ec.fieldContext_Needs_certain(ctx, field)
+	case "truncated":
+		return ec.fieldContext_Needs_truncated(ctx, field)
+	case "gaps":
+		return ec.fieldContext_Needs_gaps(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type Needs", field.Name)
 }
 
 func (ec *executionContext) childFields_NodeConnection(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
@@ -8492,6 +8756,8 @@ func (ec *executionContext) childFields_Usage(ctx context.Context, field graphql
 		return ec.fieldContext_Usage_days(ctx, field)
 	case "columns":
 		return ec.fieldContext_Usage_columns(ctx, field)
+	case "traced":
+		return ec.fieldContext_Usage_traced(ctx, field)
 	case "complete":
 		return ec.fieldContext_Usage_complete(ctx, field)
 	case "doubts":
@@ -10940,6 +11206,36 @@ func (ec *executionContext) field_Query_materializedViewUsage_args(ctx context.C
 	return args, nil
 }
 
+func (ec *executionContext) field_Query_needs_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
+	var err error
+	args := map[string]any{}
+	arg0, err := graphql.ProcessArgField(ctx, rawArgs, "of",
+		func(ctx context.Context, v any) (NodeRef, error) {
+			return ec.unmarshalNNodeRef2headwaterᚋgatewayᚋinternalᚋapiᚐNodeRef(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["of"] = arg0
+	arg1, err := graphql.ProcessArgField(ctx, rawArgs, "direction",
+		func(ctx context.Context, v any) (graph.Direction, error) {
+			return ec.unmarshalNDirection2headwaterᚋgraphᚐDirection(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["direction"] = arg1
+	arg2, err := graphql.ProcessArgField(ctx, rawArgs, "limit",
+		func(ctx context.Context, v any) (int, error) {
+			return ec.unmarshalNInt2int(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["limit"] = arg2
+	return args, nil
+}
+
 func (ec *executionContext) field_Query_node_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
 	var err error
 	args := map[string]any{}
@@ -12446,6 +12742,29 @@ func (ec *executionContext) _AffectedUsage_users(ctx context.Context, field grap
 	)
 }
 func (ec *executionContext) fieldContext_AffectedUsage_users(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("AffectedUsage", field, false, false, "Int")
+}
+
+func (ec *executionContext) _AffectedUsage_loggedDays(ctx context.Context, field graphql.CollectedField, obj *AffectedUsage) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_AffectedUsage_loggedDays(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.LoggedDays, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v int) graphql.Marshaler {
+			return ec.marshalNInt2int(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_AffectedUsage_loggedDays(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
 	return graphql.NewScalarFieldContext("AffectedUsage", field, false, false, "Int")
 }
 
@@ -20516,6 +20835,263 @@ func (ec *executionContext) fieldContext_Finding_runId(_ context.Context, field 
 	return graphql.NewScalarFieldContext("Finding", field, false, false, "String")
 }
 
+func (ec *executionContext) _Fix_stage(ctx context.Context, field graphql.CollectedField, obj *fix) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Fix_stage(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Stage, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v FixStage) graphql.Marshaler {
+			return ec.marshalNFixStage2headwaterᚋgatewayᚋinternalᚋapiᚐFixStage(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Fix_stage(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Fix", field, false, false, "FixStage")
+}
+
+func (ec *executionContext) _Fix_node(ctx context.Context, field graphql.CollectedField, obj *fix) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Fix_node(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Node(), nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v node) graphql.Marshaler {
+			return ec.marshalNNode2headwaterᚋgatewayᚋinternalᚋapiᚐnode(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Fix_node(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Fix",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return nil, errors.New("FieldContext.Child cannot be called on type INTERFACE")
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Fix_process(ctx context.Context, field graphql.CollectedField, obj *fix) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Fix_process(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Process(), nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *process) graphql.Marshaler {
+			return ec.marshalOProcess2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐprocess(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Fix_process(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Fix",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Process(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Fix_reason(ctx context.Context, field graphql.CollectedField, obj *fix) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Fix_reason(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Reason, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Fix_reason(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Fix", field, false, false, "String")
+}
+
+func (ec *executionContext) _Fix_reasonPhrase(ctx context.Context, field graphql.CollectedField, obj *fix) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Fix_reasonPhrase(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.ReasonPhrase, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v JSON) graphql.Marshaler {
+			return ec.marshalNPhrase2headwaterᚋgatewayᚋinternalᚋapiᚐJSON(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Fix_reasonPhrase(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Fix", field, false, false, "Phrase")
+}
+
+func (ec *executionContext) _Fix_doubt(ctx context.Context, field graphql.CollectedField, obj *fix) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Fix_doubt(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Doubt, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Fix_doubt(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Fix", field, false, false, "String")
+}
+
+func (ec *executionContext) _Fix_doubtPhrase(ctx context.Context, field graphql.CollectedField, obj *fix) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Fix_doubtPhrase(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.DoubtPhrase, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v JSON) graphql.Marshaler {
+			return ec.marshalOPhrase2headwaterᚋgatewayᚋinternalᚋapiᚐJSON(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Fix_doubtPhrase(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Fix", field, false, false, "Phrase")
+}
+
+func (ec *executionContext) _Fix_owners(ctx context.Context, field graphql.CollectedField, obj *fix) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Fix_owners(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Owners(), nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []string) graphql.Marshaler {
+			return ec.marshalNString2ᚕstringᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Fix_owners(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Fix", field, true, false, "String")
+}
+
+func (ec *executionContext) _Fix_active(ctx context.Context, field graphql.CollectedField, obj *fix) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Fix_active(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Active(), nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Fix_active(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Fix", field, true, false, "Boolean")
+}
+
+func (ec *executionContext) _Fix_needs(ctx context.Context, field graphql.CollectedField, obj *fix) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Fix_needs(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Needs, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*neededBy) graphql.Marshaler {
+			return ec.marshalNNeed2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐneededByᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Fix_needs(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Fix",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Need(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
 func (ec *executionContext) _FlowFlag_number(ctx context.Context, field graphql.CollectedField, obj *FlowFlag) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -22362,6 +22938,93 @@ func (ec *executionContext) fieldContext_Impact_root(_ context.Context, field gr
 		},
 	}
 	return fc, nil
+}
+
+func (ec *executionContext) _Impact_fixes(ctx context.Context, field graphql.CollectedField, obj *impact) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Impact_fixes(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Fixes, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*fix) graphql.Marshaler {
+			return ec.marshalNFix2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐfixᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Impact_fixes(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Impact",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Fix(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Impact_rootUsage(ctx context.Context, field graphql.CollectedField, obj *impact) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Impact_rootUsage(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.RootUsage, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *AffectedUsage) graphql.Marshaler {
+			return ec.marshalOAffectedUsage2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐAffectedUsage(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Impact_rootUsage(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Impact",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_AffectedUsage(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Impact_tracedDays(ctx context.Context, field graphql.CollectedField, obj *impact) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Impact_tracedDays(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.TracedDays, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *int) graphql.Marshaler {
+			return ec.marshalOInt2ᚖint(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Impact_tracedDays(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Impact", field, false, false, "Int")
 }
 
 func (ec *executionContext) _Impact_affected(ctx context.Context, field graphql.CollectedField, obj *impact) (ret graphql.Marshaler) {
@@ -26678,6 +27341,598 @@ func (ec *executionContext) _NamingRule_why(ctx context.Context, field graphql.C
 }
 func (ec *executionContext) fieldContext_NamingRule_why(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
 	return graphql.NewScalarFieldContext("NamingRule", field, false, false, "String")
+}
+
+func (ec *executionContext) _Need_kind(ctx context.Context, field graphql.CollectedField, obj *neededBy) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Need_kind(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Kind, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v NeedKind) graphql.Marshaler {
+			return ec.marshalNNeedKind2headwaterᚋgatewayᚋinternalᚋapiᚐNeedKind(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Need_kind(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Need", field, false, false, "NeedKind")
+}
+
+func (ec *executionContext) _Need_node(ctx context.Context, field graphql.CollectedField, obj *neededBy) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Need_node(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Node(), nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v node) graphql.Marshaler {
+			return ec.marshalONode2headwaterᚋgatewayᚋinternalᚋapiᚐnode(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Need_node(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Need",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return nil, errors.New("FieldContext.Child cannot be called on type INTERFACE")
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Need_name(ctx context.Context, field graphql.CollectedField, obj *neededBy) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Need_name(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Name, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Need_name(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Need", field, false, false, "String")
+}
+
+func (ec *executionContext) _Need_dataStore(ctx context.Context, field graphql.CollectedField, obj *neededBy) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Need_dataStore(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.DataStore(), nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *dataStore) graphql.Marshaler {
+			return ec.marshalNDataStore2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐdataStore(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Need_dataStore(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Need",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_DataStore(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Need_uses(ctx context.Context, field graphql.CollectedField, obj *neededBy) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Need_uses(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Uses, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []NeedUse) graphql.Marshaler {
+			return ec.marshalNNeedUse2ᚕheadwaterᚋgatewayᚋinternalᚋapiᚐNeedUseᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Need_uses(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Need", field, false, false, "NeedUse")
+}
+
+func (ec *executionContext) _Need_columns(ctx context.Context, field graphql.CollectedField, obj *neededBy) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Need_columns(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Columns, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*NeededColumn) graphql.Marshaler {
+			return ec.marshalNNeededColumn2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐNeededColumnᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Need_columns(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Need",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_NeededColumn(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Need_statement(ctx context.Context, field graphql.CollectedField, obj *neededBy) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Need_statement(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Statement, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Need_statement(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Need", field, false, false, "String")
+}
+
+func (ec *executionContext) _Need_file(ctx context.Context, field graphql.CollectedField, obj *neededBy) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Need_file(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.File, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Need_file(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Need", field, false, false, "String")
+}
+
+func (ec *executionContext) _Need_line(ctx context.Context, field graphql.CollectedField, obj *neededBy) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Need_line(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Line, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *int) graphql.Marshaler {
+			return ec.marshalOInt2ᚖint(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Need_line(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Need", field, false, false, "Int")
+}
+
+func (ec *executionContext) _Need_doubt(ctx context.Context, field graphql.CollectedField, obj *neededBy) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Need_doubt(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Doubt, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Need_doubt(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Need", field, false, false, "String")
+}
+
+func (ec *executionContext) _Need_doubtPhrase(ctx context.Context, field graphql.CollectedField, obj *neededBy) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Need_doubtPhrase(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.DoubtPhrase, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v JSON) graphql.Marshaler {
+			return ec.marshalOPhrase2headwaterᚋgatewayᚋinternalᚋapiᚐJSON(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Need_doubtPhrase(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Need", field, false, false, "Phrase")
+}
+
+func (ec *executionContext) _Need_callsPerDay(ctx context.Context, field graphql.CollectedField, obj *neededBy) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Need_callsPerDay(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.CallsPerDay, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *float64) graphql.Marshaler {
+			return ec.marshalOFloat2ᚖfloat64(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Need_callsPerDay(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Need", field, false, false, "Float")
+}
+
+func (ec *executionContext) _Need_observedDays(ctx context.Context, field graphql.CollectedField, obj *neededBy) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Need_observedDays(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.ObservedDays, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *int) graphql.Marshaler {
+			return ec.marshalOInt2ᚖint(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Need_observedDays(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Need", field, false, false, "Int")
+}
+
+func (ec *executionContext) _Need_lastUsedAt(ctx context.Context, field graphql.CollectedField, obj *neededBy) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Need_lastUsedAt(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.LastUsedAt, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalODateTime2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Need_lastUsedAt(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Need", field, false, false, "DateTime")
+}
+
+func (ec *executionContext) _Need_version(ctx context.Context, field graphql.CollectedField, obj *neededBy) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Need_version(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Version, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Need_version(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Need", field, false, false, "String")
+}
+
+func (ec *executionContext) _NeededColumn_name(ctx context.Context, field graphql.CollectedField, obj *NeededColumn) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_NeededColumn_name(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Name, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_NeededColumn_name(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("NeededColumn", field, false, false, "String")
+}
+
+func (ec *executionContext) _NeededColumn_uses(ctx context.Context, field graphql.CollectedField, obj *NeededColumn) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_NeededColumn_uses(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Uses, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []NeedUse) graphql.Marshaler {
+			return ec.marshalNNeedUse2ᚕheadwaterᚋgatewayᚋinternalᚋapiᚐNeedUseᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_NeededColumn_uses(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("NeededColumn", field, false, false, "NeedUse")
+}
+
+func (ec *executionContext) _Needs_needs(ctx context.Context, field graphql.CollectedField, obj *needs) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Needs_needs(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Needs, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*neededBy) graphql.Marshaler {
+			return ec.marshalNNeed2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐneededByᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Needs_needs(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Needs",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Need(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Needs_complete(ctx context.Context, field graphql.CollectedField, obj *needs) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Needs_complete(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Complete, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Needs_complete(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Needs", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _Needs_doubts(ctx context.Context, field graphql.CollectedField, obj *needs) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Needs_doubts(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Doubts, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*Doubt) graphql.Marshaler {
+			return ec.marshalNDoubt2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐDoubtᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Needs_doubts(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Needs",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Doubt(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Needs_certain(ctx context.Context, field graphql.CollectedField, obj *needs) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Needs_certain(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Certain, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Needs_certain(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Needs", field, false, false, "Boolean")
+}
+
+func (ec *executionContext) _Needs_truncated(ctx context.Context, field graphql.CollectedField, obj *needs) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Needs_truncated(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Truncated, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *Truncation) graphql.Marshaler {
+			return ec.marshalOTruncation2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐTruncation(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Needs_truncated(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Needs",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Truncation(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Needs_gaps(ctx context.Context, field graphql.CollectedField, obj *needs) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Needs_gaps(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Gaps, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []view.Gap) graphql.Marshaler {
+			return ec.marshalNGap2ᚕheadwaterᚋgraphᚋviewᚐGapᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Needs_gaps(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Needs",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Gap(ctx, field)
+		},
+	}
+	return fc, nil
 }
 
 func (ec *executionContext) _NodeConnection_nodes(ctx context.Context, field graphql.CollectedField, obj *connection[node]) (ret graphql.Marshaler) {
@@ -31764,6 +33019,50 @@ func (ec *executionContext) fieldContext_Query_impact(ctx context.Context, field
 	}()
 	ctx = graphql.WithFieldContext(ctx, fc)
 	if fc.Args, err = ec.field_Query_impact_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
+		ec.Error(ctx, err)
+		return fc, err
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Query_needs(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Query_needs(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			fc := graphql.GetFieldContext(ctx)
+			return ec.Resolvers.Query().Needs(ctx, fc.Args["of"].(NodeRef), fc.Args["direction"].(graph.Direction), fc.Args["limit"].(int))
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *needs) graphql.Marshaler {
+			return ec.marshalNNeeds2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐneeds(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Query_needs(ctx context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Query",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Needs(ctx, field)
+		},
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			err = ec.Recover(ctx, r)
+			ec.Error(ctx, err)
+		}
+	}()
+	ctx = graphql.WithFieldContext(ctx, fc)
+	if fc.Args, err = ec.field_Query_needs_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
 		ec.Error(ctx, err)
 		return fc, err
 	}
@@ -41641,6 +42940,38 @@ func (ec *executionContext) fieldContext_Usage_columns(_ context.Context, field 
 	return fc, nil
 }
 
+func (ec *executionContext) _Usage_traced(ctx context.Context, field graphql.CollectedField, obj *Usage) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Usage_traced(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Traced, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*neededBy) graphql.Marshaler {
+			return ec.marshalNNeed2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐneededByᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Usage_traced(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Usage",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_Need(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
 func (ec *executionContext) _Usage_complete(ctx context.Context, field graphql.CollectedField, obj *Usage) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -44255,6 +45586,11 @@ func (ec *executionContext) _AffectedUsage(ctx context.Context, sel ast.Selectio
 			}
 		case "users":
 			out.Values[i] = ec._AffectedUsage_users(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "loggedDays":
+			out.Values[i] = ec._AffectedUsage_loggedDays(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
@@ -47267,6 +48603,84 @@ func (ec *executionContext) _Finding(ctx context.Context, sel ast.SelectionSet, 
 	return out
 }
 
+var fixImplementors = []string{"Fix"}
+
+func (ec *executionContext) _Fix(ctx context.Context, sel ast.SelectionSet, obj *fix) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, fixImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("Fix")
+		case "stage":
+			out.Values[i] = ec._Fix_stage(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "node":
+			out.Values[i] = ec._Fix_node(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "process":
+			out.Values[i] = ec._Fix_process(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "reason":
+			out.Values[i] = ec._Fix_reason(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "reasonPhrase":
+			out.Values[i] = ec._Fix_reasonPhrase(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "doubt":
+			out.Values[i] = ec._Fix_doubt(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "doubtPhrase":
+			out.Values[i] = ec._Fix_doubtPhrase(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "owners":
+			out.Values[i] = ec._Fix_owners(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "active":
+			out.Values[i] = ec._Fix_active(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "needs":
+			out.Values[i] = ec._Fix_needs(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
 var flowFlagImplementors = []string{"FlowFlag"}
 
 func (ec *executionContext) _FlowFlag(ctx context.Context, sel ast.SelectionSet, obj *FlowFlag) graphql.Marshaler {
@@ -48084,6 +49498,21 @@ func (ec *executionContext) _Impact(ctx context.Context, sel ast.SelectionSet, o
 		case "root":
 			out.Values[i] = ec._Impact_root(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "fixes":
+			out.Values[i] = ec._Impact_fixes(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "rootUsage":
+			out.Values[i] = ec._Impact_rootUsage(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "tracedDays":
+			out.Values[i] = ec._Impact_tracedDays(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
 				out.Invalids++
 			}
 		case "affected":
@@ -49264,6 +50693,205 @@ func (ec *executionContext) _NamingRule(ctx context.Context, sel ast.SelectionSe
 			}
 		case "why":
 			out.Values[i] = ec._NamingRule_why(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var needImplementors = []string{"Need"}
+
+func (ec *executionContext) _Need(ctx context.Context, sel ast.SelectionSet, obj *neededBy) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, needImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("Need")
+		case "kind":
+			out.Values[i] = ec._Need_kind(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "node":
+			out.Values[i] = ec._Need_node(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "name":
+			out.Values[i] = ec._Need_name(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "dataStore":
+			out.Values[i] = ec._Need_dataStore(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "uses":
+			out.Values[i] = ec._Need_uses(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "columns":
+			out.Values[i] = ec._Need_columns(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "statement":
+			out.Values[i] = ec._Need_statement(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "file":
+			out.Values[i] = ec._Need_file(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "line":
+			out.Values[i] = ec._Need_line(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "doubt":
+			out.Values[i] = ec._Need_doubt(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "doubtPhrase":
+			out.Values[i] = ec._Need_doubtPhrase(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "callsPerDay":
+			out.Values[i] = ec._Need_callsPerDay(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "observedDays":
+			out.Values[i] = ec._Need_observedDays(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "lastUsedAt":
+			out.Values[i] = ec._Need_lastUsedAt(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "version":
+			out.Values[i] = ec._Need_version(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var neededColumnImplementors = []string{"NeededColumn"}
+
+func (ec *executionContext) _NeededColumn(ctx context.Context, sel ast.SelectionSet, obj *NeededColumn) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, neededColumnImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("NeededColumn")
+		case "name":
+			out.Values[i] = ec._NeededColumn_name(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "uses":
+			out.Values[i] = ec._NeededColumn_uses(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var needsImplementors = []string{"Needs"}
+
+func (ec *executionContext) _Needs(ctx context.Context, sel ast.SelectionSet, obj *needs) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, needsImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("Needs")
+		case "needs":
+			out.Values[i] = ec._Needs_needs(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "complete":
+			out.Values[i] = ec._Needs_complete(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "doubts":
+			out.Values[i] = ec._Needs_doubts(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "certain":
+			out.Values[i] = ec._Needs_certain(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "truncated":
+			out.Values[i] = ec._Needs_truncated(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "gaps":
+			out.Values[i] = ec._Needs_gaps(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
@@ -50927,6 +52555,12 @@ func (ec *executionContext) _Query(ctx context.Context, sel ast.SelectionSet) gr
 				true, true,
 				func(ctx context.Context) graphql.Marshaler {
 					return ec._Query_impact(ctx, field)
+				})
+		case "needs":
+			out.ResolveRootConcurrently(innerCtx, ec.OperationContext, i,
+				true, true,
+				func(ctx context.Context) graphql.Marshaler {
+					return ec._Query_needs(ctx, field)
 				})
 		case "backfill":
 			out.ResolveRootConcurrently(innerCtx, ec.OperationContext, i,
@@ -54651,6 +56285,11 @@ func (ec *executionContext) _Usage(ctx context.Context, sel ast.SelectionSet, ob
 			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
+		case "traced":
+			out.Values[i] = ec._Usage_traced(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
 		case "complete":
 			out.Values[i] = ec._Usage_complete(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
@@ -56549,6 +58188,40 @@ func (ec *executionContext) marshalNFindingKind2headwaterᚋgatewayᚋinternal�
 	return v
 }
 
+func (ec *executionContext) marshalNFix2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐfixᚄ(ctx context.Context, sel ast.SelectionSet, v []*fix) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNFix2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐfix(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNFix2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐfix(ctx context.Context, sel ast.SelectionSet, v *fix) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "Fix!")
+		return graphql.Null
+	}
+	return ec._Fix(ctx, sel, v)
+}
+
+func (ec *executionContext) unmarshalNFixStage2headwaterᚋgatewayᚋinternalᚋapiᚐFixStage(ctx context.Context, v any) (FixStage, error) {
+	var res FixStage
+	err := res.UnmarshalGQL(v)
+	return res, graphql.ErrorOnPath(ctx, err)
+}
+
+func (ec *executionContext) marshalNFixStage2headwaterᚋgatewayᚋinternalᚋapiᚐFixStage(ctx context.Context, sel ast.SelectionSet, v FixStage) graphql.Marshaler {
+	return v
+}
+
 func (ec *executionContext) unmarshalNFloat2float64(ctx context.Context, v any) (float64, error) {
 	res, err := graphql.UnmarshalFloatContext(ctx, v)
 	return res, graphql.ErrorOnPath(ctx, err)
@@ -57374,6 +59047,112 @@ func (ec *executionContext) marshalNNamingRule2ᚕheadwaterᚋgatewayᚋcatalog�
 	}
 
 	return ret
+}
+
+func (ec *executionContext) marshalNNeed2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐneededByᚄ(ctx context.Context, sel ast.SelectionSet, v []*neededBy) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNNeed2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐneededBy(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNNeed2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐneededBy(ctx context.Context, sel ast.SelectionSet, v *neededBy) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "Need!")
+		return graphql.Null
+	}
+	return ec._Need(ctx, sel, v)
+}
+
+func (ec *executionContext) unmarshalNNeedKind2headwaterᚋgatewayᚋinternalᚋapiᚐNeedKind(ctx context.Context, v any) (NeedKind, error) {
+	var res NeedKind
+	err := res.UnmarshalGQL(v)
+	return res, graphql.ErrorOnPath(ctx, err)
+}
+
+func (ec *executionContext) marshalNNeedKind2headwaterᚋgatewayᚋinternalᚋapiᚐNeedKind(ctx context.Context, sel ast.SelectionSet, v NeedKind) graphql.Marshaler {
+	return v
+}
+
+func (ec *executionContext) unmarshalNNeedUse2headwaterᚋgatewayᚋinternalᚋapiᚐNeedUse(ctx context.Context, v any) (NeedUse, error) {
+	var res NeedUse
+	err := res.UnmarshalGQL(v)
+	return res, graphql.ErrorOnPath(ctx, err)
+}
+
+func (ec *executionContext) marshalNNeedUse2headwaterᚋgatewayᚋinternalᚋapiᚐNeedUse(ctx context.Context, sel ast.SelectionSet, v NeedUse) graphql.Marshaler {
+	return v
+}
+
+func (ec *executionContext) unmarshalNNeedUse2ᚕheadwaterᚋgatewayᚋinternalᚋapiᚐNeedUseᚄ(ctx context.Context, v any) ([]NeedUse, error) {
+	vSlice := graphql.CoerceList(v)
+	var err error
+	res := make([]NeedUse, len(vSlice))
+	for i := range vSlice {
+		ctx := graphql.WithPathContext(ctx, graphql.NewPathWithIndex(i))
+		res[i], err = ec.unmarshalNNeedUse2headwaterᚋgatewayᚋinternalᚋapiᚐNeedUse(ctx, vSlice[i])
+		if err != nil {
+			return nil, err
+		}
+	}
+	return res, nil
+}
+
+func (ec *executionContext) marshalNNeedUse2ᚕheadwaterᚋgatewayᚋinternalᚋapiᚐNeedUseᚄ(ctx context.Context, sel ast.SelectionSet, v []NeedUse) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNNeedUse2headwaterᚋgatewayᚋinternalᚋapiᚐNeedUse(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNNeededColumn2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐNeededColumnᚄ(ctx context.Context, sel ast.SelectionSet, v []*NeededColumn) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNNeededColumn2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐNeededColumn(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNNeededColumn2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐNeededColumn(ctx context.Context, sel ast.SelectionSet, v *NeededColumn) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "NeededColumn!")
+		return graphql.Null
+	}
+	return ec._NeededColumn(ctx, sel, v)
+}
+
+func (ec *executionContext) marshalNNeeds2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐneeds(ctx context.Context, sel ast.SelectionSet, v *needs) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "Needs!")
+		return graphql.Null
+	}
+	return ec._Needs(ctx, sel, v)
 }
 
 func (ec *executionContext) marshalNNode2headwaterᚋgatewayᚋinternalᚋapiᚐnode(ctx context.Context, sel ast.SelectionSet, v node) graphql.Marshaler {

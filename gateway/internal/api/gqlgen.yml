@@ -90,6 +90,9 @@ models:
   Impact: {model: headwater/gateway/internal/api.impact}
   Affected: {model: headwater/gateway/internal/api.affectedNode}
   AffectedOwner: {model: headwater/gateway/internal/api.affectedOwner}
+  Fix: {model: headwater/gateway/internal/api.fix}
+  Needs: {model: headwater/gateway/internal/api.needs}
+  Need: {model: headwater/gateway/internal/api.neededBy}
   BrokenTest: {model: headwater/gateway/internal/api.brokenTest}
   ExcludedFlow: {model: headwater/gateway/internal/api.excludedFlow}
   Backfill: {model: headwater/gateway/internal/api.backfillPlan}

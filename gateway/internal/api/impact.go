@@ -25,6 +25,9 @@ const (
 // An impact implements the GraphQL type Impact.
 type impact struct {
 	Root      node
+	Fixes     []*fix
+	RootUsage *AffectedUsage
+	TracedDays *int
 	Tests     []*brokenTest
 	Excluded  []*excludedFlow
 	Complete  bool
@@ -60,7 +63,8 @@ func (q *query) Impact(ctx context.Context, of NodeRef, change affected.Change, 
 		return nil, err
 	}
 	o := affected.Options{Change: change, To: deref(to), Limit: limit, SQL: q.options.SQL, Activity: true}
-	o.TaskOwners = selected(ctx).has("owners") || selected(ctx).at("affected").has("owners")
+	o.TaskOwners = selected(ctx).has("owners") || selected(ctx).at("affected").has("owners") || selected(ctx).at("fixes").has("owners")
+	o.Fixes = selected(ctx).has("fixes") && change != affected.Data
 	o.HeldValues = selected(ctx).at("affected").has("reason", "reasonPhrase")
 	for _, c := range scope {
 		if len(scope) > maxConditions || len(c.Values) > maxValues {
@@ -86,7 +90,7 @@ func (q *query) Impact(ctx context.Context, of NodeRef, change affected.Change, 
 	if err != nil {
 		return nil, err
 	}
-	o.Roots = []view.Node{*root}
+	o.Roots, o.Past = []view.Node{*root}, v.asOf != ""
 	analysisCtx, cancel := s.readContextFor(ctx, walkShare)
 	defer cancel()
 	result, err := affected.Analyze(analysisCtx, analyzed, o)
@@ -94,7 +98,7 @@ func (q *query) Impact(ctx context.Context, of NodeRef, change affected.Change, 
 		return nil, fmt.Errorf("impact of %s: %w", root.Name, err)
 	}
 	m := &impact{result: result, asOf: v.asOf, Truncated: s.truncation(result.Cut)}
-	more, err := m.loadDetails(ctx, s, &sharedView{View: result.Over(analyzed), restricted: v.restricted, asOf: v.asOf}, root.ID)
+	more, err := m.loadDetails(ctx, s, &sharedView{View: result.Over(analyzed), restricted: v.restricted, asOf: v.asOf}, root)
 	if err != nil {
 		return nil, fmt.Errorf("details of the impact of %s: %w", root.Name, err)
 	}
@@ -165,7 +169,7 @@ func (l *listLoader) load(ctx context.Context, sel selection, ids []graph.ID) (l
 }
 
 // loadDetails loads what is selected of the affected nodes.
-func (m *impact) loadDetails(ctx context.Context, s *session, v *sharedView, root graph.ID) ([]view.Gap, error) {
+func (m *impact) loadDetails(ctx context.Context, s *session, v *sharedView, root *view.Node) ([]view.Gap, error) {
 	ctx, cancel := s.readContext(ctx)
 	defer cancel()
 	sel := selected(ctx)
@@ -180,7 +184,7 @@ func (m *impact) loadDetails(ctx context.Context, s *session, v *sharedView, roo
 			columns = append(columns, e.Columns...)
 		}
 	}
-	ends := []graph.ID{root}
+	ends := []graph.ID{root.ID}
 	for _, x := range m.result.Excluded {
 		ends = append(ends, x.From, x.To)
 	}
@@ -191,9 +195,23 @@ func (m *impact) loadDetails(ctx context.Context, s *session, v *sharedView, roo
 	if l.err != nil {
 		return nil, l.err
 	}
-	m.Root, m.Excluded = others.typed(root), []*excludedFlow{}
+	m.Root, m.Excluded = others.typed(root.ID), []*excludedFlow{}
 	for _, x := range m.result.Excluded {
 		m.Excluded = append(m.Excluded, &excludedFlow{others.typed(x.From), others.typed(x.To), x.Reason})
+	}
+	if sel.has("fixes") {
+		gaps, err := m.loadFixes(ctx, s, v)
+		if err != nil {
+			return nil, err
+		}
+		l.gaps = append(l.gaps, gaps...)
+	}
+	if sel.has("rootUsage", "tracedDays") {
+		gaps, err := m.loadObserved(ctx, s, v, root)
+		if err != nil {
+			return nil, err
+		}
+		l.gaps = append(l.gaps, gaps...)
 	}
 	if sel.has("tests") {
 		gaps, err := m.loadTests(ctx, v)

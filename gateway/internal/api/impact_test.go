@@ -9,7 +9,16 @@ query impact($of: NodeRef!) {
     root { name } complete certain doubts { kind } truncated { reason } gaps { region } tests { name dataStore reason doubt } excluded { from { name } to { name } reason }
     owners { owner breaks changes nodes }
     tests { reasonPhrase doubtPhrase } affected { reasonPhrase doubtPhrase }
-    affected { node { name } effect cause reason doubt activity lastRunAt process { name } columns { path } path distance inputs lines { number text } owners priority usage { reads users } }
+    affected { node { name } effect cause reason doubt activity lastRunAt process { name } columns { path } path distance inputs lines { number text } owners priority usage { reads users loggedDays } }
+    rootUsage { reads } tracedDays
+    fixes { stage node { name } process { name } reason reasonPhrase doubt doubtPhrase owners active needs { kind } }
+  }
+  needs(of: $of) {
+    complete certain doubts { kind } truncated { reason } gaps { region }
+    needs {
+      kind node { name } name dataStore { name } uses columns { name uses } statement file line doubt doubtPhrase
+      callsPerDay observedDays lastUsedAt version
+    }
   }
   backfill(of: [$of]) {
     complete certain doubts { kind } truncated { reason } gaps { region } skipped { wave }

@@ -18,6 +18,8 @@ type AffectedUsage struct {
 	Reads int `json:"reads"`
 	// The number of distinct users.
 	Users int `json:"users"`
+	// How many of the 30 days a query log covers.
+	LoggedDays int `json:"loggedDays"`
 }
 
 // A name that is reported as an alias of several nodes. It is treated as a node of its own until someone resolves the
@@ -732,6 +734,14 @@ type MaterializedViewUsage struct {
 	Certain bool `json:"certain"`
 	// The regions that did not respond.
 	Gaps []*view.Gap `json:"gaps"`
+}
+
+// A column that a statement needs.
+type NeededColumn struct {
+	// The name of the column, or `*` for any number of columns that are not known.
+	Name string `json:"name"`
+	// How it is needed.
+	Uses []NeedUse `json:"uses"`
 }
 
 // A group of data stores, columns or jobs.
@@ -2001,6 +2011,9 @@ type Usage struct {
 	Days []*DayUsage `json:"days"`
 	// The columns that were read, most read first.
 	Columns []*ColumnUsage `json:"columns"`
+	// The statements with which traced services use the data store. They cover up to 30 days, whatever `days` is, and are
+	// not added to the counts from query logs.
+	Traced []*neededBy `json:"traced"`
 	// Whether all regions responded.
 	Complete bool `json:"complete"`
 	// Warnings that the answer may be incomplete or wrong. See Doubt.
@@ -2717,6 +2730,51 @@ func (e FindingKind) MarshalGQL(w io.Writer) {
 	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
 }
 
+// When something that has to be edited starts to fail.
+type FixStage string
+
+const (
+	// It fails as soon as you make the change.
+	FixStageFirst FixStage = "FIRST"
+	// It does not fail for the change at once. It needs a copy of the column that a broken job makes, it waits for another
+	// broken job, or its code gets the column from a `SELECT *`.
+	FixStageLater FixStage = "LATER"
+)
+
+var AllFixStage = []FixStage{
+	FixStageFirst,
+	FixStageLater,
+}
+
+func (e FixStage) IsValid() bool {
+	switch e {
+	case FixStageFirst, FixStageLater:
+		return true
+	}
+	return false
+}
+
+func (e FixStage) String() string {
+	return string(e)
+}
+
+func (e *FixStage) UnmarshalGQL(v any) error {
+	str, ok := v.(string)
+	if !ok {
+		return fmt.Errorf("enums must be strings")
+	}
+
+	*e = FixStage(str)
+	if !e.IsValid() {
+		return fmt.Errorf("%s is not a valid FixStage", str)
+	}
+	return nil
+}
+
+func (e FixStage) MarshalGQL(w io.Writer) {
+	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
+}
+
 // What a reader claims about an edge.
 type FlowFlagKind string
 
@@ -3023,6 +3081,127 @@ func (e *ImpactEffect) UnmarshalGQL(v any) error {
 }
 
 func (e ImpactEffect) MarshalGQL(w io.Writer) {
+	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
+}
+
+// What has a need.
+type NeedKind string
+
+const (
+	// A job, which may also define a view, a routine or a chart.
+	NeedKindJob NeedKind = "JOB"
+	// An endpoint, an API or a page.
+	NeedKindEndpoint NeedKind = "ENDPOINT"
+	// Work of a service that answers no request, such as a scheduled task or the consumer of a topic.
+	NeedKindTask NeedKind = "TASK"
+	// A data test.
+	NeedKindTest NeedKind = "TEST"
+	// A foreign key.
+	NeedKindForeignKey NeedKind = "FOREIGN_KEY"
+	// A generated column.
+	NeedKindGeneratedColumn NeedKind = "GENERATED_COLUMN"
+	// A row security policy.
+	NeedKindPolicy NeedKind = "POLICY"
+	// A trigger.
+	NeedKindTrigger NeedKind = "TRIGGER"
+	// Another object in a database, such as a rule or a publication.
+	NeedKindDatabaseObject NeedKind = "DATABASE_OBJECT"
+)
+
+var AllNeedKind = []NeedKind{
+	NeedKindJob,
+	NeedKindEndpoint,
+	NeedKindTask,
+	NeedKindTest,
+	NeedKindForeignKey,
+	NeedKindGeneratedColumn,
+	NeedKindPolicy,
+	NeedKindTrigger,
+	NeedKindDatabaseObject,
+}
+
+func (e NeedKind) IsValid() bool {
+	switch e {
+	case NeedKindJob, NeedKindEndpoint, NeedKindTask, NeedKindTest, NeedKindForeignKey, NeedKindGeneratedColumn, NeedKindPolicy, NeedKindTrigger, NeedKindDatabaseObject:
+		return true
+	}
+	return false
+}
+
+func (e NeedKind) String() string {
+	return string(e)
+}
+
+func (e *NeedKind) UnmarshalGQL(v any) error {
+	str, ok := v.(string)
+	if !ok {
+		return fmt.Errorf("enums must be strings")
+	}
+
+	*e = NeedKind(str)
+	if !e.IsValid() {
+		return fmt.Errorf("%s is not a valid NeedKind", str)
+	}
+	return nil
+}
+
+func (e NeedKind) MarshalGQL(w io.Writer) {
+	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
+}
+
+// How a statement needs a table or column.
+type NeedUse string
+
+const (
+	// It selects the values or computes with them.
+	NeedUseReads NeedUse = "READS"
+	// It filters, joins, groups or sorts rows by the column.
+	NeedUseFilters NeedUse = "FILTERS"
+	// It inserts, assigns or deletes.
+	NeedUseWrites NeedUse = "WRITES"
+	// It adds rows to the table.
+	NeedUseInserts NeedUse = "INSERTS"
+	// It relies on the position or number of the columns, as an INSERT without a column list does.
+	NeedUsePosition NeedUse = "POSITION"
+	// It takes the column along without naming it, as `SELECT *` does.
+	NeedUseStar NeedUse = "STAR"
+)
+
+var AllNeedUse = []NeedUse{
+	NeedUseReads,
+	NeedUseFilters,
+	NeedUseWrites,
+	NeedUseInserts,
+	NeedUsePosition,
+	NeedUseStar,
+}
+
+func (e NeedUse) IsValid() bool {
+	switch e {
+	case NeedUseReads, NeedUseFilters, NeedUseWrites, NeedUseInserts, NeedUsePosition, NeedUseStar:
+		return true
+	}
+	return false
+}
+
+func (e NeedUse) String() string {
+	return string(e)
+}
+
+func (e *NeedUse) UnmarshalGQL(v any) error {
+	str, ok := v.(string)
+	if !ok {
+		return fmt.Errorf("enums must be strings")
+	}
+
+	*e = NeedUse(str)
+	if !e.IsValid() {
+		return fmt.Errorf("%s is not a valid NeedUse", str)
+	}
+	return nil
+}
+
+func (e NeedUse) MarshalGQL(w io.Writer) {
 	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
 }
 

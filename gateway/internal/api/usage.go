@@ -95,6 +95,15 @@ func (q *query) Usage(ctx context.Context, of NodeRef, days int) (*Usage, error)
 		return nil, err
 	}
 	u := &Usage{From: formatTime(a.From), Logged: len(a.Days) > 0, Complete: a.complete, Gaps: a.gaps}
+	if selected(ctx).has("traced") {
+		traced, gaps, err := q.tracedNeeds(ctx, a.node)
+		if err != nil {
+			return nil, fmt.Errorf("usage in traces: %w", err)
+		}
+		a.gaps = sessionOf(ctx).gapPointers(gapValues(a.gaps), gaps)
+		a.complete = a.complete && len(gaps) == 0
+		u.Traced, u.Gaps, u.Complete = traced, a.gaps, a.complete
+	}
 	var all usage.Count
 	for _, day := range slices.Sorted(maps.Keys(a.Days)) {
 		all.Add(a.Days[day])

@@ -173,6 +173,8 @@ func ParseArguments(ctx context.Context, field string, raw map[string]any) (map[
 		return new(executionContext).field_Query_tagRuleDryRun_args(ctx, raw)
 	case "Query.impact":
 		return new(executionContext).field_Query_impact_args(ctx, raw)
+	case "Query.needs":
+		return new(executionContext).field_Query_needs_args(ctx, raw)
 	case "Query.backfill":
 		return new(executionContext).field_Query_backfill_args(ctx, raw)
 	case "Query.analyzeSql":
@@ -230,6 +232,8 @@ func marshalWithNodes(ctx context.Context, selected ast.SelectionSet, v any) gra
 		return marshalValue(ctx, v, newIncidentConnectionWriter(ctx, selected).write)
 	case *Deadlines:
 		return marshalValue(ctx, v, newDeadlinesWriter(ctx, selected).write)
+	case *Usage:
+		return marshalValue(ctx, v, newUsageWriter(ctx, selected).write)
 	case *sqlChain:
 		return marshalValue(ctx, v, newSqlChainWriter(ctx, selected).write)
 	case *Tagged:
@@ -238,6 +242,8 @@ func marshalWithNodes(ctx context.Context, selected ast.SelectionSet, v any) gra
 		return marshalValue(ctx, v, newTagRuleDryRunWriter(ctx, selected).write)
 	case *impact:
 		return marshalValue(ctx, v, newImpactWriter(ctx, selected).write)
+	case *needs:
+		return marshalValue(ctx, v, newNeedsWriter(ctx, selected).write)
 	case *backfillPlan:
 		return marshalValue(ctx, v, newBackfillWriter(ctx, selected).write)
 	case *paths:
@@ -362,6 +368,8 @@ func affectedUsageField(ctx context.Context, f graphql.CollectedField) fieldWrit
 		return func(w *jsonWriter, v *AffectedUsage) { w.int(v.Reads) }
 	case "users":
 		return func(w *jsonWriter, v *AffectedUsage) { w.int(v.Users) }
+	case "loggedDays":
+		return func(w *jsonWriter, v *AffectedUsage) { w.int(v.LoggedDays) }
 	}
 	panic("no field AffectedUsage." + f.Name) // unreachable: such a query is invalid
 }
@@ -712,6 +720,22 @@ func columnEdgeField(ctx context.Context, f graphql.CollectedField) fieldWriter[
 	panic("no field ColumnEdge." + f.Name) // unreachable: such a query is invalid
 }
 
+// newColumnUsageWriter returns a writer of the selected fields of ColumnUsage.
+func newColumnUsageWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*ColumnUsage] {
+	return newObjectWriter(ctx, selected, columnUsageImplementors, columnUsageField)
+}
+
+// columnUsageField returns the writer of one selected field of ColumnUsage.
+func columnUsageField(ctx context.Context, f graphql.CollectedField) fieldWriter[*ColumnUsage] {
+	switch f.Name {
+	case "path":
+		return func(w *jsonWriter, v *ColumnUsage) { w.string(v.Path) }
+	case "reads":
+		return func(w *jsonWriter, v *ColumnUsage) { w.int(v.Reads) }
+	}
+	panic("no field ColumnUsage." + f.Name) // unreachable: such a query is invalid
+}
+
 // newDataStoreWriter returns a writer of the selected fields of DataStore.
 func newDataStoreWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*dataStore] {
 	return newObjectWriter(ctx, selected, dataStoreImplementors, dataStoreField)
@@ -802,6 +826,22 @@ func dayRangeField(ctx context.Context, f graphql.CollectedField) fieldWriter[*D
 		return func(w *jsonWriter, v *DayRange) { w.optionalString(v.To) }
 	}
 	panic("no field DayRange." + f.Name) // unreachable: such a query is invalid
+}
+
+// newDayUsageWriter returns a writer of the selected fields of DayUsage.
+func newDayUsageWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*DayUsage] {
+	return newObjectWriter(ctx, selected, dayUsageImplementors, dayUsageField)
+}
+
+// dayUsageField returns the writer of one selected field of DayUsage.
+func dayUsageField(ctx context.Context, f graphql.CollectedField) fieldWriter[*DayUsage] {
+	switch f.Name {
+	case "day":
+		return func(w *jsonWriter, v *DayUsage) { w.string(v.Day) }
+	case "reads":
+		return func(w *jsonWriter, v *DayUsage) { w.int(v.Reads) }
+	}
+	panic("no field DayUsage." + f.Name) // unreachable: such a query is invalid
 }
 
 // newDeadlineWriter returns a writer of the selected fields of Deadline.
@@ -1122,6 +1162,38 @@ func findingField(ctx context.Context, f graphql.CollectedField) fieldWriter[*Fi
 	panic("no field Finding." + f.Name) // unreachable: such a query is invalid
 }
 
+// newFixWriter returns a writer of the selected fields of Fix.
+func newFixWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*fix] {
+	return newObjectWriter(ctx, selected, fixImplementors, fixField)
+}
+
+// fixField returns the writer of one selected field of Fix.
+func fixField(ctx context.Context, f graphql.CollectedField) fieldWriter[*fix] {
+	switch f.Name {
+	case "stage":
+		return func(w *jsonWriter, v *fix) { w.fixStage(v.Stage) }
+	case "node":
+		return writeField(f, (*fix).Node, newNodeWriter(ctx, f.Selections).write)
+	case "process":
+		return orNull(writeField(f, (*fix).Process, pointerOrNull(newProcessWriter(ctx, f.Selections).write)))
+	case "reason":
+		return func(w *jsonWriter, v *fix) { w.string(v.Reason) }
+	case "reasonPhrase":
+		return func(w *jsonWriter, v *fix) { w.json(v.ReasonPhrase) }
+	case "doubt":
+		return func(w *jsonWriter, v *fix) { w.optionalString(v.Doubt) }
+	case "doubtPhrase":
+		return func(w *jsonWriter, v *fix) { w.json(v.DoubtPhrase) }
+	case "owners":
+		return func(w *jsonWriter, v *fix) { w.strings(v.Owners()) }
+	case "active":
+		return func(w *jsonWriter, v *fix) { w.bool(v.Active()) }
+	case "needs":
+		return writeField(f, func(v *fix) []*neededBy { return v.Needs }, each(newNeedWriter(ctx, f.Selections).write))
+	}
+	panic("no field Fix." + f.Name) // unreachable: such a query is invalid
+}
+
 // newFlowSourceWriter returns a writer of the selected fields of FlowSource.
 func newFlowSourceWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*flowSource] {
 	return newObjectWriter(ctx, selected, flowSourceImplementors, flowSourceField)
@@ -1252,6 +1324,12 @@ func impactField(ctx context.Context, f graphql.CollectedField) fieldWriter[*imp
 	switch f.Name {
 	case "root":
 		return writeField(f, func(v *impact) node { return v.Root }, newNodeWriter(ctx, f.Selections).write)
+	case "fixes":
+		return writeField(f, func(v *impact) []*fix { return v.Fixes }, each(newFixWriter(ctx, f.Selections).write))
+	case "rootUsage":
+		return orNull(writeField(f, func(v *impact) *AffectedUsage { return v.RootUsage }, pointerOrNull(newAffectedUsageWriter(ctx, f.Selections).write)))
+	case "tracedDays":
+		return func(w *jsonWriter, v *impact) { w.optionalInt(v.TracedDays) }
 	case "affected":
 		return writeField(f, (*impact).affected, eachOf(newAffectedWriter(ctx, f.Selections).write))
 	case "owners":
@@ -1474,6 +1552,88 @@ func lookupFailureField(ctx context.Context, f graphql.CollectedField) fieldWrit
 		return func(w *jsonWriter, v *LookupFailure) { w.strings(v.Candidates) }
 	}
 	panic("no field LookupFailure." + f.Name) // unreachable: such a query is invalid
+}
+
+// newNeedWriter returns a writer of the selected fields of Need.
+func newNeedWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*neededBy] {
+	return newObjectWriter(ctx, selected, needImplementors, needField)
+}
+
+// needField returns the writer of one selected field of Need.
+func needField(ctx context.Context, f graphql.CollectedField) fieldWriter[*neededBy] {
+	switch f.Name {
+	case "kind":
+		return func(w *jsonWriter, v *neededBy) { w.needKind(v.Kind) }
+	case "node":
+		return orNull(writeField(f, (*neededBy).Node, interfaceOrNull(newNodeWriter(ctx, f.Selections).write)))
+	case "name":
+		return func(w *jsonWriter, v *neededBy) { w.optionalString(v.Name) }
+	case "dataStore":
+		return writeField(f, (*neededBy).DataStore, newDataStoreWriter(ctx, f.Selections).write)
+	case "uses":
+		return func(w *jsonWriter, v *neededBy) { w.needUses(v.Uses) }
+	case "columns":
+		return writeField(f, func(v *neededBy) []*NeededColumn { return v.Columns }, each(newNeededColumnWriter(ctx, f.Selections).write))
+	case "statement":
+		return func(w *jsonWriter, v *neededBy) { w.optionalString(v.Statement) }
+	case "file":
+		return func(w *jsonWriter, v *neededBy) { w.optionalString(v.File) }
+	case "line":
+		return func(w *jsonWriter, v *neededBy) { w.optionalInt(v.Line) }
+	case "doubt":
+		return func(w *jsonWriter, v *neededBy) { w.optionalString(v.Doubt) }
+	case "doubtPhrase":
+		return func(w *jsonWriter, v *neededBy) { w.json(v.DoubtPhrase) }
+	case "callsPerDay":
+		return func(w *jsonWriter, v *neededBy) { w.optionalFloat(v.CallsPerDay) }
+	case "observedDays":
+		return func(w *jsonWriter, v *neededBy) { w.optionalInt(v.ObservedDays) }
+	case "lastUsedAt":
+		return func(w *jsonWriter, v *neededBy) { w.optionalString(v.LastUsedAt) }
+	case "version":
+		return func(w *jsonWriter, v *neededBy) { w.optionalString(v.Version) }
+	}
+	panic("no field Need." + f.Name) // unreachable: such a query is invalid
+}
+
+// newNeededColumnWriter returns a writer of the selected fields of NeededColumn.
+func newNeededColumnWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*NeededColumn] {
+	return newObjectWriter(ctx, selected, neededColumnImplementors, neededColumnField)
+}
+
+// neededColumnField returns the writer of one selected field of NeededColumn.
+func neededColumnField(ctx context.Context, f graphql.CollectedField) fieldWriter[*NeededColumn] {
+	switch f.Name {
+	case "name":
+		return func(w *jsonWriter, v *NeededColumn) { w.string(v.Name) }
+	case "uses":
+		return func(w *jsonWriter, v *NeededColumn) { w.needUses(v.Uses) }
+	}
+	panic("no field NeededColumn." + f.Name) // unreachable: such a query is invalid
+}
+
+// newNeedsWriter returns a writer of the selected fields of Needs.
+func newNeedsWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*needs] {
+	return newObjectWriter(ctx, selected, needsImplementors, needsField)
+}
+
+// needsField returns the writer of one selected field of Needs.
+func needsField(ctx context.Context, f graphql.CollectedField) fieldWriter[*needs] {
+	switch f.Name {
+	case "needs":
+		return writeField(f, func(v *needs) []*neededBy { return v.Needs }, each(newNeedWriter(ctx, f.Selections).write))
+	case "complete":
+		return func(w *jsonWriter, v *needs) { w.bool(v.Complete) }
+	case "doubts":
+		return writeField(f, func(v *needs) []*Doubt { return v.Doubts }, each(newDoubtWriter(ctx, f.Selections).write))
+	case "certain":
+		return func(w *jsonWriter, v *needs) { w.bool(v.Certain) }
+	case "truncated":
+		return orNull(writeField(f, func(v *needs) *Truncation { return v.Truncated }, pointerOrNull(newTruncationWriter(ctx, f.Selections).write)))
+	case "gaps":
+		return writeField(f, func(v *needs) []view.Gap { return v.Gaps }, eachPointer(newGapWriter(ctx, f.Selections).write))
+	}
+	panic("no field Needs." + f.Name) // unreachable: such a query is invalid
 }
 
 // newNodeConnectionWriter returns a writer of the selected fields of NodeConnection.
@@ -2686,6 +2846,44 @@ func truncationField(ctx context.Context, f graphql.CollectedField) fieldWriter[
 		return func(w *jsonWriter, v *Truncation) { w.optionalString(v.After) }
 	}
 	panic("no field Truncation." + f.Name) // unreachable: such a query is invalid
+}
+
+// newUsageWriter returns a writer of the selected fields of Usage.
+func newUsageWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*Usage] {
+	return newObjectWriter(ctx, selected, usageImplementors, usageField)
+}
+
+// usageField returns the writer of one selected field of Usage.
+func usageField(ctx context.Context, f graphql.CollectedField) fieldWriter[*Usage] {
+	switch f.Name {
+	case "from":
+		return func(w *jsonWriter, v *Usage) { w.string(v.From) }
+	case "logged":
+		return func(w *jsonWriter, v *Usage) { w.bool(v.Logged) }
+	case "reads":
+		return func(w *jsonWriter, v *Usage) { w.int(v.Reads) }
+	case "readsOfUnknownColumns":
+		return func(w *jsonWriter, v *Usage) { w.int(v.ReadsOfUnknownColumns) }
+	case "users":
+		return func(w *jsonWriter, v *Usage) { w.int(v.Users) }
+	case "lastRead":
+		return func(w *jsonWriter, v *Usage) { w.optionalString(v.LastRead) }
+	case "days":
+		return writeField(f, func(v *Usage) []*DayUsage { return v.Days }, each(newDayUsageWriter(ctx, f.Selections).write))
+	case "columns":
+		return writeField(f, func(v *Usage) []*ColumnUsage { return v.Columns }, each(newColumnUsageWriter(ctx, f.Selections).write))
+	case "traced":
+		return writeField(f, func(v *Usage) []*neededBy { return v.Traced }, each(newNeedWriter(ctx, f.Selections).write))
+	case "complete":
+		return func(w *jsonWriter, v *Usage) { w.bool(v.Complete) }
+	case "doubts":
+		return writeField(f, func(v *Usage) []*Doubt { return v.Doubts }, each(newDoubtWriter(ctx, f.Selections).write))
+	case "certain":
+		return func(w *jsonWriter, v *Usage) { w.bool(v.Certain) }
+	case "gaps":
+		return writeField(f, func(v *Usage) []*view.Gap { return v.Gaps }, each(newGapWriter(ctx, f.Selections).write))
+	}
+	panic("no field Usage." + f.Name) // unreachable: such a query is invalid
 }
 
 // newVariantWriter returns a writer of the selected fields of Variant.

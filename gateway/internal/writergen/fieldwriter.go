@@ -41,6 +41,10 @@ var leafMethods = map[string]string{
 	"headwater/gateway/internal/api.SQLConditionKind": "conditionKind",
 	"*headwater/gateway/internal/api.Authority":       "authority",
 	"[]headwater/gateway/internal/api.Fact":           "facts",
+
+	"headwater/gateway/internal/api.FixStage":  "fixStage",
+	"headwater/gateway/internal/api.NeedKind":  "needKind",
+	"[]headwater/gateway/internal/api.NeedUse": "needUses",
 }
 
 // fieldWriter returns the statements that return the writer of a field.

@@ -32,3 +32,7 @@ CREATE EVENT shop.purge_log ON SCHEDULE EVERY 1 DAY DO DELETE FROM order_log WHE
 CREATE TABLE shop.dropped (id int, note text);
 CREATE VIEW shop.orphan AS SELECT id, note FROM shop.dropped;
 DROP TABLE shop.dropped;
+
+CREATE TABLE shop.cards (number int PRIMARY KEY, credit int, doubled int AS (credit * 2) STORED, touched date);
+CREATE TABLE mart.charges (card int, amount int, CONSTRAINT of_card FOREIGN KEY (card) REFERENCES shop.cards (number));
+CREATE TRIGGER shop.touching BEFORE UPDATE ON shop.cards FOR EACH ROW SET NEW.touched = current_date;

@@ -96,3 +96,9 @@ BEGIN
     INSERT INTO notes SELECT * FROM dblink('other', 'SELECT id, body FROM far') AS t(id int, body text);
     PERFORM dblink_exec('other', 'DELETE FROM far');
 END $$;
+
+CREATE TABLE cards (number int PRIMARY KEY, holder text, credit int, doubled int GENERATED ALWAYS AS (credit * 2) STORED, touched date);
+CREATE TABLE charges (card int REFERENCES cards, amount int);
+CREATE POLICY own_cards ON cards USING (holder = current_user);
+CREATE FUNCTION touch() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN NEW.touched := current_date; RETURN NEW; END $$;
+CREATE TRIGGER touching BEFORE UPDATE ON cards FOR EACH ROW EXECUTE FUNCTION touch();

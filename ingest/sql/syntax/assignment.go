@@ -4,10 +4,24 @@ import "headwater/internal/problem"
 
 // onConflict parses the rest of ON CONFLICT … DO UPDATE SET …, or DO NOTHING.
 func (p *parser) onConflict(in *Insert) {
-	if p.at('(') {
-		p.skip()
+	addNames := func(e Expr) {
+		if e == nil {
+			return
+		}
+		Inspect(e, func(n Node) bool {
+			if ref, ok := n.(*Ref); ok {
+				in.Conflict = append(in.Conflict, ref.Name)
+			}
+			return true
+		})
+	}
+	key := func() {
+		addNames(p.expr())
+		p.skipItem() // a collation or an operator class
+	}
+	if p.inParens(func() { p.list(key) }) {
 		if p.take("WHERE") {
-			p.expr()
+			addNames(p.expr())
 		}
 	} else if p.take("ON", "CONSTRAINT") {
 		p.name()

@@ -36,6 +36,7 @@ type (
 		// KEY UPDATE, UpdateWhere their condition.
 		Update      []Assignment
 		UpdateWhere Expr
+		Conflict    []Name // the names in the target of ON CONFLICT and in its condition; Inspect does not visit them
 		Returning   []SelectItem
 		OutputInto  *Table // T-SQL's OUTPUT … INTO t (columns), with the columns in its Alias; Inspect does not visit it
 		When        Expr   // condition in a MultiInsert, or nil

@@ -1,0 +1,120 @@
+package need
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"slices"
+	"strings"
+
+	"headwater/graph"
+	"headwater/graph/view"
+	"headwater/ingest/metadata"
+	"headwater/ingest/sql"
+	"headwater/internal/phrase"
+)
+
+// Held returns the needs of what is reported with a data store: tests, and the objects that a database holds. n must
+// have its facets. path is that of a column or a field, or empty for the data store itself.
+func Held(n *view.Node, path string) []Need {
+	if n.Deleted != 0 {
+		return nil
+	}
+	return append(ofTests(n, path), ofDependents(n, path)...)
+}
+
+// EachStore calls each with some data stores, as Held takes them.
+func (f *Finder) EachStore(ctx context.Context, stores []graph.ID, each func(store *view.Node)) error {
+	return f.eachNode(ctx, stores, view.WantObserved, each)
+}
+
+func isWithheld(facet []byte) bool { return strings.Trim(string(facet), `"`) == graph.Withheld }
+
+// TestsWithheld is the doubt of the one need that stands in for tests which the reader may not see.
+var TestsWithheld = phrase.New("TESTS_WITHHELD", "you do not have permission to see its tests")
+
+func ofTests(store *view.Node, path string) (needs []Need) {
+	var facet struct {
+		Tests []metadata.Test
+		Reads []metadata.TestRead
+	}
+	text := store.Observed[metadata.TestsFacet]
+	if isWithheld(text) {
+		return []Need{{Kind: Test, Name: graph.Withheld, Store: store.ID, Use: sql.UseRead, Doubt: TestsWithheld}}
+	}
+	if json.Unmarshal(text, &facet) != nil { // there is none, or a producer has its own of that name
+		return nil
+	}
+
+	// A test for which nothing else is reported reads its own column.
+	reads := slices.Clip(facet.Reads)
+	for _, t := range facet.Tests {
+		if !slices.ContainsFunc(facet.Reads, func(r metadata.TestRead) bool { return r.Test == t.Name }) {
+			reads = append(reads, metadata.TestRead{Test: t.Name, Columns: []string{t.Column}, Partial: t.Column == ""})
+		}
+	}
+	for _, read := range reads {
+		n := Need{Kind: Test, Name: read.Test, Store: store.ID, Use: sql.UseRead}
+		isNamed := slices.ContainsFunc(read.Columns, func(name string) bool { return hasParts(name, path) })
+		switch {
+		case path == "":
+			for _, name := range read.Columns {
+				n.add(name, sql.UseRead)
+			}
+		case isNamed && read.Ambiguous:
+			n.Doubt = phrase.New("TEST_OTHER_TABLE", "the column that the test references may belong to another table")
+			fallthrough
+		case isNamed:
+			n.add(path, sql.UseRead)
+		case read.Partial:
+			n.add("*", sql.UseRead)
+			n.Doubt = phrase.New("TEST_COLUMNS_UNKNOWN", "Headwater cannot tell which columns the test reads")
+		default:
+			continue
+		}
+		needs = append(needs, n)
+	}
+	return needs
+}
+
+// hasParts reports whether a name in SQL has the path of a column, perhaps after a qualifier or before a field.
+func hasParts(name, path string) bool {
+	return strings.Contains("."+strings.ToLower(name)+".", "."+strings.ToLower(path)+".")
+}
+
+func ofDependents(store *view.Node, path string) (needs []Need) {
+	text := store.Observed[metadata.DependentsFacet]
+	if isWithheld(text) {
+		doubt := phrase.New("DEPENDENTS_WITHHELD", "you do not have permission to see what depends on the table")
+		return []Need{{Kind: OtherObject, Name: graph.Withheld, Store: store.ID, Use: sql.UseRead, Doubt: doubt}}
+	}
+	var facet struct{ Objects []metadata.Dependent }
+	if json.Unmarshal(text, &facet) != nil {
+		return nil
+	}
+	for _, d := range facet.Objects {
+		n := Need{Kind: Kind(d.Kind), Name: d.Name, Store: store.ID, Statement: d.Definition}
+		if !slices.Contains([]Kind{ForeignKey, GeneratedColumn, Policy, Trigger}, n.Kind) {
+			n.Kind = OtherObject
+		}
+		use := sql.UseFilter
+		if n.Kind == GeneratedColumn || n.Kind == Trigger {
+			use = sql.UseRead
+		}
+		if path == "" {
+			n.add("", use)
+		}
+		for _, name := range d.Columns {
+			if path == "" || strings.EqualFold(name, path) {
+				n.add(name, use)
+			}
+		}
+		if n.Use != 0 {
+			n.IsOwn = d.Own
+			needs = append(needs, n)
+		}
+	}
+	return needs
+}
+
+func compareColumns(a, b Column) int { return cmp.Compare(a.Name, b.Name) }
