@@ -295,6 +295,11 @@ func (s *search) inspect(ctx context.Context, root *view.Node, inputs []reader, 
 	}
 	source := s.needs.JobSource(task, code)
 	f := s.inspectNames(ctx, source, own, len(stored) > 0)
+	if f.fails && f.step.cause == NamesColumn && code.Compiled {
+		if listed, ok, err := s.throughMacro(ctx, task, source, own); ok || err != nil {
+			return listed, err
+		}
+	}
 	named, err := s.findSelection(ctx, code, own, stored)
 	if !f.fails && named.fails {
 		f = named

@@ -6,6 +6,8 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/ingest/application"
+	"headwater/internal/traced"
 )
 
 // Outputs are the data stores that an operation writes.
@@ -25,15 +27,7 @@ func (f *Finder) Outputs(ctx context.Context, units []Unit) (map[Unit]*Outputs, 
 		return nil, err
 	}
 
-	// An endpoint that an operation also reads is one that it calls.
-	var all []graph.ID
-	for _, ids := range written {
-		all = append(all, ids...)
-	}
-	answers := map[graph.ID]bool{}
-	err = f.eachNode(ctx, all, view.WantBrief, func(n *view.Node) {
-		answers[n.ID] = slices.Contains([]string{"ENDPOINT", "API", "PAGE"}, n.Facts.Kind)
-	})
+	origins, err := f.answerOrigins(ctx, written)
 	if err != nil {
 		return nil, err
 	}
@@ -42,7 +36,10 @@ func (f *Finder) Outputs(ctx context.Context, units []Unit) (map[Unit]*Outputs, 
 	for _, u := range units {
 		outputs[u] = &Outputs{}
 		for _, id := range graph.SortedSet(written[u]) {
-			if answers[id] && !slices.Contains(read[u], id) {
+			// An operation reads its own answer, for what is posted to it. Any other that it reads is one that it calls.
+			origin, isAnswer := origins[id]
+			isCalled := slices.Contains(read[u], id) && origin != u.Operation && origin != ""
+			if isAnswer && !isCalled {
 				candidates[u] = append(candidates[u], id)
 			} else {
 				outputs[u].Filled = append(outputs[u].Filled, id)
@@ -78,6 +75,36 @@ func (f *Finder) Outputs(ctx context.Context, units []Unit) (map[Unit]*Outputs, 
 		}
 	}
 	return outputs, err
+}
+
+// answerOrigins returns the endpoints, APIs and pages among some data stores, with the origin that a traced operation
+// has if it answers with them. That is empty for a page, which nothing calls.
+func (f *Finder) answerOrigins(ctx context.Context, stores map[Unit][]graph.ID) (map[graph.ID]string, error) {
+	var ids []graph.ID
+	for _, list := range stores {
+		ids = append(ids, list...)
+	}
+	ids = graph.SortedSet(ids)
+	whole, inner := f.view, ids
+	if f.policy != nil {
+		whole, inner = f.policy.Unrestricted(ids...)
+	}
+	found := map[graph.ID]string{}
+	err := f.eachNodeOf(ctx, whole, inner, view.WantBrief, func(n *view.Node) {
+		switch n.Facts.Kind {
+		case application.KindEndpoint, application.KindAPI:
+			found[n.ID] = traced.Origin(traced.System, application.KindEndpoint, n.Name.Name)
+		case application.KindPage:
+			found[n.ID] = ""
+		}
+	})
+	origins := map[graph.ID]string{}
+	for i, id := range inner {
+		if origin, ok := found[id]; ok {
+			origins[ids[i]] = origin
+		}
+	}
+	return origins, err
 }
 
 // storesOf returns the data stores that operations write and read.

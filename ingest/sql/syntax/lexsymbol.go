@@ -236,7 +236,7 @@ func (l *lexer) operator(c byte) {
 	if l.d.PostgresSyntax && strings.IndexByte("+-*/<>=~!@#%^&|?", c) >= 0 {
 		n := 1
 		for n < len(rest) && strings.IndexByte("+-*/<>=~!@#%^&|?", rest[n]) >= 0 &&
-			!strings.HasPrefix(rest[n:], "--") && !strings.HasPrefix(rest[n:], "/*") {
+			!strings.HasPrefix(rest[n:], "--") && !strings.HasPrefix(rest[n:], "/*") && !touchesParameter(rest, n) {
 			n++
 		}
 		for n > 1 && (rest[n-1] == '-' || rest[n-1] == '+') && !strings.ContainsAny(rest[:n], "~!@#%^&|?") {
@@ -264,4 +264,13 @@ func (l *lexer) operator(c byte) {
 		}
 	}
 	l.symbol(1)
+}
+
+// touchesParameter reports whether an operator of PostgreSQL ends before the byte at n, because a question mark on
+// either side is a parameter of JDBC, as in id=? or ?+1. The operators with one are ?, ?|, ?&, ?-, ?#, ?? and @?.
+func touchesParameter(text string, n int) bool {
+	if text[n] == '?' {
+		return text[n-1] != '@' && text[n-1] != '?'
+	}
+	return text[n-1] == '?' && (strings.IndexByte("|&-#", text[n]) < 0 || strings.HasPrefix(text[n:], "||?"))
 }

@@ -130,17 +130,19 @@ def _origin(host: str | None, *schemes: str | None) -> str:
     return f"{'https' if 'https' in schemes else 'http'}://{host}" if host else ""
 
 
-def _names(service: str, application: str) -> dict[str, str]:
+def _names(service: str, application: str, version: str) -> dict[str, str]:
     if not service:
         raise ValueError("service must not be empty")
-    return {"application": application, "service": service}
+    return {"application": application, "service": service, "version": version}
 
 
 class WSGIMiddleware:
     """Wraps a WSGI application, and writes a line to `out` for each request."""
 
-    def __init__(self, app: WSGIApplication, out: TextIO, *, service: str, application: str = "") -> None:
-        self._app, self._out, self._names = app, out, _names(service, application)
+    def __init__(
+        self, app: WSGIApplication, out: TextIO, *, service: str, application: str = "", version: str = ""
+    ) -> None:
+        self._app, self._out, self._names = app, out, _names(service, application, version)
 
     def __call__(self, environ: WSGIEnvironment, start_response: StartResponse) -> Iterable[bytes]:
         path = _routes.wsgi_path(environ, "SCRIPT_NAME") + _routes.wsgi_path(environ, "PATH_INFO")
@@ -202,9 +204,9 @@ class ASGIMiddleware:
     """
 
     def __init__(
-        self, app: Callable[..., Awaitable[None]], out: TextIO, *, service: str, application: str = ""
+        self, app: Callable[..., Awaitable[None]], out: TextIO, *, service: str, application: str = "", version: str = ""
     ) -> None:
-        self._app, self._out, self._names = app, out, _names(service, application)
+        self._app, self._out, self._names = app, out, _names(service, application, version)
 
     async def __call__(
         self,
