@@ -24,6 +24,15 @@ type Binding struct {
 // MarksReplacement reports whether the binding only says that Name, which a view reads, was replaced at Since.
 func (b Binding) MarksReplacement() bool { return b.To.IsZero() && b.Written == 0 }
 
+// Path returns the path that the binding of a column gives that column or a field in it, or false for any other path.
+func (b Binding) Path(path string) (string, bool) {
+	column := OutermostColumn(path)
+	if !strings.EqualFold(column, b.Name.Column) {
+		return path, false
+	}
+	return b.To.Column + path[len(column):], true
+}
+
 // CodeBindings codes bindings, for values of other packages that hold some.
 func CodeBindings(c *codec.Coder, list *[]Binding) {
 	codec.List(c, list, 1, func(c *codec.Coder, b *Binding) {
@@ -75,9 +84,8 @@ func (c *Content) Bound(bindings []Binding, at int64) *Content {
 func (c *Content) withColumnBound(b Binding) *Content {
 	table := b.Name.DataStore().ID()
 	bound := func(n Name) Name {
-		column := OutermostColumn(n.Column)
-		if strings.EqualFold(column, b.Name.Column) && n.DataStore().ID() == table {
-			return b.To.Of(b.To.Column + n.Column[len(column):])
+		if path, ok := b.Path(n.Column); ok && n.DataStore().ID() == table {
+			return b.To.Of(path)
 		}
 		return n
 	}

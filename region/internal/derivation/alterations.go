@@ -16,6 +16,7 @@ import (
 	"headwater/internal/columntype"
 	"headwater/internal/mention"
 	"headwater/internal/problem"
+	"headwater/region/internal/lifetime"
 )
 
 // An alteration is the schema that a statement has left.
@@ -233,7 +234,8 @@ func (x *Engine) completeSchema(d *graph.Delta, w *graph.Dataset, id graph.ID, p
 	if lacksSchema || isLogged {
 		w.Facts.Columns = nil
 	}
-	w.Facts.Columns = columntype.WithDefinitions(w.Facts.Columns, slices.Concat(p.found, p.defined), renamedColumns(w))
+	before := slices.Concat(p.found, p.defined)
+	w.Facts.Columns = columntype.WithDefinitions(w.Facts.Columns, before, lifetime.RenamedColumns(w))
 	if len(w.Facts.Columns) == 0 {
 		w.Facts.Deleted = nil
 	}
@@ -251,15 +253,4 @@ func (x *Engine) doubtUnapplied(
 		derived.Facts.Tags = append(derived.Facts.Tags, graph.Tag{Name: mention.IncompleteTag, Value: why.Key()})
 	}
 	return err
-}
-
-// renamedColumns returns the new and old names of the columns that an output takes from itself.
-func renamedColumns(w *graph.Dataset) (pairs [][2]string) {
-	for i := 0; w.Lineage != nil && i < len(w.Lineage.Columns); i++ {
-		c := &w.Lineage.Columns[i]
-		if len(c.Inputs) == 1 && c.Inputs[0].Name.DataStore() == w.Name && c.Inputs[0].Expression == "" {
-			pairs = append(pairs, [2]string{c.Column, c.Inputs[0].Name.Column})
-		}
-	}
-	return pairs
 }

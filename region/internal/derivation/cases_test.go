@@ -9,3 +9,5 @@ import (
 func TestCases(t *testing.T) { regiontest.Run(t, "testdata/cases") }
 
 func TestOrder(t *testing.T) { regiontest.Run(t, "testdata/order") }
+
+func TestColumns(t *testing.T) { regiontest.Run(t, "testdata/columns") }

@@ -6,7 +6,6 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/plan"
-	"headwater/ingest/sql"
 	"headwater/region/internal/lifetime"
 )
 
@@ -45,8 +44,7 @@ func hasJustRecurred(r *plan.Record) bool {
 // definesView reports whether derived lineage has a view that keeps reading its tables by their names.
 func definesView(c *graph.Content) bool {
 	return slices.ContainsFunc(c.Writes, func(w graph.Dataset) bool {
-		scheme, _, _ := strings.Cut(w.Name.Namespace, ":")
-		return strings.HasSuffix(w.Facts.Kind, "VIEW") && !sql.BindsViews(scheme)
+		return strings.HasSuffix(w.Facts.Kind, "VIEW") && !lifetime.BindsViews(w.Name)
 	})
 }
 

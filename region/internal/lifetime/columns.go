@@ -27,6 +27,8 @@ type freedColumn struct {
 	// retaken is when another column has got its name, or 0.
 	at, retaken int64
 	isDefined   bool
+	// renamedTo is its new name, or "" if it was dropped.
+	renamedTo string
 }
 
 func (c freedColumn) lastingPath() string { return earlier.Column(c.path, time.Unix(0, c.at)) }
@@ -43,65 +45,100 @@ func writtenColumns(outputs []graph.Dataset) (columns []graph.Field) {
 	return columns
 }
 
-func hasColumn(columns []graph.Field, path string) bool {
-	return slices.ContainsFunc(columns, func(f graph.Field) bool { return strings.EqualFold(f.Path, path) })
+// pathsOf returns the set of the paths of some columns, in lower case.
+func pathsOf(columns []graph.Field) map[string]bool {
+	paths := make(map[string]bool, len(columns))
+	for i := range columns {
+		paths[strings.ToLower(columns[i].Path)] = true
+	}
+	return paths
 }
 
-// freedColumns returns the columns that the alterations among some schemas of one table have removed, in order.
+func sortSchemas(schemas []schema) {
+	slices.SortStableFunc(schemas, func(a, b schema) int { return cmp.Compare(a.at, b.at) })
+}
+
+// freedColumns returns the columns that the alterations among the sorted schemas of one table have removed, in order.
 // lifetimeAt tells when a table has been replaced, which frees no column.
 func freedColumns(schemas []schema, lifetimeAt func(int64) int) (freed []freedColumn) {
-	slices.SortStableFunc(schemas, func(a, b schema) int { return cmp.Compare(a.at, b.at) })
+	if !slices.ContainsFunc(schemas, func(s schema) bool { return s.isAltered }) {
+		return nil
+	}
 	var known []graph.Field
+	isKnown := map[string]bool{}
 	for i, s := range schemas {
 		if i > 0 && lifetimeAt(s.at) != lifetimeAt(schemas[i-1].at) {
-			known = nil
+			known, isKnown = nil, map[string]bool{}
 		}
 		if !s.isAltered { // a writer may report only some columns
 			for _, f := range s.columns {
-				if !hasColumn(known, f.Path) {
-					known = append(slices.Clip(known), f)
+				if path := strings.ToLower(f.Path); !isKnown[path] {
+					known, isKnown[path] = append(known, f), true
 				}
 			}
 			continue
 		}
 
+		left := pathsOf(s.columns)
 		for j := range freed {
 			c := &freed[j]
-			if c.retaken == 0 && lifetimeAt(c.at) == lifetimeAt(s.at) && hasColumn(s.columns, c.path) {
+			if c.retaken == 0 && lifetimeAt(c.at) == lifetimeAt(s.at) && left[strings.ToLower(c.path)] {
 				c.retaken = s.at
 			}
 		}
 		for _, f := range known {
-			if f.Path == graph.OutermostColumn(f.Path) && !hasColumn(s.columns, f.Path) {
+			if f.Path == graph.OutermostColumn(f.Path) && !left[strings.ToLower(f.Path)] {
 				freed = append(freed, freedColumn{path: f.Path, at: s.at, isDefined: s.isDefined})
 			}
 		}
-		known = s.columns
+		known, isKnown = slices.Clip(s.columns), left
 	}
 	return freed
+}
+
+// findFreedColumns sets the timeline's lists of the columns that have left their names.
+func (t *timeline) findFreedColumns() {
+	t.freed = freedColumns(t.schemas, t.at)
+	for i := range t.freed {
+		c := &t.freed[i]
+		for _, r := range t.columnRenames {
+			if r.at == c.at && strings.EqualFold(r.from, c.path) {
+				c.renamedTo = cmp.Or(c.renamedTo, r.to)
+			}
+		}
+	}
+	t.lost = slices.DeleteFunc(slices.Clone(t.freed), t.isRenamedBack)
+	t.retaken = retakenColumns(t.lost)
 }
 
 func retakenColumns(freed []freedColumn) []freedColumn {
 	return slices.DeleteFunc(slices.Clone(freed), func(c freedColumn) bool { return c.retaken == 0 })
 }
 
-// renamedTo returns the new name of a column that has lost its own, or "" if it was dropped.
-func (t *timeline) renamedTo(c freedColumn) string {
-	for _, u := range t.users {
-		i := slices.IndexFunc(u.writes, func(w use) bool { return w.end == c.at && w.copiesItself })
-		if i < 0 {
-			continue
-		}
-		for _, d := range u.writes[i].datasets {
-			for _, column := range d.Lineage.Columns {
-				isIt := func(s graph.Source) bool { return t.is(s.Name) && strings.EqualFold(s.Name.Column, c.path) }
-				if len(column.Inputs) == 1 && isIt(column.Inputs[0]) {
-					return column.Column
-				}
-			}
+// A columnRename is one that a run has made.
+type columnRename struct {
+	at       int64
+	from, to string
+}
+
+// RenamedColumns returns the new and old names of the columns that an output takes from itself without an expression.
+func RenamedColumns(w *graph.Dataset) (pairs [][2]string) {
+	for i := 0; w.Lineage != nil && i < len(w.Lineage.Columns); i++ {
+		c := &w.Lineage.Columns[i]
+		if len(c.Inputs) == 1 && c.Inputs[0].Name.DataStore() == w.Name && c.Inputs[0].Expression == "" {
+			pairs = append(pairs, [2]string{c.Column, c.Inputs[0].Name.Column})
 		}
 	}
-	return ""
+	return pairs
+}
+
+// addColumnRenames adds those of a write.
+func (t *timeline) addColumnRenames(w use) {
+	for i := 0; w.copiesItself && i < len(w.datasets); i++ {
+		for _, pair := range RenamedColumns(&w.datasets[i]) {
+			t.columnRenames = append(t.columnRenames, columnRename{at: w.end, from: pair[1], to: pair[0]})
+		}
+	}
 }
 
 // isRenamedBack reports whether the column that has taken a freed name is the same one, as after a rollback.
@@ -109,7 +146,7 @@ func (t *timeline) isRenamedBack(c freedColumn) bool {
 	path := c.path
 	for _, next := range t.freed {
 		if c.at <= next.at && next.at <= c.retaken && strings.EqualFold(next.path, path) {
-			path = t.renamedTo(next)
+			path = next.renamedTo
 		}
 	}
 	return c.retaken != 0 && strings.EqualFold(path, c.path)
@@ -143,10 +180,9 @@ func (t *timeline) columnBindings(table graph.Name, at int64, lost []freedColumn
 
 // boundPath returns the path that the results of columnBindings give a column or a field.
 func boundPath(bindings []graph.Binding, path string) string {
-	column := graph.OutermostColumn(path)
 	for _, b := range bindings {
-		if strings.EqualFold(b.Name.Column, column) {
-			return b.To.Column + path[len(column):]
+		if bound, ok := b.Path(path); ok {
+			return bound
 		}
 	}
 	return path
@@ -205,6 +241,7 @@ func (t *timeline) concernsFormerNames(o Options) (bool, error) {
 			return slices.Contains(names, id)
 		})...)
 	}
+	sortSchemas(schemas)
 	freed := freedColumns(schemas, func(int64) int { return 0 })
 	matters := len(retakenColumns(freed)) > 0 || hasView && len(freed) > 0
 	return len(names) > 0 && matters, nil

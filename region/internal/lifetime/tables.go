@@ -20,9 +20,7 @@ const (
 
 // join finds the lifetimes that are one table, those that are one version, and the present one.
 func (t *timeline) join() {
-	t.freed = freedColumns(t.schemas, t.at)
-	t.lost = slices.DeleteFunc(slices.Clone(t.freed), t.isRenamedBack)
-	t.retaken = retakenColumns(t.lost)
+	t.findFreedColumns()
 	t.indexFills()
 	t.tables, t.versions = newPartition(len(t.ends)+1), newPartition(len(t.ends)+1)
 	t.lastFilled = slices.Max(append(t.filled(), 0))

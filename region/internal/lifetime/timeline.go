@@ -31,6 +31,7 @@ type timeline struct {
 	// and retaken those whose names have passed to others.
 	schemas              []schema
 	freed, lost, retaken []freedColumn
+	columnRenames        []columnRename
 	// fills has those of each lifetime. continues has the earlier lifetime whose values one has kept.
 	fills     [][]fill
 	continues map[int]int
@@ -136,7 +137,11 @@ func readTimeline(h view.NameHistory, replaces Replaces) (*timeline, error) {
 			u.kind, u.writesBySQL = o.kind, o.writesBySQL && !o.declared
 			u.hasLostRuns = u.hasLostRuns || o.hasLostRuns
 		}
+		for _, w := range u.writes {
+			t.addColumnRenames(w)
+		}
 	}
+	sortSchemas(t.schemas)
 	t.sortEnds()
 	return t, nil
 }

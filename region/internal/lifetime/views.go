@@ -13,11 +13,13 @@ import (
 
 const viewKind = "VIEW"
 
-// bindsViews reports whether the views of the database stay with their tables and columns.
-func (t *timeline) bindsViews() bool {
-	scheme, _, _ := strings.Cut(t.name.Namespace, ":")
+// BindsViews reports whether the views in the database of a data store stay with their tables and columns.
+func BindsViews(store graph.Name) bool {
+	scheme, _, _ := strings.Cut(store.Namespace, ":")
 	return sql.BindsViews(scheme)
 }
+
+func (t *timeline) bindsViews() bool { return BindsViews(t.name) }
 
 // isBoundView reports whether a user defines a view that stays with its tables and columns.
 func (t *timeline) isBoundView(u *user) bool { return u.view && !u.declared && t.bindsViews() }
@@ -49,8 +51,8 @@ func (c *Conclusion) follow(t *timeline, u *user) (isMoved bool) {
 			if u.declared && !f.isDefined { // a definition will run again after any statement that has really run
 				continue
 			}
-			if to := t.renamedTo(f); to != "" && viewed.Since <= f.at && t.at(f.at) == lifetime {
-				c.add(u, graph.Binding{Name: name.Of(f.path), To: name.Of(to), Since: f.at})
+			if f.renamedTo != "" && viewed.Since <= f.at && t.at(f.at) == lifetime {
+				c.add(u, graph.Binding{Name: name.Of(f.path), To: name.Of(f.renamedTo), Since: f.at})
 			}
 		}
 		if end := t.endOf(lifetime); end.renamed() && lifetime < t.present && !u.declared {
