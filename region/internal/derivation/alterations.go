@@ -203,9 +203,10 @@ func (x *Engine) applyPasts(
 			continue
 		}
 		id, failed := x.resolve(ctx, x.ids.ID(m.turn.bound(w.Name)))
-		err = cmp.Or(err, failed)
+		isEarlier, unread := x.meansEarlierTable(w.Name, m.turn)
+		err = cmp.Or(err, failed, unread)
 		left := columntype.Paths(w.Facts.Columns)
-		if x.completeSchema(d, w, id, pasts[id], m) {
+		if x.completeSchema(d, w, id, pasts[id], m, isEarlier) {
 			err = cmp.Or(err, x.doubtUnapplied(ctx, derived, w.Name, id, left, m))
 		}
 	}
@@ -218,8 +219,10 @@ func (x *Engine) applyPasts(
 }
 
 // completeSchema gives the columns of an altered output their types, or removes them if they may not be all.
-// It reports whether the change is lost that way.
-func (x *Engine) completeSchema(d *graph.Delta, w *graph.Dataset, id graph.ID, p tablePast, m *moment) (isLost bool) {
+// It reports whether the change is lost that way. isEarlier is the result of meansEarlierTable.
+func (x *Engine) completeSchema(
+	d *graph.Delta, w *graph.Dataset, id graph.ID, p tablePast, m *moment, isEarlier bool,
+) (isLost bool) {
 	isUnwritten := x.schemas.isAdded(id)
 	if isUnwritten { // past schemas are read from the store
 		x.schedule(graph.Delta{Task: graph.RederiveUsers, Node: id, Time: m.from})
@@ -228,7 +231,6 @@ func (x *Engine) completeSchema(d *graph.Delta, w *graph.Dataset, id graph.ID, p
 	// A reader may know only some columns, and a log reports the schemas of its statements itself.
 	// An earlier table has no past of its own, but its snapshots need the columns that it had.
 	isLogged := graph.AuthorityOf(d.Origin, "") == graph.ByObservation
-	isEarlier := m.turn.bound(w.Name) != w.Name || slices.Contains(m.turn.left, w.Name)
 	lacksSchema := len(p.found) == 0 && !isUnwritten && !isEarlier
 	isLost = lacksSchema && !isLogged && len(w.Facts.Columns) > 0
 	if lacksSchema || isLogged {

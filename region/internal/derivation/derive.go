@@ -172,21 +172,7 @@ func (x *Engine) deriveContent(ctx context.Context, d *graph.Delta, content *gra
 		return id, columns, err
 	}
 	columns := func(name graph.Name) ([]string, bool) {
-		bound := m.turn.bound(name)
-		id, columns, err := columnsAt(bound, m.seenAt())
-
-		// The changes of an earlier table's columns, and the job that has created it empty, still have the name.
-		isEarlier := bound != name && (columns == nil || !m.turn.recurs)
-		if err == nil && !isEarlier {
-			isEarlier, err = x.hasLeftName(name, m.turn)
-		}
-		if err == nil && isEarlier {
-			at := min(m.turn.start-Instant, m.seenAt())
-			_, then, failure := columnsAt(name, at)
-			if err = failure; then != nil {
-				columns = then
-			}
-		}
+		id, columns, err := x.columnsMeant(name, m, columnsAt)
 		if err != nil {
 			failed = errors.Join(failed, err)
 			return nil, false

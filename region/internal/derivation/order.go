@@ -31,8 +31,6 @@ type turn struct {
 
 	// dependsOn has the tables and schemas whose state at this turn has made a difference.
 	dependsOn []graph.ID
-	// left has the names whose tables have since made way for others.
-	left []graph.Name
 	// listed has the tables that were found in whole schemas.
 	listed map[graph.Name]bool
 }
@@ -58,6 +56,41 @@ func (t *turn) bound(name graph.Name) graph.Name {
 		return t.bindings[i].To
 	}
 	return name
+}
+
+// meansEarlierTable reports whether the table that a job has used under a name has since left that name to another.
+// A binding says so. For a job that has run only once, the drops of the name show it too, and sooner.
+func (x *Engine) meansEarlierTable(name graph.Name, t *turn) (bool, error) {
+	if t.bound(name) != name {
+		return true, nil
+	}
+	id := x.ids.ID(name)
+	if t.recurs || t.isDefinition || !x.clock.mayHaveChanged(id, t.start-1) {
+		return false, nil
+	}
+	deletions, err := view.StoredDeletions(x.view, id)
+	isSince := func(d plan.Deletion) bool { return d.Dropped >= t.end && d.Revived != 0 }
+	return slices.ContainsFunc(deletions, isSince), err
+}
+
+// columnsMeant returns the node that a job means by a name at a moment, and its columns. columnsAt looks up both.
+func (x *Engine) columnsMeant(
+	name graph.Name, m *moment, columnsAt func(graph.Name, int64) (graph.ID, []string, error),
+) (graph.ID, []string, error) {
+	id, latest, err := columnsAt(m.turn.bound(name), m.seenAt())
+	if err != nil || m.turn.recurs && latest != nil {
+		return id, latest, err
+	}
+	if isEarlier, err := x.meansEarlierTable(name, m.turn); !isEarlier || err != nil {
+		return id, latest, err
+	}
+
+	// The changes of an earlier table's columns, and the job that has created it empty, still have the name.
+	_, then, err := columnsAt(name, min(m.turn.start-Instant, m.seenAt()))
+	if then == nil {
+		return id, latest, err
+	}
+	return id, then, err
 }
 
 // withPast returns a deriver that asks what other jobs have left, if it is of the kind that can.

@@ -47,22 +47,6 @@ func (x *Engine) renamesOf(name graph.ID, outputs []*outputHistory) (renames, er
 	return found, nil
 }
 
-// hasLeftName reports whether the table that a job has used in its only run has since left its name to another.
-func (x *Engine) hasLeftName(name graph.Name, t *turn) (bool, error) {
-	id := x.ids.ID(name)
-	if t.recurs || t.isDefinition || !x.clock.mayHaveChanged(id, t.start-1) {
-		return false, nil
-	}
-	deletions, err := view.StoredDeletions(x.view, id)
-	hasLeft := slices.ContainsFunc(deletions, func(d plan.Deletion) bool {
-		return d.Dropped >= t.end && d.Revived != 0
-	})
-	if hasLeft {
-		t.left = append(t.left, name)
-	}
-	return hasLeft, err
-}
-
 // next returns the time of the first rename after another.
 func (r renames) next(after int64) int64 {
 	next := int64(plan.Forever)
