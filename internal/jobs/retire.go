@@ -177,13 +177,15 @@ func (x *Examination) succession(old, next statement, table graph.ID) int64 {
 	}
 
 	// Otherwise the times do.
+	runs := old.report.runs
+	hasRunOnce := len(runs) == 0 || InOneScript(runs[0], runs[len(runs)-1])
 	sameVerb := verb(old.process) == verb(next.process)
 	isDue := pause > 0 && later[0] > old.report.last+pause/2
 	related := slices.ContainsFunc(old.sources, func(id graph.ID) bool { return slices.Contains(next.sources, id) })
 	switch {
 	case pause == 0 && !next.creates && fillOtherColumns(old.output, next.output): // such as two backfills
 		return 0
-	case isOneScript(old.report.runs) && !sameJob && (next.creates || !hasAllFlows(next.output, old.output)):
+	case hasRunOnce && !sameJob && (next.creates || !hasAllFlows(next.output, old.output)):
 		return 0 // its rows remain until the table is replaced, which package lifetime follows
 	case sameJob && isNew && (sameVerb || old.creates || next.creates):
 		return later[0]
@@ -205,10 +207,11 @@ func fillOtherColumns(a, b *output) bool {
 	return len(a.columns) > 0 && len(b.columns) > 0 && !slices.ContainsFunc(a.columns, isInB)
 }
 
-// MaxScript is how long a script may take that repeats a logged statement, for example in a loop.
-const MaxScript = int64(time.Hour)
+// maxScript is how long a script may take that repeats a logged statement, for example in a loop.
+const maxScript = int64(time.Hour)
 
-func isOneScript(runs []int64) bool { return len(runs) == 0 || runs[len(runs)-1]-runs[0] < MaxScript }
+// InOneScript reports whether two runs of a logged statement are close enough to count as one.
+func InOneScript(first, later int64) bool { return later-first < maxScript }
 
 // hasAllFlows reports whether one write of a table has all flows between columns that another has.
 func hasAllFlows(a, of *output) bool {

@@ -35,12 +35,6 @@ func loggedRuns(r *plan.Record) (n int) {
 	return n
 }
 
-// hasJustRecurred reports whether the last run of a logged statement is its second.
-func hasJustRecurred(r *plan.Record) bool {
-	before := plan.Record{Subject: r.Subject, Origin: r.Origin, Runs: r.Runs[:len(r.Runs)-1]}
-	return !r.IsHead() && lifetime.Recurs(r) && !lifetime.Recurs(&before)
-}
-
 // definesView reports whether derived lineage has a view that keeps reading its tables by their names.
 func definesView(c *graph.Content) bool {
 	return slices.ContainsFunc(c.Writes, func(w graph.Dataset) bool {
@@ -58,7 +52,7 @@ func (x *Engine) scheduleFreezing(d *graph.Delta, p plan.Planned) {
 	switch {
 	case d.Task == graph.SetActivity:
 		_, task.Time = r.LastEvents()
-	case strings.Contains(d.Content.SQL, "*") && loggedRuns(r) >= 2 && hasJustRecurred(r):
+	case strings.Contains(d.Content.SQL, "*") && loggedRuns(r) >= 2 && lifetime.HasJustRecurred(r):
 		task.Time = r.Runs[len(r.Runs)-2].Start
 	default:
 		return

@@ -10,7 +10,6 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/plan"
-	"headwater/internal/jobs"
 )
 
 // A run is a report of a user, with what has been derived from it.
@@ -69,30 +68,6 @@ func (u *user) runs() ([]run, error) {
 	}
 	u.findStatements(runs)
 	return runs, nil
-}
-
-// findStatements numbers the statements of some runs. Only a log tells them apart, by their text or by their lineage.
-// Any other job is one statement, however its SQL changes.
-func (u *user) findStatements(runs []run) {
-	byHash, repeats := map[uint64]int{}, map[int]bool{}
-	for i := range runs {
-		r := &runs[i]
-		if u.isLogged() {
-			hashes := [...]uint64{r.Run.ContentHash, cmp.Or(r.original.Run.ContentHash, r.Run.ContentHash)}
-			r.use.statement = cmp.Or(byHash[hashes[0]], byHash[hashes[1]], i+1) - 1
-			for _, hash := range hashes {
-				byHash[hash] = r.use.statement + 1
-			}
-		}
-		since := r.use.readAt - runs[r.use.statement].use.readAt
-		isLater := since >= jobs.MaxScript || since != 0 && !u.isLogged()
-		if r.Sparse || isLater {
-			repeats[r.use.statement] = true
-		}
-	}
-	for i := range runs {
-		runs[i].use.once = !repeats[runs[i].use.statement]
-	}
 }
 
 func (t *timeline) readUser(u *user, replaces Replaces) error {

@@ -5,7 +5,6 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/plan"
-	"headwater/internal/jobs"
 )
 
 // A user is what one origin reports about a job, together with what is derived from its SQL.
@@ -98,25 +97,3 @@ func (u *user) isSnapshot() bool {
 
 // followsValues reports whether a user stays with the version of the table that it has used.
 func (u *user) followsValues() bool { return u.isSnapshot() && u.current && !u.view }
-
-// Recurs reports whether a job has done before what it did in its last run. In a query log, all statements that
-// define a table are one job, and what one script repeats counts once.
-func Recurs(r *plan.Record) bool {
-	last := r.LastRun()
-	if last == nil || !isLogged(r) || r.IsHead() {
-		return len(r.Runs) > 1
-	}
-	return slices.ContainsFunc(r.Runs, func(run plan.Run) bool {
-		return run.ContentHash == last.ContentHash && last.End-run.End >= jobs.MaxScript
-	})
-}
-
-// IsOneScript reports whether all runs of a logged job may be statements of one script. Each of its definitions then
-// replaces the one before, and none is a variant.
-func IsOneScript(r *plan.Record) bool {
-	last := r.LastRun()
-	if last == nil || !isLogged(r) || r.IsHead() {
-		return false
-	}
-	return last.End-r.Runs[0].Start < jobs.MaxScript
-}
