@@ -19,26 +19,30 @@ func (s *Sharer) shareLifetimes(ctx context.Context, index *border.Index, names 
 	// Few names have been used again, so these are found first.
 	answers, err := CallEach(ctx, s, shared.FindLifetimes, names)
 	var nodes []graph.ID
+	isRead := map[graph.ID]bool{}
 	for _, a := range answers {
 		for _, found := range a.Value {
-			nodes = append(nodes, index.Node(found.Name))
+			nodes, isRead[found.Name] = append(nodes, index.Node(found.Name)), true
 		}
 	}
 	if err != nil || len(nodes) == 0 {
 		return err
 	}
-	nodes, names = graph.SortedSet(nodes), map[string][]graph.ID{}
-	for _, node := range nodes {
-		for region, name := range regionalNames(index, node) {
-			names[region] = append(names[region], name)
-		}
+
+	// The other names of these nodes may have snapshots.
+	nodes = graph.SortedSet(nodes)
+	names = namesByRegion(index, nodes)
+	for region, own := range names {
+		names[region] = slices.DeleteFunc(own, func(name graph.ID) bool { return isRead[name] })
 	}
-	if answers, err = CallEach(ctx, s, shared.ReadLifetimes, names); err != nil {
+	maps.DeleteFunc(names, func(_ string, own []graph.ID) bool { return len(own) == 0 })
+	others, err := CallEach(ctx, s, shared.ReadLifetimes, names)
+	if err != nil {
 		return err
 	}
 
 	seen := map[graph.ID]map[string]shared.Lifetimes{}
-	for _, a := range answers {
+	for _, a := range append(answers, others...) {
 		for _, found := range a.Value {
 			node := index.Node(found.Name)
 			if seen[node] == nil {

@@ -24,16 +24,26 @@ func regionalNames(index *border.Index, node graph.ID) iter.Seq2[string, graph.I
 	}
 }
 
-// share tells regions the schemas of some nodes, and whether they exist. It returns those that must be
-// shared once more.
-func (s *Sharer) share(ctx context.Context, index *border.Index, nodes []graph.ID) (again []graph.ID, _ error) {
+// namesByRegion returns the names that each region has for some nodes on the border.
+func namesByRegion(index *border.Index, nodes []graph.ID) map[string][]graph.ID {
 	names := map[string][]graph.ID{}
 	for _, node := range nodes {
 		for region, name := range regionalNames(index, node) {
-			s.watch(name, node)
 			names[region] = append(names[region], name)
 		}
 	}
+	return names
+}
+
+// share tells regions the schemas of some nodes, and whether they exist. It returns those that must be
+// shared once more.
+func (s *Sharer) share(ctx context.Context, index *border.Index, nodes []graph.ID) (again []graph.ID, _ error) {
+	for _, node := range nodes {
+		for _, name := range regionalNames(index, node) {
+			s.watch(name, node)
+		}
+	}
+	names := namesByRegion(index, nodes)
 	again, err := s.shareAliases(ctx, index, names)
 	if err != nil {
 		return nil, err
@@ -111,13 +121,7 @@ func (s *Sharer) read(ctx context.Context, nodes []graph.ID) (_ map[graph.ID]vie
 // settle makes the regions agree on whether some nodes exist. The last drop and the last write in any of them
 // decide.
 func (s *Sharer) settle(ctx context.Context, index *border.Index, nodes []graph.ID) error {
-	names := map[string][]graph.ID{}
-	for _, node := range nodes {
-		for region, name := range regionalNames(index, node) {
-			names[region] = append(names[region], name)
-		}
-	}
-	answers, err := CallEach(ctx, s, shared.Lives, names)
+	answers, err := CallEach(ctx, s, shared.Lives, namesByRegion(index, nodes))
 	if err != nil {
 		return err
 	}

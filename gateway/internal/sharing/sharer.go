@@ -169,7 +169,8 @@ func (s *Sharer) watch(name, node graph.ID) bool {
 	return !known
 }
 
-// forget makes some regions forget the schemas and aliases of names that are not on the border. It returns those that have not answered.
+// forget makes some regions forget what they have learned about names that are not on the border. It returns those
+// that have not answered.
 func (s *Sharer) forget(ctx context.Context, index *border.Index, regions []string) (rest []string, _ error) {
 	_, gaps := fanout.Ask(ctx, s.Region, regions, s.RegionTimeout, func(ctx context.Context, f Region) (bool, error) {
 		if reason := f.Missing(); reason != "" {
@@ -178,10 +179,11 @@ func (s *Sharer) forget(ctx context.Context, index *border.Index, regions []stri
 		names, err := shared.Learned.Call(ctx, f.Calls(), true)
 		var gone []shared.Schema
 		var unshared []graph.ID
+		var lifetimes []shared.Lifetimes
 		for _, name := range names {
 			if _, onBorder := index.Region(name); !onBorder {
 				gone = append(gone, shared.Schema{Name: name, Since: time.Now().UnixNano()})
-				unshared = append(unshared, name)
+				unshared, lifetimes = append(unshared, name), append(lifetimes, shared.Lifetimes{Name: name})
 			}
 		}
 		if len(gone) > 0 {
@@ -189,6 +191,9 @@ func (s *Sharer) forget(ctx context.Context, index *border.Index, regions []stri
 		}
 		if len(gone) > 0 && err == nil {
 			_, err = s.shareAliases(ctx, index, map[string][]graph.ID{f.Name(): unshared})
+		}
+		if len(gone) > 0 && err == nil {
+			_, err = shared.LearnLifetimes.Call(ctx, f.Calls(), lifetimes)
 		}
 		return true, ignoreOlder(err)
 	})

@@ -15,7 +15,7 @@ import (
 const (
 	// Learn tells it schemas. It returns those of their names that it has itself seen dropped at any time.
 	Learn call.Method[[]Schema, []graph.ID] = "learn"
-	// Learned returns the names whose schemas it has from other regions.
+	// Learned returns the names about which it has learned something from other regions.
 	Learned call.Method[bool, []graph.ID] = "learned"
 	// Lives returns what it has itself seen of some names, in their order.
 	Lives call.Method[[]graph.ID, []Life] = "lives"

@@ -237,5 +237,6 @@ func (x *Learner) learnedNames(context.Context, bool) (names []graph.ID, err err
 		}
 		return err == nil
 	})
-	return names, errors.Join(err, state.Err())
+	names = append(names, x.Reconciler.LearnedLifetimes()...)
+	return graph.SortedSet(names), errors.Join(err, state.Err())
 }

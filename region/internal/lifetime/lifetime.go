@@ -43,8 +43,6 @@ type Conclusion struct {
 	Related []graph.ID
 	// IsContested is set if a new user of the name may need a binding.
 	IsContested bool
-	// Summary is for other regions that use the name.
-	Summary Summary
 }
 
 // Options are the inputs of Conclude beside the history.
@@ -66,19 +64,28 @@ func (o Options) timelineOf(name graph.ID) (*timeline, error) {
 	return readTimeline(h, o.Replaces)
 }
 
+// joinedTimeline returns the timeline of a name with its tables and versions.
+func joinedTimeline(h view.NameHistory, o Options) (*timeline, error) {
+	t, err := readTimeline(h, o.Replaces)
+	if err != nil {
+		return nil, err
+	}
+	t.elsewhere = o.Elsewhere
+	t.isRelated = t.splitViews() || o.IsRelated
+	t.join()
+	return t, nil
+}
+
 // Conclude examines a name.
 func Conclude(h view.NameHistory, o Options) (Conclusion, error) {
 	c := Conclusion{Bindings: map[graph.Key][]graph.Binding{}}
-	t, err := readTimeline(h, o.Replaces)
+	t, err := joinedTimeline(h, o)
 	if err != nil {
 		return c, err
 	}
 	if c.Reports, err = existence(h); err != nil {
 		return c, err
 	}
-	t.elsewhere = o.Elsewhere
-	o.IsRelated = t.splitViews() || o.IsRelated
-	t.join()
 	tags, err := t.carryTags(h.Contributions)
 	if err != nil {
 		return c, err
@@ -89,8 +96,7 @@ func Conclude(h view.NameHistory, o Options) (Conclusion, error) {
 	}
 	c.Reports = slices.Concat(c.Reports, tags, drops)
 
-	// While a renamed table is the only one that has had the name, the name is simply its alias.
-	needsOwnLineage, err := t.needsOwnLineage(h, o)
+	needsOwnLineage, err := t.endAliases(h, o)
 	if err != nil {
 		return c, err
 	}
@@ -100,16 +106,22 @@ func Conclude(h view.NameHistory, o Options) (Conclusion, error) {
 			return c, err
 		}
 		c.Reports, c.Related = append(c.Reports, carried...), t.renamedFrom
-		if t.endOf(t.present).renamed() {
-			t.present = len(t.ends)
-		}
 	}
 
 	c.bindUsers(t)
 	t.keepVersions()
-	c.Summary = t.summary()
 	err = c.reportEarlierTables(t, h.Contributions)
 	return c, err
+}
+
+// endAliases returns the result of needsOwnLineage. If that is true, a table that has been renamed is no longer the
+// present one. While it is the only one that has had the name, the name is simply its alias.
+func (t *timeline) endAliases(h view.NameHistory, o Options) (bool, error) {
+	needsOwnLineage, err := t.needsOwnLineage(h, o)
+	if needsOwnLineage && t.endOf(t.present).renamed() {
+		t.present = len(t.ends)
+	}
+	return needsOwnLineage, err
 }
 
 // needsOwnLineage reports whether aliases no longer suffice for the tables that have been renamed from or to the name.
@@ -121,7 +133,7 @@ func (t *timeline) needsOwnLineage(h view.NameHistory, o Options) (bool, error) 
 	})
 	hasCarried := slices.ContainsFunc(t.users, func(u *user) bool { return u.isCarried() && len(u.writes) > 0 })
 	isReused := len(t.filled()) > 1 || t.hasLostAlias()
-	if o.IsRelated || wasCarried || hasCarried || isReused {
+	if t.isRelated || wasCarried || hasCarried || isReused {
 		return true, nil
 	}
 	if len(t.arrivals) == 0 {

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"headwater/graph"
+	"headwater/graph/view"
 )
 
 // An Earlier is a table or a column that a name has meant in [From, Until). The binding leads to it.
@@ -26,7 +27,16 @@ type Summary struct {
 	Snapshots []int64
 }
 
-// summary returns what the region's own reports say.
+// Summarize returns what the region's own reports say about a name.
+func Summarize(h view.NameHistory, o Options) (Summary, error) {
+	t, err := joinedTimeline(h, o)
+	if err != nil {
+		return Summary{}, err
+	}
+	_, err = t.endAliases(h, o)
+	return t.summary(), err
+}
+
 func (t *timeline) summary() (s Summary) {
 	startOf := func(lifetime int) int64 {
 		if lifetime == 0 {

@@ -43,6 +43,8 @@ type timeline struct {
 	former map[int]*version
 	// elsewhere is Options.Elsewhere.
 	elsewhere Summary
+	// isRelated is set if another name needs the lineage that tables have had under this one.
+	isRelated bool
 }
 
 // A partition is a union-find forest over the lifetimes.

@@ -6,6 +6,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"maps"
 	"slices"
 
 	"headwater/graph"
@@ -47,6 +48,17 @@ func (l *lifetimes) learnedAbout(names []graph.ID) (s lifetime.Summary) {
 	return s
 }
 
+// LearnedLifetimes returns the names of which other regions have seen something.
+func (r *Reconciler) LearnedLifetimes() []graph.ID {
+	l := r.lifetimes
+	if l == nil {
+		return nil
+	}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return slices.Collect(maps.Keys(l.elsewhere))
+}
+
 // Lifetimes implements shared.ReadLifetimes if all is set, and otherwise shared.FindLifetimes.
 func (r *Reconciler) Lifetimes(ctx context.Context, names []graph.ID, all bool) (found []shared.Lifetimes, _ error) {
 	if r.lifetimes == nil {
@@ -59,7 +71,7 @@ func (r *Reconciler) Lifetimes(ctx context.Context, names []graph.ID, all bool) 
 			if err != nil && !errors.Is(err, view.ErrNoHistory) && !fault.IsDamaged(err) {
 				return err
 			}
-			if own.HasLearned || len(own.Earlier)+len(own.Snapshots) > 0 {
+			if isReused := own.HasLearned || len(own.Earlier) > 0; isReused || all && len(own.Snapshots) > 0 {
 				found = append(found, own)
 			}
 		}
@@ -68,11 +80,12 @@ func (r *Reconciler) Lifetimes(ctx context.Context, names []graph.ID, all bool) 
 	return found, err
 }
 
-// summarize returns what the region has seen of a name. Unless always is set, it skips one that has not been reused.
+// summarize returns what the region has seen of a name. Unless always is set, it skips one that no region is known
+// to have reused.
 func (x *examination) summarize(ctx context.Context, name graph.ID, always bool) (own shared.Lifetimes, err error) {
 	learned := x.learnedAbout([]graph.ID{name})
 	own = shared.Lifetimes{Name: name, HasLearned: len(learned.Earlier)+len(learned.Snapshots) > 0}
-	if !always {
+	if !always && !own.HasLearned {
 		if may, err := x.mayBeReused(ctx, name); !may || err != nil {
 			return own, err
 		}
@@ -81,13 +94,11 @@ func (x *examination) summarize(ctx context.Context, name graph.ID, always bool)
 	if err != nil || len(h.Contributions) == 0 || dated.IsPattern(h.Name) {
 		return own, err
 	}
-	c, err := x.conclude(ctx, h, false)
-	for _, e := range c.Summary.Earlier {
+	s, err := lifetime.Summarize(h, x.optionsFor(ctx, h, false))
+	for _, e := range s.Earlier {
 		own.Earlier = append(own.Earlier, shared.Earlier(e))
 	}
-	if always {
-		own.Table, own.Snapshots = h.Name, c.Summary.Snapshots
-	}
+	own.Table, own.Snapshots = h.Name, s.Snapshots
 	return own, err
 }
 
@@ -145,6 +156,9 @@ func (r *Reconciler) LearnLifetimes(lessons []shared.Lifetimes, store func(log.D
 	for _, next := range lessons {
 		l.mu.Lock()
 		l.elsewhere[next.Name] = next
+		if len(next.Earlier)+len(next.Snapshots) == 0 {
+			delete(l.elsewhere, next.Name)
+		}
 		l.mu.Unlock()
 		r.mark(l.stage, item{next.Name, reused}, Now)
 	}

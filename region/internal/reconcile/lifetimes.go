@@ -250,7 +250,7 @@ func (x *examination) name(ctx context.Context, name graph.ID, why reason) error
 	if dated.IsPattern(h.Name) { // one date does not replace another
 		return nil
 	}
-	c, err := x.conclude(ctx, h, why == related)
+	c, err := lifetime.Conclude(h, x.optionsFor(ctx, h, why == related))
 	if err != nil {
 		return err
 	}
@@ -279,11 +279,11 @@ func (x *examination) name(ctx context.Context, name graph.ID, why reason) error
 	return nil
 }
 
-func (x *examination) conclude(ctx context.Context, h view.NameHistory, isRelated bool) (lifetime.Conclusion, error) {
-	return lifetime.Conclude(h, lifetime.Options{
+func (x *examination) optionsFor(ctx context.Context, h view.NameHistory, isRelated bool) lifetime.Options {
+	return lifetime.Options{
 		Replaces: x.cache.replaces(x.options.Replaces), IsRelated: isRelated, Elsewhere: x.learnedAbout(h.IDs),
 		HistoryOf: func(id graph.ID) (view.NameHistory, error) { return x.cache.historyOf(ctx, x.view, id) },
-	})
+	}
 }
 
 // namesOf returns the names that a pending process makes worth examining, sorted.

@@ -53,6 +53,52 @@ func TestCopiesInAnotherRegionStayWithTheirSources(t *testing.T) {
 	}
 }
 
+// copyAcrossRegions copies a table in one region, and replaces it in another. The copy knows it under another name.
+func copyAcrossRegions(eu, us *site, p platform, name string) {
+	at := func(minute int) time.Time { return p.start.Add(time.Duration(minute) * time.Minute) }
+	eu.send(batch(p.query(at(1), "ann", "create table dw.users as select v from raw.a")))
+	us.send(batch(p.query(at(2), "ann", "create table ads.before as select v from "+name)))
+	eu.send(batch(p.query(at(3), "ann", "drop table dw.users")))
+	eu.send(batch(p.query(at(4), "ann", "create table dw.users as select v from raw.b")))
+}
+
+func TestCopyInAnotherRegionFollowsAnAliasOfItsTable(t *testing.T) {
+	t.Parallel()
+	g := newGateway(t)
+	eu, us := g.addRegion("eu"), g.addRegion("us")
+	for i, name := range []string{"dw.users", "dw.users", "ext.people", "ext.people"} {
+		p := newPlatform(fmt.Sprint("db", i))
+		const regional = `{region: %q, namespace: %q, name: "ferry.%s"}`
+		from, to := fmt.Sprintf(regional, "us", p.namespace, name), fmt.Sprintf(regional, "eu", p.namespace, "dw.users")
+		if i%2 == 1 {
+			from, to = to, from
+		}
+		mutate(t, g.url, `setAlias(from: %s, to: %s)`, from, to)
+		awaitAnswer(t, g.url, "[map[healthy:true] map[healthy:true]]", `{ regions { healthy } }`)
+		copyAcrossRegions(eu, us, p, name)
+		servertest.Settle(t, g.url)
+		var answer any
+		servertest.Ask(t, g.url, fmt.Sprintf(upstreamQuery, p.namespace, "ferry.ads.before"), nil, &answer)
+		if text := fmt.Sprint(answer); !strings.Contains(text, "raw.a") || strings.Contains(text, "raw.b") {
+			t.Errorf("with an alias from %s to %s, the copy has the sources %s", from, to, text)
+		}
+	}
+}
+
+func TestRegionForgetsEarlierTablesThatLeaveTheBorder(t *testing.T) {
+	t.Parallel()
+	g, p := newGateway(t), newPlatform("db")
+	eu, us := g.addRegion("eu"), g.addRegion("us")
+	mutate(t, g.url, `setNamespaceRule(namespace: %q, region: "eu")`, p.namespace)
+	awaitAnswer(t, g.url, "[map[healthy:true] map[healthy:true]]", `{ regions { healthy } }`)
+	copyAcrossRegions(eu, us, p, "dw.users")
+	servertest.Settle(t, g.url)
+	g.expectAt(g.url, "ferry.dw.users (of ", upstreamQuery, p.namespace, "ferry.ads.before")
+
+	mutate(t, g.url, `removeNamespaceRule(namespace: %q)`, p.namespace)
+	awaitAnswer(t, g.url, "name:ferry.dw.users]", fmt.Sprintf(upstreamQuery, p.namespace, "ferry.ads.before"))
+}
+
 func TestViewsAreDroppedWithTheirTable(t *testing.T) {
 	t.Parallel()
 	s, p, minute := newSite(t, func(*server.RegionConfig) {}), newPlatform("db"), 0
