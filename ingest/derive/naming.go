@@ -111,49 +111,6 @@ func (x *Names) Table(t *sql.Table) (graph.Name, bool) {
 	return x.resolve(t.Parts)
 }
 
-// findResult sets query and result. If a script ends with the rows of a query, and the process has a single output that
-// the script does not write, then the process writes these rows there: to a file, or as the response of an API.
-func (x *Names) findResult(a *sql.Analysis, c *graph.Content) {
-	var query *sql.Target
-	for _, f := range a.Flows {
-		if f.Table.Kind == sql.QueryTable && !isSetting(a, f.Statement) {
-			query = f
-		}
-	}
-	if query == nil {
-		return
-	}
-	written := x.tables(a.Outputs)
-	for i := range a.Changes {
-		// A view gets the rows of its own query, and a former name gets none.
-		if change := &a.Changes[i]; change.Verb == "REFRESH" || change.Verb == "RENAME" {
-			written = append(written, x.tables([]*sql.Table{change.Table})...)
-		}
-	}
-	var result *graph.Dataset
-	for i := range c.Writes {
-		switch {
-		case isAnyOf(&c.Writes[i], written):
-		case result != nil:
-			return
-		default:
-			result = &c.Writes[i]
-		}
-	}
-	if result != nil {
-		x.query, x.result = query, result
-	}
-}
-
-// isSetting reports whether a query only changes a setting of its session.
-func isSetting(a *sql.Analysis, s *sql.Statement) bool {
-	if s == nil {
-		return false
-	}
-	e := syntax.SessionEffectOf(s.In(a.Text), a.Script.Dialect)
-	return e != nil && e.Verb != syntax.Prepares
-}
-
 // tables returns the names of those tables that are data stores of the graph.
 func (x *Names) tables(list []*sql.Table) []graph.Name {
 	var names []graph.Name

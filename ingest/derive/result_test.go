@@ -104,6 +104,18 @@ reads postgres://db:5432 shop.public.orders
 writes s3://exports orders.csv id
   id ← postgres://db:5432 shop.public.orders#id IDENTITY: id
 `, "orders.csv"},
+		{"not a prepared query that fills a table",
+			"PREPARE q AS SELECT id FROM orders; CREATE TABLE log AS EXECUTE q", database, nil, []graph.Dataset{file}, `
+reads postgres://db:5432 shop.public.orders
+writes postgres://db:5432 shop.public.log id
+  id ← postgres://db:5432 shop.public.orders#id IDENTITY: id
+`, ""},
+		{"a prepared query that is executed", "PREPARE q AS SELECT id FROM orders; EXECUTE q", database,
+			nil, []graph.Dataset{file}, `
+reads postgres://db:5432 shop.public.orders
+writes s3://exports orders.csv id
+  id ← postgres://db:5432 shop.public.orders#id IDENTITY: id
+`, "orders.csv"},
 		{"not without a query", "INSERT INTO log (id) SELECT id FROM orders", database, nil, []graph.Dataset{file}, `
 reads postgres://db:5432 shop.public.orders
 writes postgres://db:5432 shop.public.log
