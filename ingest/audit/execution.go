@@ -306,7 +306,7 @@ func (t *turn) report(e *execution, s reading, at int64) {
 	switch {
 	case len(writes) > 0:
 		target = writes[0]
-	case !s.isUnfollowed:
+	case !s.isUnfollowed && !s.copiesSchema:
 		return
 	}
 	subject := t.processOf(e, s.statement, target, s.script, s.temporaries)

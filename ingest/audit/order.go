@@ -28,7 +28,7 @@ type sessionClock struct {
 // timeOf returns the time at which a statement counts. That is later than the log says if it would otherwise be too
 // close to the one before it, and one of the two changes the catalog.
 func (t *turn) timeOf(e *execution, s *statement, logged int64) int64 {
-	now := sessionClock{logged, logged, len(s.changes) > 0 || s.changesSchema}
+	now := sessionClock{logged, logged, len(s.changes) > 0 || s.changesSchema || s.copiesSchema}
 	if len(s.writes) == 0 && !now.IsDefinition {
 		return logged
 	}

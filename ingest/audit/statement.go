@@ -67,6 +67,8 @@ type statement struct {
 	renamedColumns [][2]string
 	// changesSchema is set if it renames or drops a whole schema, and commits if it ends a transaction implicitly.
 	changesSchema, commits bool
+	// copiesSchema is set if it copies one. That is a job, whose tables the region finds.
+	copiesSchema bool
 	// problem is what was not understood, if that may have hidden a table.
 	problem problem.Value
 	// isUnfollowed is set if it changes tables in a way that is not known. It is a job even if it names none.
@@ -175,8 +177,9 @@ func (t *translator) add(s *sql.Statement) {
 			t.writes, t.mode = append(t.writes, to), cmp.Or(t.mode, flow.Mode)
 		}
 	}
-	if x, ok := s.Tree.Body.(*syntax.Other); ok && t.analysis.Script.EffectOf(x).IsOnSchema() {
-		t.changesSchema = true
+	if x, ok := s.Tree.Body.(*syntax.Other); ok {
+		e := t.analysis.Script.EffectOf(x)
+		t.changesSchema, t.copiesSchema = t.changesSchema || e.IsOnSchema(), t.copiesSchema || e.IsCopy()
 	}
 	t.noteForeign(s)
 	t.noteUnfollowed(s)

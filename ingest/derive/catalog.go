@@ -27,26 +27,36 @@ func (c catalog) Created(table []string) []string {
 }
 
 // TablesIn implements sql.SchemaCatalog.
-func (c catalog) TablesIn(schema []string) (tables [][]string) {
+func (c catalog) TablesIn(schema []string) [][]string { return c.list(schema, c.deriver.TablesIn) }
+
+// UndatedIn implements sql.UndatedCatalog.
+func (c catalog) UndatedIn(schema []string) (tables [][]string, isFinal bool) {
+	// A new schema has no tables, which is no reason to miss it.
+	defer func(before int) { c.names.unresolved = c.names.unresolved[:before] }(len(c.names.unresolved))
+	return c.list(schema, c.deriver.UndatedIn), c.deriver.UndatedIn != nil
+}
+
+// list returns the tables that a function, which may be nil, finds in a schema.
+func (c catalog) list(schema []string, in func(prefix graph.Name) []graph.Name) (tables [][]string) {
 	const anyTable = "0"
-	if c.deriver.TablesIn == nil {
+	if in == nil {
 		return nil
 	}
 	prefix, ok := c.names.probe(append(slices.Clip(schema), anyTable))
 	if !ok {
-		return c.findTablesIn(schema)
+		return c.findTablesIn(schema, in)
 	}
 	prefix.Name = strings.TrimSuffix(prefix.Name, anyTable)
-	for _, n := range c.deriver.TablesIn(prefix) {
+	for _, n := range in(prefix) {
 		tables = append(tables, slices.Concat(schema, naming.Parts(n.Name[len(prefix.Name):])))
 	}
 	return tables
 }
 
-// findTablesIn is TablesIn for a process that does not say where its SQL runs. The schema then shows that.
-func (c catalog) findTablesIn(schema []string) (tables [][]string) {
+// findTablesIn is list for a process that does not say where its SQL runs. The schema then shows that.
+func (c catalog) findTablesIn(schema []string, in func(prefix graph.Name) []graph.Name) (tables [][]string) {
 	end := graph.Name{Kind: graph.DataStoreKind, Region: c.names.subject.Region, Name: strings.Join(schema, ".") + "."}
-	for _, n := range c.deriver.TablesIn(end) {
+	for _, n := range in(end) {
 		parts := naming.Parts(n.Name)
 		c.names.neighbor, tables = n, append(tables, append(slices.Clip(schema), parts[len(parts)-1]))
 	}

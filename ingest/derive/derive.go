@@ -29,9 +29,11 @@ type Columns = func(graph.Name) ([]string, bool)
 type Deriver struct {
 	// Naming has the rules for naming tables.
 	Naming Naming
-	// TablesIn, unless nil, returns the data stores whose names begin with a prefix. A statement that renames or drops
-	// a whole schema then applies to them. A prefix without a namespace is the schema as the SQL names it.
+	// TablesIn, unless nil, returns the data stores whose names begin with a prefix. A statement that renames, drops or
+	// copies a whole schema then applies to them. A prefix without a namespace is the schema as the SQL names it.
 	TablesIn func(prefix graph.Name) []graph.Name
+	// UndatedIn, unless nil, is the same for the data stores that nobody is known to have created.
+	UndatedIn func(prefix graph.Name) []graph.Name
 	// Created, unless nil, returns the columns of a data store that another job has created; see [sql.CreatedCatalog].
 	Created func(table graph.Name) []string
 	// Alters makes each table whose columns a script changes an output, with its new schema and graph.FactAltered.

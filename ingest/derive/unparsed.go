@@ -7,15 +7,17 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest/sql"
+	"headwater/ingest/sql/syntax"
 	"headwater/internal/mention"
 	"headwater/internal/problem"
 )
 
 // withUnparsedTag marks derived lineage, which may be nil, as incomplete if the analysis has skipped some of the SQL.
 func withUnparsedTag(derived, reported *graph.Content, a *sql.Analysis) *graph.Content {
-	// An engine lists all its tables, so nothing is missing. The reader of a query log decides for itself.
+	// An engine lists all its tables, so nothing is missing. The reader of a query log decides for itself, but
+	// leaves the tables of a copied schema to the region.
 	listsTables := IsEngine(reported.Facts.Kind) && len(reported.Reads)+len(reported.Writes) > 0
-	if listsTables || reported.Facts.Kind == "QUERY" {
+	if listsTables || reported.Facts.Kind == "QUERY" && !copiesSchema(a) {
 		return derived
 	}
 	why := firstSkipped(a)
@@ -27,6 +29,15 @@ func withUnparsedTag(derived, reported *graph.Content, a *sql.Analysis) *graph.C
 	derived = cmp.Or(derived, &graph.Content{})
 	derived.Facts.Tags = append(derived.Facts.Tags, graph.Tag{Name: mention.IncompleteTag, Value: why.Key()})
 	return derived
+}
+
+// copiesSchema reports whether the last statement of a script copies a whole schema.
+func copiesSchema(a *sql.Analysis) bool {
+	if len(a.Statements) == 0 {
+		return false
+	}
+	x, ok := a.Statements[len(a.Statements)-1].Tree.Body.(*syntax.Other)
+	return ok && a.Script.EffectOf(x).IsCopy()
 }
 
 // firstSkipped returns the problem of the first statement that was not parsed, or else not followed.

@@ -154,21 +154,28 @@ func (r *resolver) resolveCreateLike(x *syntax.CreateTable, id int32, c Change, 
 		c.Verb = "CLONE"
 	}
 	r.addChange(c)
+	r.createLike(id, like, how, func() {
+		switch {
+		case x.Clone:
+			f := r.newFromBuilder(&scope{})
+			f.node = f.bindTable(x.Like)
+			rel := r.selectStar(f, x.Like)
+			r.emitTarget(tableWrite{table: id, mode: "CLONE", rel: rel, names: rel.names, tree: x})
+		case !x.IfNotExists:
+			r.recordEmptying(id)
+		}
+	})
+}
+
+// createLike creates a table with the columns of another, and calls fill to give it its rows.
+func (r *resolver) createLike(id, like int32, how creation, fill func()) {
 	info := r.loadSchema(like)
 	names, known := info.names, info.known
 	if known {
 		how.columns = r.definitionsOf(like)
 	}
 	r.create(id, how)
-	if !x.Clone && !x.IfNotExists {
-		r.recordEmptying(id)
-	}
-	if x.Clone {
-		f := r.newFromBuilder(&scope{})
-		f.node = f.bindTable(x.Like)
-		rel := r.selectStar(f, x.Like)
-		r.emitTarget(tableWrite{table: id, mode: "CLONE", rel: rel, names: rel.names, tree: x})
-	}
+	fill()
 	if known {
 		r.declareColumns(id, names, true)
 		from, to := &r.infos[like], &r.infos[id]

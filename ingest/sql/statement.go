@@ -147,6 +147,8 @@ func (r *resolver) resolveEffect(x *syntax.Other) {
 	case e.IsOnTransaction():
 		r.resolveTransaction(*e)
 	case r.dryRun:
+	case e.Verb == syntax.CopiesSchema:
+		r.resolveSchemaCopy(e, x)
 	case e.Verb == syntax.ChangesTables:
 		r.reportUnfollowed(e, x.Span)
 	case e.Verb == syntax.DropsRoutines:

@@ -19,6 +19,8 @@ type Effect struct {
 	Column, Text string
 	// OfDatabase is set if the statement says DATABASE rather than SCHEMA.
 	OfDatabase bool
+	// Replaces and IsOptional are set if a copy says OR REPLACE, or IF NOT EXISTS.
+	Replaces, IsOptional bool
 	// Chains is set if a new transaction follows a commit or a rollback at once.
 	Chains bool
 	// Values are those of a setting as they are written. There are none for its default, or if it IsComputed.
@@ -61,12 +63,18 @@ const (
 	Executes
 	// Deallocates removes all prepared statements, unless the Effect has a Name.
 	Deallocates
+
+	// CopiesSchema creates the schema To with a copy of each table in Name. Only [Script.EffectOf] returns it.
+	CopiesSchema
 )
 
 // IsOnSchema reports whether an effect, which may be nil, is on all tables of a schema.
 func (e *Effect) IsOnSchema() bool {
 	return e != nil && RenamesSchema <= e.Verb && e.Verb <= DropsSchema
 }
+
+// IsCopy reports whether an effect, which may be nil, copies a schema.
+func (e *Effect) IsCopy() bool { return e != nil && e.Verb == CopiesSchema }
 
 // IsOnTransaction reports whether an effect, which may be nil, begins or ends a transaction or a part of one.
 func (e *Effect) IsOnTransaction() bool { return e != nil && e.Verb <= SetsSavepoint }
@@ -88,6 +96,9 @@ func (s *Script) EffectOf(o *Other) *Effect {
 	l := lexPooled(o.In(s.Text), s.Dialect)
 	defer l.release()
 	p := parser{text: l.text, d: s.Dialect, toks: l.toks}
+	if e := p.schemaCopy(); e != nil {
+		return e
+	}
 	if e := p.unfollowed(unfollowedStatements); e != nil || !slices.Contains(effectVerbs, o.Verb) {
 		return e
 	}
@@ -200,6 +211,29 @@ func (p *parser) schemaEffect(verb string) *Effect {
 		e.Verb, e.To = SwapsSchemas, p.name()
 	}
 	if len(e.To.Parts) == 0 || !p.atEnd() {
+		return nil
+	}
+	return e
+}
+
+// schemaCopies has the patterns of the statements that copy a schema or a database; see unfollowedStatements.
+var schemaCopies = indexPatterns(`
+	CREATE [OR] [REPLACE] [TRANSIENT] DATABASE|SCHEMA [IF] [NOT] [EXISTS] table CLONE table
+	CREATE DATABASE table … AS COPY|SNAPSHOT OF table
+	CREATE DATABASE table … TEMPLATE [=] !TEMPLATE0 !TEMPLATE1 table`)
+
+// schemaCopy returns the effect of such a statement, or nil. It consumes nothing.
+func (p *parser) schemaCopy() *Effect {
+	match := p.unfollowed(schemaCopies)
+	if match == nil {
+		return nil
+	}
+	says := func(word string) bool { return slices.Contains(strings.Fields(match.Text), word) }
+	e := &Effect{
+		Verb: CopiesSchema, Name: match.Tables[1], To: match.Tables[0], Text: match.Text,
+		OfDatabase: says("DATABASE"), Replaces: says("REPLACE"), IsOptional: says("EXISTS"),
+	}
+	if e.OfDatabase && len(e.Name.Parts) > 1 { // it is on another server
 		return nil
 	}
 	return e

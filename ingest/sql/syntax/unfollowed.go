@@ -111,7 +111,7 @@ func (s *Script) dropUnfollowedMentions(st *Statement) {
 	}
 	switch x := st.Body.(type) {
 	case *Other:
-		if e := s.EffectOf(x); e != nil && e.Verb == ChangesTables {
+		if e := s.EffectOf(x); e.IsCopy() || e != nil && e.Verb == ChangesTables {
 			st.Mentions = nil
 		}
 	case *Alter:

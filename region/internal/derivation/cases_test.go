@@ -11,3 +11,5 @@ func TestCases(t *testing.T) { regiontest.Run(t, "testdata/cases") }
 func TestOrder(t *testing.T) { regiontest.Run(t, "testdata/order") }
 
 func TestColumns(t *testing.T) { regiontest.Run(t, "testdata/columns") }
+
+func TestSchemas(t *testing.T) { regiontest.Run(t, "testdata/schemas") }

@@ -10,6 +10,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
+	"headwater/ingest/derive"
 	"headwater/internal/columntype"
 	"headwater/internal/identity/dated"
 	"headwater/region/log"
@@ -126,9 +127,14 @@ func (l *lookahead) analyze(ctx context.Context, a *earlyAnalysis) {
 	defer func() { _ = recover() }() // the planner repeats an analysis that has failed, and reports the cause
 	var failed error
 	needsPast := false // which only the planner can read
-	deriver := withPast(l.deriver,
-		func(graph.Name) []graph.Name { needsPast = true; return nil },
-		func(graph.Name) []string { needsPast = true; return nil })
+	deriver := l.deriver
+	if own, ok := deriver.(*derive.Deriver); ok {
+		list := func(graph.Name) []graph.Name { needsPast = true; return nil }
+		deriver = &derive.Deriver{
+			Naming: own.Naming, Alters: true, TablesIn: list, UndatedIn: list,
+			Created: func(graph.Name) []string { needsPast = true; return nil },
+		}
+	}
 	a.derived, a.unresolved = deriver.Content(a.delta.Subject, a.content, func(table graph.Name) ([]string, bool) {
 		columns, err := l.guessColumns(ctx, table, a.offset)
 		a.schemas, failed = append(a.schemas, readSchema{table, columns}), errors.Join(failed, err)

@@ -4,7 +4,6 @@ package derivation
 // tells the analyzer which tables existed when a job ran. alterations.go does the same for their columns.
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -93,16 +92,13 @@ func (x *Engine) columnsMeant(
 	return id, then, err
 }
 
-// withPast returns a deriver that asks what other jobs have left, if it is of the kind that can.
-func withPast(d Deriver, tablesIn func(graph.Name) []graph.Name, created func(graph.Name) []string) Deriver {
-	if own, ok := d.(*derive.Deriver); ok {
-		return &derive.Deriver{Naming: own.Naming, TablesIn: tablesIn, Created: created, Alters: true}
-	}
-	return d
-}
-
 // deriverAt returns the deriver for a moment of a job whose SQL has a dialect. It reports errors to fail.
 func (x *Engine) deriverAt(ctx context.Context, d *graph.Delta, dialect string, m *moment, fail func(error)) Deriver {
+	own, ok := x.Deriver.(*derive.Deriver)
+	if !ok { // only this kind asks what other jobs have left
+		return x.Deriver
+	}
+
 	// What is planned but not yet written can't be seen, so a new report is derived again afterwards.
 	lookAgain := func(id graph.ID) {
 		m.turn.dependsOn = append(m.turn.dependsOn, id)
@@ -110,15 +106,20 @@ func (x *Engine) deriverAt(ctx context.Context, d *graph.Delta, dialect string, 
 			x.schedule(graph.Delta{Task: graph.RederiveUsers, Node: id, Time: m.from})
 		}
 	}
-	tablesIn := func(prefix graph.Name) []graph.Name {
+	list := func(prefix graph.Name, has tableFilter) []graph.Name {
 		if prefix.Namespace == "" {
 			if prefix = x.schemaOf(ctx, d, dialect, prefix, fail); prefix.IsZero() {
 				return nil
 			}
 		}
 		lookAgain(prefix.ID())
-		tables, err := x.tablesAt(ctx, prefix, m.turn.start-Instant)
+		tables, err := x.tablesAt(ctx, prefix, m.turn.start-Instant, has)
 		fail(err)
+		return tables
+	}
+	undatedIn := func(prefix graph.Name) []graph.Name { return list(prefix, m.turn.isUndated) }
+	tablesIn := func(prefix graph.Name) []graph.Name {
+		tables := list(prefix, m.turn.wasWritten)
 		for _, n := range tables {
 			if m.turn.listed == nil {
 				m.turn.listed = map[graph.Name]bool{}
@@ -142,7 +143,9 @@ func (x *Engine) deriverAt(ctx context.Context, d *graph.Delta, dialect string, 
 		}
 		return columns
 	}
-	return withPast(x.Deriver, tablesIn, created)
+	return &derive.Deriver{
+		Naming: own.Naming, Alters: true, TablesIn: tablesIn, UndatedIn: undatedIn, Created: created,
+	}
 }
 
 // schemaOf returns the result of findSchema for a job, or the zero name.
@@ -161,39 +164,6 @@ func (x *Engine) schemaOf(
 		x.schedule(graph.Delta{Task: graph.Rederive, Subject: d.Subject, Origin: d.Origin, Time: d.Time})
 	}
 	return graph.Name{}
-}
-
-// tablesAt returns the tables whose names begin with a prefix, and that had been written and not dropped at a time.
-func (x *Engine) tablesAt(ctx context.Context, prefix graph.Name, at int64) (tables []graph.Name, _ error) {
-	if err := x.openView(ctx); err != nil {
-		return nil, err
-	}
-	names, err := view.StoredTablesIn(ctx, x.view, prefix)
-	if err != nil {
-		return nil, err
-	}
-	state := plan.NewState()
-	for _, name := range names {
-		id := name.ID()
-		deletions, err := view.StoredDeletions(x.view, id)
-		if err = cmp.Or(err, x.Store.Load(ctx, plan.Need{Writers: []graph.ID{id}}, state)); err != nil {
-			return nil, err
-		}
-		wasWritten := false
-		for k := range state.Writers(id) {
-			if err := plan.LoadContribution(ctx, x.Store, state, k); err != nil {
-				return nil, err
-			}
-			if c := state.Contribution(k); c != nil && len(c.Record.Runs) > 0 && c.Record.Runs[0].Start <= at {
-				wasWritten = true
-				break
-			}
-		}
-		if wasWritten && deletions.At(at) == nil {
-			tables = append(tables, name)
-		}
-	}
-	return tables, nil
 }
 
 // createdBefore returns the columns that a table had at a turn, if another job had created it by then.

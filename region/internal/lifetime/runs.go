@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode"
 
 	"headwater/graph"
 	"headwater/graph/plan"
@@ -195,11 +196,28 @@ func (t *timeline) readContents(u *user, r *run) (e effect) {
 				t.addOutput(x, r, c, w)
 				// Without inputs, CREATE is also what engines report for CREATE TABLE IF NOT EXISTS.
 				isCreation := w.Lifecycle == "CREATE" && r.Content.SQL == "" && len(x.inputs) > 0
-				e.created = e.created || isCreation
+				e.created = e.created || isCreation || i > 0 && isCopiedWithSchema(&w, r.Content.SQL)
 			}
 		}
 	}
 	return e
+}
+
+// isCopiedWithSchema reports whether some SQL has created an output from a namesake, without naming either. Such a
+// table is not among those that [Replaces] can find.
+func isCopiedWithSchema(w *graph.Dataset, sql string) (isCopy bool) {
+	if w.Lifecycle != "CREATE" {
+		return false
+	}
+	short := w.Name.Name[strings.LastIndexByte(w.Name.Name, '.')+1:]
+	w.Lineage.EachSource(func(s *graph.Source) { isCopy = isCopy || strings.HasSuffix(s.Name.Name, "."+short) })
+	return isCopy && !strings.Contains(wordsOf(sql), wordsOf(short))
+}
+
+// wordsOf returns the words of a text in lower case, each between spaces.
+func wordsOf(text string) string {
+	endsWord := func(r rune) bool { return r != '_' && !unicode.IsLetter(r) && !unicode.IsDigit(r) }
+	return " " + strings.Join(strings.FieldsFunc(strings.ToLower(text), endsWord), " ") + " "
 }
 
 // addOutput adds the table, as an output w of a content of a run, to a use.

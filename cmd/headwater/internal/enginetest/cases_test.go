@@ -27,6 +27,17 @@ var writtenCases = []writtenCase{
 		sql: "CREATE TABLE $work.fees AS SELECT amount AS a FROM $raw.orders; ALTER SCHEMA $work RENAME TO $next",
 	},
 	{
+		name: "cloned schema", source: "amount",
+		sql: "CREATE TABLE $work.fees AS SELECT amount AS a FROM $raw.orders; CREATE SCHEMA $next CLONE $work",
+	},
+	{
+		name: "schema cloned over another, whose source is replaced", source: "amount", needsRuns: true,
+		sql: "CREATE TABLE $next.fees AS SELECT label AS a FROM $raw.orders; " +
+			"CREATE TABLE $work.fees AS SELECT amount AS a FROM $raw.orders; " +
+			"CREATE OR REPLACE SCHEMA $next CLONE $work; " +
+			"CREATE OR REPLACE TABLE $work.fees AS SELECT city AS a FROM $raw.orders",
+	},
+	{
 		name: "view replaced after a rename", source: "city", needsRuns: true,
 		sql: "CREATE VIEW $next.old AS SELECT amount AS a FROM $raw.orders; " +
 			"ALTER VIEW $next.old RENAME TO $next.fees; " +
