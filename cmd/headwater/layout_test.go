@@ -201,7 +201,7 @@ var layout = map[string][]string{
 	"internal/jobs/skipped":     {"graph"},
 	"internal/jobs/calendar":    {"graph/codec"},
 	"region/log":                {"graph", "graph/pebble/disk"},
-	"region/bus":                {"internal/cluster/remote", "graph", "graph/plan"},
+	"region/bus":                {"internal/identity/earlier", "internal/cluster/remote", "graph", "graph/plan"},
 	"region/bus/embedded":       {"graph", "region/bus"},
 	"region/bus/kafka":          {"broker", "graph", "region/bus"},
 	"region/cdc":                {"internal/columntype", "graph", "graph/codec", "graph/pebble", "graph/plan", "graph/view", "region/bus"},

@@ -6,6 +6,7 @@ import (
 
 	"headwater/graph"
 	"headwater/internal/cluster/remote"
+	"headwater/internal/identity/earlier"
 )
 
 // A Filter selects the names that a follower receives; the zero value selects none. It only affects Entry.Names:
@@ -14,7 +15,7 @@ type Filter struct {
 	// All selects every name.
 	All bool `json:"all,omitempty"`
 	// Namespaces selects all names of a namespace, Prefixes those of a namespace that begin with a prefix, Names single
-	// ones.
+	// ones with the earlier tables that have had them.
 	Namespaces []string        `json:"namespaces,omitempty"`
 	Prefixes   []QualifiedName `json:"prefixes,omitempty"`
 	Names      []QualifiedName `json:"names,omitempty"`
@@ -100,6 +101,9 @@ func (m *Matcher) Match(n graph.Name) bool {
 		return true
 	}
 	if m.namespaces[p.Namespace] || m.names[p] {
+		return true
+	}
+	if former := earlier.FormerTable(n.Name); former != n.Name && m.names[QualifiedName{n.Namespace, former}.folded()] {
 		return true
 	}
 	list := m.prefixes[p.Namespace]

@@ -93,10 +93,10 @@ func TestRegionForgetsEarlierTablesThatLeaveTheBorder(t *testing.T) {
 	awaitAnswer(t, g.url, "[map[healthy:true] map[healthy:true]]", `{ regions { healthy } }`)
 	copyAcrossRegions(eu, us, p, "dw.users")
 	servertest.Settle(t, g.url)
-	g.expectAt(g.url, "ferry.dw.users (of ", upstreamQuery, p.namespace, "ferry.ads.before")
+	g.expectAt(g.url, "ferry.raw.a", upstreamQuery, p.namespace, "ferry.ads.before")
 
 	mutate(t, g.url, `removeNamespaceRule(namespace: %q)`, p.namespace)
-	awaitAnswer(t, g.url, "name:ferry.dw.users]", fmt.Sprintf(upstreamQuery, p.namespace, "ferry.ads.before"))
+	awaitAnswer(t, g.url, "name:ferry.dw.users]", upstreamQuery, p.namespace, "ferry.ads.before")
 }
 
 func TestViewsAreDroppedWithTheirTable(t *testing.T) {
