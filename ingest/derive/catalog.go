@@ -26,6 +26,15 @@ func (c catalog) Created(table []string) []string {
 	return nil
 }
 
+// HasRunOnce implements sql.TurnCatalog.
+func (c catalog) HasRunOnce(table []string) bool {
+	if c.deriver.HasRunOnce == nil {
+		return false
+	}
+	n, ok := c.names.resolve(table)
+	return ok && c.deriver.HasRunOnce(n)
+}
+
 // TablesIn implements sql.SchemaCatalog.
 func (c catalog) TablesIn(schema []string) [][]string { return c.list(schema, c.deriver.TablesIn) }
 

@@ -36,6 +36,8 @@ type Deriver struct {
 	UndatedIn func(prefix graph.Name) []graph.Name
 	// Created, unless nil, returns the columns of a data store that another job has created; see [sql.CreatedCatalog].
 	Created func(table graph.Name) []string
+	// HasRunOnce, unless nil, reports whether the job has used a data store in its only run; see [sql.TurnCatalog].
+	HasRunOnce func(table graph.Name) bool
 	// Alters makes each table whose columns a script changes an output, with its new schema and graph.FactAltered.
 	// The caller must add the types of its earlier columns, which the analysis does not know.
 	Alters bool

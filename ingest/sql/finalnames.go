@@ -61,11 +61,25 @@ func (r *resolver) read(name int32, from viewpoint) reading {
 	}
 	x.isListed = !x.isTransient || !o.isCreated && !r.tables[o.first].Temporary
 
-	// The rows that a live table had before a swap came from its own name.
-	if !o.isCreated && o.swappedAt >= from.at {
+	// The rows that a live table had before a swap came from its own name, and will in the next run. After the only
+	// run, they are in the table that has left that name.
+	if !o.isCreated && o.swappedAt >= from.at && !r.hasRunOnce(name) {
 		x.table = name
 	}
 	return x
+}
+
+// A TurnCatalog is a Catalog that knows the runs of the script's job.
+type TurnCatalog interface {
+	// HasRunOnce reports whether the job has used a table in its only run.
+	HasRunOnce(table []string) bool
+}
+
+func (r *resolver) hasRunOnce(table int32) (once bool) {
+	if catalog, ok := r.schemas.(TurnCatalog); ok {
+		r.stopwatch.ask(func() { once = catalog.HasRunOnce(r.tables[table].Parts) })
+	}
+	return once
 }
 
 // droppedMark separates the name of a dropped column from the position of the drop. No other column has such a path.

@@ -13,3 +13,5 @@ func TestOrder(t *testing.T) { regiontest.Run(t, "testdata/order") }
 func TestColumns(t *testing.T) { regiontest.Run(t, "testdata/columns") }
 
 func TestSchemas(t *testing.T) { regiontest.Run(t, "testdata/schemas") }
+
+func TestSwaps(t *testing.T) { regiontest.Run(t, "testdata/swaps") }

@@ -132,7 +132,8 @@ func (l *lookahead) analyze(ctx context.Context, a *earlyAnalysis) {
 		list := func(graph.Name) []graph.Name { needsPast = true; return nil }
 		deriver = &derive.Deriver{
 			Naming: own.Naming, Alters: true, TablesIn: list, UndatedIn: list,
-			Created: func(graph.Name) []string { needsPast = true; return nil },
+			HasRunOnce: func(graph.Name) bool { needsPast = true; return false },
+			Created:    func(graph.Name) []string { needsPast = true; return nil },
 		}
 	}
 	a.derived, a.unresolved = deriver.Content(a.delta.Subject, a.content, func(table graph.Name) ([]string, bool) {

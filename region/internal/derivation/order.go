@@ -143,8 +143,16 @@ func (x *Engine) deriverAt(ctx context.Context, d *graph.Delta, dialect string, 
 		}
 		return columns
 	}
+	hasRunOnce := func(table graph.Name) bool {
+		if m.turn.recurs || m.turn.isDefinition {
+			return false
+		}
+		m.turn.dependsOn = append(m.turn.dependsOn, table.ID()) // its next run has it derived again
+		return true
+	}
 	return &derive.Deriver{
-		Naming: own.Naming, Alters: true, TablesIn: tablesIn, UndatedIn: undatedIn, Created: created,
+		Naming: own.Naming, Alters: true,
+		TablesIn: tablesIn, UndatedIn: undatedIn, Created: created, HasRunOnce: hasRunOnce,
 	}
 }
 
