@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"headwater/graph/codec"
+	"headwater/internal/startext"
 )
 
 // A Binding is what a region has concluded about one contribution's use of a name that others use, too. The region checks
@@ -15,6 +16,7 @@ type Binding struct {
 	Name Name
 	// To, unless zero, is the earlier table that the contribution means by Name. Views of times before Since ignore it.
 	// For a column, it is an earlier column. If that is in another table, the binding applies only to sources.
+	// If To is the column's own data store, the column did not exist yet, and no star has carried it.
 	To    Name
 	Since int64
 	// Written, unless 0, is when the contribution last wrote the data store. Its facts count as reported then.
@@ -83,6 +85,12 @@ func (c *Content) Bound(bindings []Binding, at int64) *Content {
 // withColumnBound is Bound for the binding of a column, which also applies to its fields.
 func (c *Content) withColumnBound(b Binding) *Content {
 	table := b.Name.DataStore().ID()
+	if b.To.DataStore().ID() == table {
+		c = c.withoutColumnInStars(table, b.Name.Column, b.To.Column != "")
+	}
+	if b.To.Column == "" || b.To == b.Name {
+		return c
+	}
 	bound := func(n Name) Name {
 		if path, ok := b.Path(n.Column); ok && n.DataStore().ID() == table {
 			return b.To.Of(path)
@@ -99,6 +107,47 @@ func (c *Content) withColumnBound(b Binding) *Content {
 				next.Writes = slices.Clone(next.Writes)
 				next.Writes[i].Lineage = lineage
 			}
+		}
+	}
+	if next == c {
+		return c
+	}
+	return Fold(next)
+}
+
+// IsStar reports whether a source is a whole data store whose columns arrive by name; see KeepsFields.
+func (s *Source) IsStar() bool {
+	isCopy := s.Name.Column == "" && s.KeepsFields && s.Kinds == Identity
+	return isCopy && startext.Is(s.Expression)
+}
+
+// withoutColumnInStars takes a column out of the stars that read or write a table. If it has existed, it gets flows of
+// its own instead.
+func (c *Content) withoutColumnInStars(table ID, column string, hasExisted bool) *Content {
+	isColumn := func(name string) bool { return strings.EqualFold(name, column) }
+	next := c
+	for i, w := range c.Writes {
+		for j := 0; w.Lineage != nil && j < len(w.Lineage.Inputs); j++ {
+			s := w.Lineage.Inputs[j]
+			if !s.IsStar() || w.Name.ID() != table && s.Name.ID() != table {
+				continue
+			}
+			except, ok := startext.Parse(s.Expression)
+			if !ok || slices.ContainsFunc(except, isColumn) {
+				continue
+			}
+			if next == c {
+				next = new(*c)
+				next.Writes = slices.Clone(c.Writes)
+			}
+			l := *next.Writes[i].Lineage
+			l.Inputs = slices.Clone(l.Inputs)
+			l.Inputs[j].Expression = startext.Format(append(except, column))
+			if hasExisted {
+				copied := []Source{{Name: s.Name.Of(column), Kinds: Identity, Expression: column}}
+				l.Columns = append(slices.Clip(l.Columns), ColumnLineage{Column: column, Inputs: copied})
+			}
+			next.Writes[i].Lineage = &l
 		}
 	}
 	if next == c {

@@ -19,13 +19,14 @@ const module = "headwater/"
 var layout = map[string][]string{
 	// The core, from the data model up to walks. Each part knows those before it.
 	"graph/codec": {},
-	"graph":       {"graph/codec"},
+	"graph":       {"graph/codec", "internal/startext"},
 	"graph/plan":  {"internal/fieldpath", "internal/jobs/variation", "internal/mention", "internal/identity/dated", "internal/jobs/calendar", "graph", "graph/codec", "internal/columntype"},
 	"graph/view":  {"internal/fieldpath", "graph", "graph/plan", "internal/columntype"},
 	"graph/walk":  {"internal/fieldpath", "internal/jobs/jobstate", "graph", "graph/view"},
 
 	// The paths of nested fields.
-	"internal/fieldpath": {"graph"},
+	"internal/fieldpath": {"graph", "internal/startext"},
+	"internal/startext":  {},
 
 	// The codes of problems, which any package may import.
 	"internal/problem": {"internal/phrase"},

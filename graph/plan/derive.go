@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"headwater/graph"
-	"headwater/internal/fieldpath"
 )
 
 // The ranks of reported facts, from most to least authoritative: reported by the node itself, by a process that writes
@@ -310,7 +309,7 @@ func (d *deriver) addLineage(out graph.ID, l *graph.Lineage) {
 			table.Coarse = false
 		} else {
 			table.Kinds = s.FlowKinds()
-			if fieldpath.IsStar(s) {
+			if s.IsStar() {
 				table.Kinds |= byName
 			}
 		}

@@ -9,7 +9,6 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest/derive"
-	"headwater/internal/fieldpath"
 )
 
 // TestStars prints how the scripts in testdata/stars.txt use whole tables, none of which has a schema.
@@ -22,7 +21,7 @@ func TestStars(t *testing.T) {
 		for _, w := range graph.Fold(derived).Writes {
 			for i := 0; w.Lineage != nil && i < len(w.Lineage.Inputs); i++ {
 				switch s := &w.Lineage.Inputs[i]; {
-				case fieldpath.IsStar(s):
+				case s.IsStar():
 					fmt.Fprintf(&out, "%s < %s by name: %s\n", w.Name.Name, s.Name.Name, s.Expression)
 				case s.KeepsFields:
 					fmt.Fprintf(&out, "%s < %s by table\n", w.Name.Name, s.Name.Name)

@@ -42,6 +42,9 @@ func (r *resolver) alterColumns(id int32, a *syntax.AlterAction, definitions []S
 			names = withColumn(slices.Delete(names, at, at+1), c, at)
 		case a.Verb == "ADD COLUMN":
 			names = withColumn(names, c, info.endOfColumns(names))
+			if o.isCreated {
+				o.additions = append(o.additions, columnEdit{at: r.position(), to: name})
+			}
 		default:
 			r.editColumn(id, old, name)
 		}

@@ -153,8 +153,8 @@ func (r *resolver) replayWrite(e event, at int32) *Target {
 	isDropped := make([]bool, len(f.Outputs))
 	for i := range f.Outputs {
 		f.Outputs[i].Name, isDropped[i] = r.finalPath(o, f.Outputs[i].Name, at)
-		if f.Outputs[i].Star && o.isEditedAfter(at) {
-			f.sets[i] = renamedDeps(f.sets[i])
+		if f.Outputs[i].Star && len(o.edits)+len(o.additions) > 0 {
+			f.sets[i] = r.finalStar(f.sets[i], o, at)
 			f.Outputs[i].Sources = r.sourcesOf(f.sets[i])
 		}
 	}

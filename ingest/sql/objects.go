@@ -47,6 +47,8 @@ type object struct {
 	// declared has the columns for which the script gives a definition, and edits the later changes of their names.
 	declared []SchemaColumn
 	edits    []columnEdit
+	// additions has the columns that the script adds, under columnEdit.to.
+	additions []columnEdit
 	// isAltered is set if the script changes its columns, and dropsColumns if it removes any.
 	isAltered, dropsColumns bool
 	// comments are the descriptions that the script gives it and its columns, in order.

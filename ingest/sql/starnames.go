@@ -148,7 +148,21 @@ func (o *object) isEditedAfter(at int32) bool {
 	return slices.ContainsFunc(o.edits, func(e columnEdit) bool { return e.at >= at })
 }
 
-// hasEditedStar reports whether a write has a star, and the script renames or drops columns of its table.
+// hasEditedStar reports whether a write has a star, and the script changes columns of its table.
 func (e event) hasEditedStar() bool {
-	return len(e.object.edits) > 0 && slices.ContainsFunc(e.target.Outputs, func(o Output) bool { return o.Star })
+	isEdited := len(e.object.edits)+len(e.object.additions) > 0
+	return isEdited && slices.ContainsFunc(e.target.Outputs, func(o Output) bool { return o.Star })
+}
+
+// finalStar returns the dependencies of a star that has filled an object at a position, once its columns have changed.
+func (r *resolver) finalStar(s depSet, o *object, at int32) depSet {
+	if o.isEditedAfter(at) {
+		return renamedDeps(s)
+	}
+	for _, added := range o.additions {
+		if added.at > at {
+			s = r.depsWithout(s, added.to)
+		}
+	}
+	return s
 }

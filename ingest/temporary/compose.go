@@ -99,7 +99,7 @@ func (c *composer) compose(l *graph.Lineage) *graph.Lineage {
 	result.Inputs = expand("", l.Inputs)
 	for _, behind := range passed {
 		for _, s := range behind.Inputs {
-			if fieldpath.IsStar(&s) { // the columns of the temporary table may have been renamed since
+			if s.IsStar() { // the columns of the temporary table may have been renamed since
 				s.Expression = ""
 			}
 			result.Inputs = append(result.Inputs, s)

@@ -86,7 +86,7 @@ func (s *Splicer) read(ctx context.Context, at view.At, subjects []graph.ID, f f
 			return ctx.Err()
 		}
 		for _, b := range version.Record.Bindings {
-			if !b.To.IsZero() {
+			if !b.To.IsZero() && b.To.DataStore() != b.Name.DataStore() {
 				version.Content = version.Content.Bound([]graph.Binding{{Name: b.To, To: b.Name}}, 0)
 			}
 		}

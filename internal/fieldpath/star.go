@@ -4,17 +4,9 @@ package fieldpath
 
 import (
 	"slices"
-	"strconv"
-	"strings"
 
 	"headwater/graph"
-)
-
-const (
-	plainStar    = "*"
-	exceptPrefix = "* EXCEPT ("
-	// separators are the characters that a name can only have in quotes.
-	separators = `,() "`
+	"headwater/internal/startext"
 )
 
 // A Star carries the columns of one data store to those of the same names in another.
@@ -28,46 +20,15 @@ type Star struct {
 
 // Source returns the stored form of a star over a table.
 func (s Star) Source(table graph.Name) graph.Source {
-	source := graph.Source{Name: table, Kinds: graph.Identity, KeepsFields: true, Expression: plainStar}
-	if len(s.Except) == 0 {
-		return source
-	}
-	names := make([]string, len(s.Except))
-	for i, name := range s.Except {
-		names[i] = strings.ToLower(name)
-		if strings.ContainsAny(name, separators) {
-			names[i] = strconv.Quote(names[i])
-		}
-	}
-	slices.Sort(names)
-	source.Expression = exceptPrefix + strings.Join(slices.Compact(names), ", ") + ")"
-	return source
-}
-
-// IsStar reports whether a source has the form that [Star.Source] returns.
-func IsStar(s *graph.Source) bool {
-	isCopy := s.Name.Column == "" && s.KeepsFields && s.Kinds == graph.Identity
-	return isCopy && (s.Expression == plainStar || strings.HasPrefix(s.Expression, exceptPrefix))
+	return graph.Source{Name: table, Kinds: graph.Identity, KeepsFields: true, Expression: startext.Format(s.Except)}
 }
 
 // ParseStar returns the star that a source stands for, or false if it is none.
 func ParseStar(source *graph.Source) (s Star, ok bool) {
-	if !IsStar(source) || source.Expression == plainStar {
-		return s, IsStar(source)
+	if source.IsStar() {
+		s.Except, ok = startext.Parse(source.Expression)
 	}
-	for rest := source.Expression[len(exceptPrefix):]; ; {
-		var name string
-		if quoted, err := strconv.QuotedPrefix(rest); err == nil && rest[0] == '"' {
-			name, _ = strconv.Unquote(quoted) // QuotedPrefix has checked it
-			rest = rest[len(quoted):]
-		} else if end := strings.IndexAny(rest, separators); end > 0 {
-			name, rest = rest[:end], rest[end:]
-		}
-		s.Except = append(s.Except, name)
-		if rest, ok = strings.CutPrefix(rest, ", "); !ok {
-			return s, rest == ")"
-		}
-	}
+	return s, ok
 }
 
 // IsStarFlow reports whether a flow of graph.TableLayer is coarse only because of stars. A column then follows it by

@@ -1,11 +1,13 @@
 package regiontest
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
 	"headwater/graph"
+	"headwater/graph/plan"
 	"headwater/graph/view"
 	"headwater/internal/columntype"
 )
@@ -30,6 +32,9 @@ func (s *story) describe(at view.At, withColumns bool) string {
 			p.add("alias", name.Name, "=", n.Name.Name)
 		case name.Kind == graph.ProcessKind:
 			p.addJob(&n)
+			if withColumns {
+				p.addStars(n.ID)
+			}
 		default:
 			p.addTable(&n)
 			if withColumns {
@@ -117,6 +122,21 @@ func (p *picture) addColumnFlows(table graph.ID) {
 			p.add("flow", p.names(f.To), ">", p.names(f.From))
 		}
 	}
+}
+
+// addStars adds the stars over unknown columns in what a job writes.
+func (p *picture) addStars(job graph.ID) {
+	_, err := p.view.Contributions(p.story.t.Context(), []graph.ID{job}, func(v plan.Version) error {
+		for _, w := range cmp.Or(v.Content, &graph.Content{}).Writes {
+			w.Lineage.EachSource(func(s *graph.Source) {
+				if s.IsStar() {
+					p.add("star", s.Name.Name, ">", w.Name.Name+":", s.Expression)
+				}
+			})
+		}
+		return nil
+	})
+	p.story.must(err)
 }
 
 func (p *picture) addDoubts() {

@@ -1,6 +1,6 @@
 // Package regiontest runs files of cases against a region in memory. go test -rewrite fills in their results.
 //
-// Each command prints the settled graph, with column flows if it has the argument columns:
+// Each command prints the settled graph, with column flows and stars if it has the argument columns:
 //
 //	new [OPTIONS]             starts with an empty region
 //	restart [OPTIONS]         OPTIONS are rename=(PREFIX,PREFIX) and keep-dates=PATTERN

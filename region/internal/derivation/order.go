@@ -86,7 +86,7 @@ func (x *Engine) columnsMeant(
 
 	// The changes of an earlier table's columns, and the job that has created it empty, still have the name.
 	_, then, err := columnsAt(name, min(m.turn.start-Instant, m.seenAt()))
-	if then == nil {
+	if then == nil && m.turn.bound(name) != name {
 		return id, latest, err
 	}
 	return id, then, err

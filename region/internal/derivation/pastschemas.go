@@ -99,7 +99,20 @@ func (x *Engine) schemaHistory(ctx context.Context, name, id graph.ID) (history 
 		}
 		at = until
 	}
-	return history, nil
+	if len(history) == 0 {
+		return nil, nil
+	}
+
+	// The first schema also stands in for the time before it, but not for a table that has made way by a rename.
+	deletions, err := view.StoredDeletions(x.view, name)
+	for _, d := range slices.Backward(deletions) {
+		hasMadeWay := !d.RenamedTo.IsZero() && d.Revived != 0
+		if hasMadeWay && d.Dropped+Instant < history[0].from {
+			history[0].from = d.Dropped
+			return slices.Insert(history, 0, pastSchema{}), err
+		}
+	}
+	return history, err
 }
 
 // outputHistories returns what a data store itself and its writers have reported about it. A view of the past would

@@ -129,7 +129,7 @@ func (t *timeline) moved(f fill, d graph.Dataset, to graph.Name, lost []freedCol
 			}
 			return n
 		},
-	}).Content(&graph.Content{Writes: []graph.Dataset{{Lineage: d.Lineage}}}).Writes[0]
+	}).Content(&graph.Content{Writes: []graph.Dataset{{Lineage: t.withFinalStars(f, d, columns)}}}).Writes[0]
 	output.Name, output.Facts.Columns = to, d.Facts.Columns
 	return output
 }

@@ -99,6 +99,7 @@ func freedColumns(schemas []schema, lifetimeAt func(int64) int) (freed []freedCo
 // findFreedColumns sets the timeline's lists of the columns that have left their names.
 func (t *timeline) findFreedColumns() {
 	t.freed = freedColumns(t.schemas, t.at)
+	t.freeRenamed()
 	for i := range t.freed {
 		c := &t.freed[i]
 		for _, r := range t.columnRenames {
@@ -113,32 +114,6 @@ func (t *timeline) findFreedColumns() {
 
 func retakenColumns(freed []freedColumn) []freedColumn {
 	return slices.DeleteFunc(slices.Clone(freed), func(c freedColumn) bool { return c.retaken == 0 })
-}
-
-// A columnRename is one that a run has made.
-type columnRename struct {
-	at       int64
-	from, to string
-}
-
-// RenamedColumns returns the new and old names of the columns that an output takes from itself without an expression.
-func RenamedColumns(w *graph.Dataset) (pairs [][2]string) {
-	for i := 0; w.Lineage != nil && i < len(w.Lineage.Columns); i++ {
-		c := &w.Lineage.Columns[i]
-		if len(c.Inputs) == 1 && c.Inputs[0].Name.DataStore() == w.Name && c.Inputs[0].Expression == "" {
-			pairs = append(pairs, [2]string{c.Column, c.Inputs[0].Name.Column})
-		}
-	}
-	return pairs
-}
-
-// addColumnRenames adds those of a write.
-func (t *timeline) addColumnRenames(w use) {
-	for i := 0; w.copiesItself && i < len(w.datasets); i++ {
-		for _, pair := range RenamedColumns(&w.datasets[i]) {
-			t.columnRenames = append(t.columnRenames, columnRename{at: w.end, from: pair[1], to: pair[0]})
-		}
-	}
 }
 
 // isRenamedBack reports whether the column that has taken a freed name is the same one, as after a rollback.
@@ -194,8 +169,9 @@ func (t *timeline) staysWithColumns(u *user) bool {
 	return u.current && !isViewOnIt
 }
 
-// mentions reports whether the last run of a user has named a column of the table, or one of its fields.
-func (t *timeline) mentions(u *user, column string) (found bool) {
+// mentions reports whether the last run of a user has named a column of the table or one of its fields, or has a star.
+func (t *timeline) mentions(u *user, column string) bool {
+	found := t.hasStar(u)
 	for _, content := range u.contents {
 		content.EachName(graph.Name{}, func(n graph.Name, _ bool) {
 			found = found || t.is(n) && strings.EqualFold(graph.OutermostColumn(n.Column), column)
@@ -206,7 +182,7 @@ func (t *timeline) mentions(u *user, column string) (found bool) {
 
 // bindColumns moves a user to the earlier columns that it has used.
 func (c *Conclusion) bindColumns(t *timeline, u *user) {
-	if len(t.retaken) == 0 || !t.staysWithColumns(u) {
+	if len(t.retaken)+len(t.columnRenames) == 0 || !t.staysWithColumns(u) {
 		return
 	}
 
@@ -216,14 +192,17 @@ func (c *Conclusion) bindColumns(t *timeline, u *user) {
 	})
 	for _, name := range u.names {
 		c.add(u, t.columnBindings(name, u.last.usedAt(), lost)...)
+		if t.hasStar(u) {
+			c.add(u, t.laterColumns(name, u, u.last.usedAt())...)
+		}
 	}
 }
 
 // concernsFormerNames reports whether the changes of the table's columns matter to the users of the names that are
-// still its aliases: a column's name has been used again, or a view has to follow a column.
+// still its aliases: a column's name has been used again, a view has to follow a column, or a star must not.
 func (t *timeline) concernsFormerNames(o Options) (bool, error) {
 	isAltered := func(s schema) bool { return s.isAltered }
-	if o.HistoryOf == nil || !slices.ContainsFunc(t.schemas, isAltered) {
+	if o.HistoryOf == nil || len(t.columnRenames) == 0 && !slices.ContainsFunc(t.schemas, isAltered) {
 		return false, nil
 	}
 	schemas, names := slices.Clone(t.schemas), slices.Clone(t.renamedFrom)
@@ -232,6 +211,9 @@ func (t *timeline) concernsFormerNames(o Options) (bool, error) {
 		former, err := o.timelineOf(names[i])
 		if err != nil {
 			return false, err
+		}
+		if len(t.columnRenames) > 0 && slices.ContainsFunc(former.users, former.hasStar) {
+			return true, nil
 		}
 		schemas = append(schemas, former.schemas...)
 		hasView = hasView || slices.ContainsFunc(former.users, func(u *user) bool {

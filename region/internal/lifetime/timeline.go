@@ -140,7 +140,7 @@ func readTimeline(h view.NameHistory, replaces Replaces) (*timeline, error) {
 			u.hasLostRuns = u.hasLostRuns || o.hasLostRuns
 		}
 		for _, w := range u.writes {
-			t.addColumnRenames(w)
+			t.addColumnRenames(u, w)
 		}
 	}
 	sortSchemas(t.schemas)

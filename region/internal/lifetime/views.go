@@ -32,7 +32,7 @@ func (t *timeline) viewedAt(u *user) (uses []graph.Binding) {
 		}
 	}
 	for _, b := range u.record().Bindings {
-		if t.is(b.To) && b.To.Column == "" {
+		if t.is(b.To) && b.Name.Column == "" {
 			uses = append(uses, b)
 		}
 	}
