@@ -12,6 +12,7 @@
 //  5. The users of a column whose name has passed to another are moved to a path of its own (columns.go).
 //  6. Of several writers of the present table, the last one's schema counts.
 //  7. Regions exchange what they have concluded, for the readers of each other's tables (regions.go).
+//  8. A logged statement that one script repeats on changed tables counts once for each state of these (superseded.go).
 //
 // Nothing that producers have reported is changed, and all is concluded again when one of these jobs runs. Whatever is
 // declared rather than run, or whose runs are no longer known, keeps its lineage.
@@ -41,6 +42,8 @@ type Conclusion struct {
 	Reports []graph.Delta
 	// Related are names that tables had before they got this one. Their lineage is needed under this name.
 	Related []graph.ID
+	// Dependents are names whose conclusions may change with this one.
+	Dependents []graph.ID
 	// IsContested is set if a new user of the name may need a binding.
 	IsContested bool
 }
@@ -50,8 +53,10 @@ type Options struct {
 	Replaces Replaces
 	// IsRelated is set if the name is among the Related of another one.
 	IsRelated bool
-	// HistoryOf, unless nil, returns the history of another name: a former one of the table, or that of a view on it.
-	HistoryOf func(graph.ID) (view.NameHistory, error)
+	// HistoryOf, unless nil, returns the history of another name: a former one of the table, or that of a view on it
+	// or of a source. IsContested then returns Conclusion.IsContested as it was last concluded for another name.
+	HistoryOf   func(graph.ID) (view.NameHistory, error)
+	IsContested func(graph.ID) bool
 	// Elsewhere adds up the summaries of other regions.
 	Elsewhere Summary
 }
@@ -72,6 +77,10 @@ func joinedTimeline(h view.NameHistory, o Options) (*timeline, error) {
 	}
 	t.elsewhere = o.Elsewhere
 	t.isRelated = t.splitViews() || o.IsRelated
+	t.findFreedColumns()
+	if err := t.separateRuns(o); err != nil {
+		return nil, err
+	}
 	t.join()
 	return t, nil
 }
@@ -110,6 +119,7 @@ func Conclude(h view.NameHistory, o Options) (Conclusion, error) {
 
 	c.bindUsers(t)
 	t.keepVersions()
+	c.Dependents = t.supersededOutputs()
 	err = c.reportEarlierTables(t, h.Contributions)
 	return c, err
 }

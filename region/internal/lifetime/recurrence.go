@@ -40,6 +40,10 @@ func HasJustRecurred(r *plan.Record) bool {
 	return Recurs(r) && !Recurs(&before)
 }
 
+// EndsRepeats reports whether a logged statement has just recurred after one script had run it several times. What
+// has been concluded for these runs no longer holds.
+func EndsRepeats(r *plan.Record) bool { return len(r.Runs) > 2 && HasJustRecurred(r) }
+
 // IsOneScript reports whether all runs of a logged job may be statements of one script. Each of its definitions then
 // replaces the one before, and none is a variant.
 func IsOneScript(r *plan.Record) bool {

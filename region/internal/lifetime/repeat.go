@@ -32,9 +32,21 @@ func definedAt(origin string) (int64, bool) {
 	return at, ok
 }
 
-// repeatFills returns the reports for the versions that snapshots have read, by their origins.
+// repeatFills returns the reports for the superseded fills and for the versions that snapshots have read, by their
+// origins.
 func (t *timeline) repeatFills() map[string]graph.Delta {
 	reports := map[string]graph.Delta{}
+	add := func(f fill, node graph.Name, readAt, until int64) {
+		d := graph.Delta{Subject: t.name, Origin: fmt.Sprint(definitionOrigin, readAt, "/", until)}
+		d.Time, d.Content = until-maxRevisions, reports[d.Origin].Content
+		for _, output := range f.datasets {
+			d.Content = *graph.Sum(&d.Content, t.repeated(f, output, node))
+		}
+		reports[d.Origin] = d
+	}
+	for _, f := range t.supersededFills() {
+		add(f, t.name, f.readAt, f.supersededAt)
+	}
 
 	// A version can only have read earlier ones, so one pass from the last finds all that are read.
 	for first := len(t.ends); first >= 0; first-- {
@@ -57,20 +69,15 @@ func (t *timeline) repeatFills() map[string]graph.Delta {
 			if f.by.view && (!t.bindsViews() || f.replacements > 0) {
 				readAt = f.end
 			}
-			d := graph.Delta{Subject: t.name, Origin: fmt.Sprint(definitionOrigin, readAt, "/", v.until)}
-			d.Time, d.Content = v.until-maxRevisions, reports[d.Origin].Content
-			for _, output := range f.datasets {
-				d.Content = *graph.Sum(&d.Content, t.repeated(f, output, v))
-			}
-			reports[d.Origin] = d
+			add(f, v.node, readAt, v.until)
 		}
 	}
 	return reports
 }
 
-// repeated returns an output of a fill as one of a version's node.
-func (t *timeline) repeated(f fill, output graph.Dataset, v *version) *graph.Content {
-	content := &graph.Content{Writes: []graph.Dataset{t.moved(f, output, v.node, t.retaken)}}
+// repeated returns an output of a fill as one of a node.
+func (t *timeline) repeated(f fill, output graph.Dataset, node graph.Name) *graph.Content {
+	content := &graph.Content{Writes: []graph.Dataset{t.moved(f, output, node, t.retaken)}}
 	return graph.Fold((&graph.Rewriter{Name: func(n graph.Name) graph.Name {
 		if t.is(n) {
 			return t.sourceAt(n, f.readAt)

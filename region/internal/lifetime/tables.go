@@ -20,7 +20,6 @@ const (
 
 // join finds the lifetimes that are one table, those that are one version, and the present one.
 func (t *timeline) join() {
-	t.findFreedColumns()
 	t.indexFills()
 	t.tables, t.versions = newPartition(len(t.ends)+1), newPartition(len(t.ends)+1)
 	t.lastFilled = slices.Max(append(t.filled(), 0))

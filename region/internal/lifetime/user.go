@@ -49,6 +49,8 @@ type use struct {
 	// statement is the same for the runs of a user that have done the same. once is set if there is no other.
 	statement int
 	once      bool
+	// supersededAt, unless 0, is when a run of the same script has repeated it with other tables or columns.
+	supersededAt int64
 	// replacements counts how often a table behind a view had been replaced.
 	replacements int
 	// datasets has the table with all its inputs, and columns is its schema, for a write.

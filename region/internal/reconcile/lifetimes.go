@@ -76,6 +76,9 @@ func (l *lifetimes) dirty(changes []plan.Change, refreshes []plan.Refresh, mark 
 	defer l.mu.Unlock()
 	for i := range refreshes {
 		if r := &refreshes[i]; r.Record != nil && r.Time != 0 { // a run, not a graph.Rebind
+			if lifetime.EndsRepeats(r.Record) {
+				mark(r.Key.Subject, sameNames)
+			}
 			for _, binding := range r.Record.Bindings {
 				if !binding.MarksReplacement() {
 					mark(binding.Name.ID().Base(), reused)
@@ -276,13 +279,19 @@ func (x *examination) name(ctx context.Context, name graph.ID, why reason) error
 			return err
 		}
 	}
+	for _, id := range c.Dependents {
+		if err := x.name(ctx, id, reused); err != nil {
+			return err
+		}
+	}
 	return nil
 }
 
 func (x *examination) optionsFor(ctx context.Context, h view.NameHistory, isRelated bool) lifetime.Options {
 	return lifetime.Options{
 		Replaces: x.cache.replaces(x.options.Replaces), IsRelated: isRelated, Elsewhere: x.learnedAbout(h.IDs),
-		HistoryOf: func(id graph.ID) (view.NameHistory, error) { return x.cache.historyOf(ctx, x.view, id) },
+		HistoryOf:   func(id graph.ID) (view.NameHistory, error) { return x.cache.historyOf(ctx, x.view, id) },
+		IsContested: x.isContested,
 	}
 }
 
