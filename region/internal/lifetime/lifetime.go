@@ -40,6 +40,8 @@ type Conclusion struct {
 	Bindings map[graph.Key][]graph.Binding
 	// Reports are to be applied before them. They may have been applied already.
 	Reports []graph.Delta
+	// Retractions are tasks that take back earlier reports.
+	Retractions []graph.Delta
 	// Related are names that tables had before they got this one. Their lineage is needed under this name.
 	Related []graph.ID
 	// Dependents are names whose conclusions may change with this one.
@@ -104,6 +106,9 @@ func Conclude(h view.NameHistory, o Options) (Conclusion, error) {
 		return c, err
 	}
 	c.Reports = slices.Concat(c.Reports, tags, drops)
+	if c.Retractions, err = retractCascades(h, o.Replaces); err != nil {
+		return c, err
+	}
 
 	needsOwnLineage, err := t.endAliases(h, o)
 	if err != nil {
@@ -120,6 +125,7 @@ func Conclude(h view.NameHistory, o Options) (Conclusion, error) {
 	c.bindUsers(t)
 	t.keepVersions()
 	c.Dependents = t.supersededOutputs()
+	c.IsContested = c.IsContested || len(drops) > 0 // a late definition of a view changes them
 	err = c.reportEarlierTables(t, h.Contributions)
 	return c, err
 }

@@ -63,54 +63,6 @@ func (c *Conclusion) follow(t *timeline, u *user) (isMoved bool) {
 	return isMoved
 }
 
-// cascadeOrigin is that of the reports which drop a view together with its table.
-const cascadeOrigin = Origin + "/cascade"
-
-// cascade returns the reports that drop the views which were built on a dropped table. PostgreSQL refuses to drop a
-// table in any other way. Redshift has views that outlive their tables.
-func (t *timeline) cascade(o Options) (reports []graph.Delta, _ error) {
-	if !strings.HasPrefix(t.name.Namespace, "postgres:") || o.HistoryOf == nil {
-		return nil, nil
-	}
-	for _, u := range t.users {
-		if !t.isBoundView(u) {
-			continue
-		}
-		for _, viewed := range t.viewedAt(u) {
-			drop := t.endOf(t.at(viewed.Since))
-			if !drop.dropped || drop.by == u {
-				continue
-			}
-			for _, name := range t.viewsOf(u, drop.at-1) {
-				own, err := o.timelineOf(name.ID())
-				if err != nil {
-					return nil, err
-				}
-				if own.at(u.last.end) == own.at(drop.at-1) { // otherwise the name has passed to another
-					dropped := graph.Content{Writes: []graph.Dataset{{Name: name, Lifecycle: graph.LifecycleDrop}}}
-					d := graph.Delta{Subject: name, Origin: cascadeOrigin, Time: drop.at, Content: dropped}
-					reports = append(reports, d)
-				}
-			}
-		}
-	}
-	return reports, nil
-}
-
-// viewsOf returns the views that a user has built on the table which has had the name at a time.
-func (t *timeline) viewsOf(u *user, at int64) (views []graph.Name) {
-	for _, content := range u.contents {
-		for _, w := range content.Bound(u.record().Bindings, at).Writes {
-			isOnTable := false
-			w.Lineage.EachSource(func(s *graph.Source) { isOnTable = isOnTable || t.is(s.Name) })
-			if isOnTable && w.Facts.Kind == viewKind {
-				views = append(views, w.Name)
-			}
-		}
-	}
-	return views
-}
-
 // replacements returns the times at which the name, or that of a column, has stopped meaning what snapshots have read.
 func (t *timeline) replacements() (times []int64) {
 	filled := t.filled()

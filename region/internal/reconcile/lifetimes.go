@@ -258,8 +258,9 @@ func (x *examination) name(ctx context.Context, name graph.ID, why reason) error
 		return err
 	}
 
-	// Carried writes change the history, so all else is concluded again once they have been applied.
+	// Retractions and carried writes change the history, so all else is concluded again once they have been applied.
 	known := len(x.reports)
+	x.reports = append(x.reports, c.Retractions...)
 	for _, d := range c.Reports {
 		if lifetime.IsCarried(d.Origin) {
 			x.reports = append(x.reports, d)
@@ -350,24 +351,6 @@ func (l *lifetimes) namesOf(ctx context.Context, v view.View, it item) (names []
 		names = append(names, item{name, reasons[name]})
 	}
 	return names, nil
-}
-
-// report adds some reports, except those whose contributions have one that is as new.
-func (x *examination) report(ctx context.Context, reports []graph.Delta) error {
-	for _, d := range reports {
-		known := false
-		if err := view.StoredHeads(ctx, x.view, d.Subject.ID(), func(r *plan.Record) error {
-			last, _ := r.LastEvents()
-			known = known || r.Origin == d.Origin && (last >= d.Time || d.Origin == lifetime.Origin)
-			return nil
-		}); err != nil {
-			return err
-		}
-		if !known {
-			x.reports = append(x.reports, d)
-		}
-	}
-	return nil
 }
 
 // hasSeveralWriters reports whether several jobs write a name.

@@ -1,10 +1,12 @@
 package reconcile
 
 import (
+	"context"
 	"maps"
 	"slices"
 
 	"headwater/graph"
+	"headwater/graph/plan"
 	"headwater/graph/view"
 	"headwater/region/internal/lifetime"
 )
@@ -99,4 +101,30 @@ func remarkedViews(verdicts []verdict, tasks []graph.Delta) (jobs []item) {
 		}
 	}
 	return jobs
+}
+
+// report adds some reports, except those that are stored or superseded.
+func (x *examination) report(ctx context.Context, reports []graph.Delta) error {
+	for _, d := range reports {
+		known := false
+		if err := view.StoredHeads(ctx, x.view, d.Subject.ID(), func(r *plan.Record) error {
+			known = known || r.Origin == d.Origin && hasReport(r, &d)
+			return nil
+		}); err != nil {
+			return err
+		}
+		if !known {
+			x.reports = append(x.reports, d)
+		}
+	}
+	return nil
+}
+
+// hasReport reports whether a record has a report of package lifetime, or one that supersedes it.
+func hasReport(r *plan.Record, d *graph.Delta) bool {
+	last, _ := r.LastEvents()
+	if last == d.Time && d.Run != "" {
+		return slices.ContainsFunc(r.Runs, func(run plan.Run) bool { return run.ID == d.Run })
+	}
+	return last >= d.Time || d.Origin == lifetime.Origin
 }

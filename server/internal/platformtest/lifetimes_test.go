@@ -118,6 +118,31 @@ func TestViewsAreDroppedWithTheirTable(t *testing.T) {
 	s.expect("deletedAt:2", query, refTo(p.namespace, "ferry.dw.outer_view"))
 }
 
+func TestLateEventsTakeBackTheDropOfAView(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, func(*server.RegionConfig) {})
+	for i, c := range []struct{ late, want string }{
+		{"drop view dw.shown; create table dw.shown as select a from raw.b", "deletedAt:<nil>"},
+		{"create or replace view dw.shown as select a from raw.b", "deletedAt:<nil>"},
+		{"create or replace view dw.shown as select upper(a) as a from dw.t", "deletedAt:2"},
+	} {
+		p := newPlatform(fmt.Sprint("db", i))
+		run := func(minute int, script string) {
+			for statement := range strings.SplitSeq(script, "; ") {
+				minute++
+				s.send(batch(p.query(p.start.Add(time.Duration(minute)*time.Minute), "ann", statement)))
+			}
+			s.settle()
+		}
+		const query = `{ node(of: %s) { deletedAt } }`
+		run(0, "create table dw.t as select a from raw.a; create view dw.shown as select a from dw.t")
+		run(20, "drop table dw.t cascade")
+		s.expect("deletedAt:2", query, refTo(p.namespace, "ferry.dw.shown"))
+		run(10, c.late)
+		s.expect(c.want, query, refTo(p.namespace, "ferry.dw.shown"))
+	}
+}
+
 const upstreamQuery = `{ lineage(of: {namespace: %q, name: %q, column: "v"}, direction: UPSTREAM, granularity: COLUMN,
 	depth: 99) { nodes { node { name } } } }`
 
