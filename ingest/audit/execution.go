@@ -286,6 +286,10 @@ func (t *turn) report(e *execution, s reading, at int64) {
 	}
 	t.markCreated(e, s.statement)
 	for _, change := range s.changes {
+		if t.leavesSeries(change) { // only the SQL of a job tells the region which date it was
+			writes = append(slices.Clip(writes), change.Name)
+			continue
+		}
 		if slices.Contains(s.unknown, change.Name) || slices.Contains(s.unknown, change.RenamedFrom) {
 			continue
 		}

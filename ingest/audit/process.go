@@ -63,10 +63,21 @@ func (t *turn) processOf(e *execution, s *statement, table graph.Name, script st
 	for _, r := range s.reads {
 		hasDates = isDated(r.table) || hasDates
 	}
+	hasDates = hasDates || slices.ContainsFunc(s.changes, t.leavesSeries)
 	if hasDates || awaitsSeries {
 		name = t.firstName(e, name, nameOf(table, hasDates), awaitsSeries)
 	}
 	return graph.Name{Kind: graph.ProcessKind, Region: t.options.Region, Namespace: e.Namespace, Name: name}
+}
+
+// leavesSeries reports whether a change renames one date of a data store that has many to a name without a date.
+func (t *turn) leavesSeries(change graph.Dataset) bool {
+	_, _, hadDate := dated.Split(change.RenamedFrom)
+	if !hadDate || t.options.Dated == nil || change.Lifecycle == graph.LifecycleDrop {
+		return false
+	}
+	_, _, hasDate := dated.Split(change.Name)
+	return !hasDate && !t.options.Temporary(change.RenamedFrom) && t.options.Dated(change.RenamedFrom)
 }
 
 // maxNamed is how many temporary tables the name of a process has.

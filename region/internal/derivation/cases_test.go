@@ -15,3 +15,5 @@ func TestColumns(t *testing.T) { regiontest.Run(t, "testdata/columns") }
 func TestSchemas(t *testing.T) { regiontest.Run(t, "testdata/schemas") }
 
 func TestSwaps(t *testing.T) { regiontest.Run(t, "testdata/swaps") }
+
+func TestDates(t *testing.T) { regiontest.Run(t, "testdata/dates") }

@@ -9,8 +9,11 @@ import (
 
 // deriveFolded analyzes SQL like Deriver.Content, but treats dated tables such as log_20260301 and log_20260302 as the
 // one table (a series) into which the region has grouped them. It also returns the table names that were not found.
-func (x *Engine) deriveFolded(deriver Deriver, subject graph.Name, c *graph.Content,
-	columns func(graph.Name) ([]string, bool), find func([]string) (graph.Name, bool)) (*graph.Content, [][]string) {
+// refine, unless nil, may change the result while it still has the dates. It gets a function that analyzes other SQL.
+func (x *Engine) deriveFolded(
+	deriver Deriver, subject graph.Name, c *graph.Content, columns func(graph.Name) ([]string, bool),
+	find func([]string) (graph.Name, bool), refine func(*graph.Content, analyzeFunc),
+) (*graph.Content, [][]string) {
 	if !x.Names.FoldDates || !dated.InSQL(c.SQL) {
 		return deriver.Content(subject, c, columns, find)
 	}
@@ -31,6 +34,13 @@ func (x *Engine) deriveFolded(deriver Deriver, subject graph.Name, c *graph.Cont
 	derived, unresolved := deriver.Content(subject, c, columnsOfSeries, findSeries)
 	if derived == nil {
 		return nil, unresolved
+	}
+
+	if refine != nil {
+		refine(derived, func(subject graph.Name, c *graph.Content) *graph.Content {
+			other, _ := x.Deriver.Content(subject, c, columnsOfSeries, findSeries)
+			return other
+		})
 	}
 
 	// Replace the dated names that remain in the result.

@@ -186,7 +186,10 @@ func (x *Engine) deriveContent(ctx context.Context, d *graph.Delta, content *gra
 		derived, unresolved, hasSought = early.derived, early.unresolved, early.hasSought
 	} else {
 		deriver := x.deriverAt(ctx, d, content.Dialect, m, func(err error) { failed = errors.Join(failed, err) })
-		derived, unresolved = x.deriveFolded(deriver, d.Subject, content, columns, find)
+		derived, unresolved = x.deriveFolded(deriver, d.Subject, content, columns, find,
+			func(derived *graph.Content, analyze analyzeFunc) {
+				failed = errors.Join(failed, x.followRenamedDates(ctx, d, content, derived, m, analyze))
+			})
 		m.turn.withoutListedDrops(derived)
 	}
 	if failed != nil {

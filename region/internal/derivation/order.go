@@ -92,6 +92,15 @@ func (x *Engine) columnsMeant(
 	return id, then, err
 }
 
+// lookAgain makes a job depend on the state of a table or a schema at its turn. What is planned but not yet written
+// can't be seen, so a new report is derived again afterwards.
+func (x *Engine) lookAgain(d *graph.Delta, m *moment, id graph.ID) {
+	m.turn.dependsOn = append(m.turn.dependsOn, id)
+	if d.Task == graph.Report {
+		x.schedule(graph.Delta{Task: graph.RederiveUsers, Node: id, Time: m.from})
+	}
+}
+
 // deriverAt returns the deriver for a moment of a job whose SQL has a dialect. It reports errors to fail.
 func (x *Engine) deriverAt(ctx context.Context, d *graph.Delta, dialect string, m *moment, fail func(error)) Deriver {
 	own, ok := x.Deriver.(*derive.Deriver)
@@ -99,20 +108,13 @@ func (x *Engine) deriverAt(ctx context.Context, d *graph.Delta, dialect string, 
 		return x.Deriver
 	}
 
-	// What is planned but not yet written can't be seen, so a new report is derived again afterwards.
-	lookAgain := func(id graph.ID) {
-		m.turn.dependsOn = append(m.turn.dependsOn, id)
-		if d.Task == graph.Report {
-			x.schedule(graph.Delta{Task: graph.RederiveUsers, Node: id, Time: m.from})
-		}
-	}
 	list := func(prefix graph.Name, has tableFilter) []graph.Name {
 		if prefix.Namespace == "" {
 			if prefix = x.schemaOf(ctx, d, dialect, prefix, fail); prefix.IsZero() {
 				return nil
 			}
 		}
-		lookAgain(prefix.ID())
+		x.lookAgain(d, m, prefix.ID())
 		tables, err := x.tablesAt(ctx, prefix, m.turn.start-Instant, has)
 		fail(err)
 		return tables
@@ -139,7 +141,7 @@ func (x *Engine) deriverAt(ctx context.Context, d *graph.Delta, dialect string, 
 		}
 		columns, err := x.createdBefore(ctx, table, id, m)
 		if fail(err); columns != nil || x.schemas.isAdded(id) || x.changedSchemas[id] {
-			lookAgain(id)
+			x.lookAgain(d, m, id)
 		}
 		return columns
 	}

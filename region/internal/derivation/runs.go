@@ -116,7 +116,7 @@ func (x *Engine) TablesOfSQL(ctx context.Context, v view.View, subject graph.Nam
 	derived, _ := x.deriveFolded(x.Deriver, subject, c, noSchema, func(table []string) (graph.Name, bool) {
 		name, found, err := FindTable(ctx, v, subject, c.Dialect, table)
 		return name, found && err == nil
-	})
+	}, nil)
 	return Confine(derived, c.Writable)
 }
 

@@ -43,7 +43,9 @@ func (t *timeline) cascade(o Options) (reports []graph.Delta, _ error) {
 }
 
 // keepsView reports whether the view that was defined at one time has had the name until a drop at another.
-func (t *timeline) keepsView(definedAt, droppedAt int64) bool { return t.at(definedAt) == t.at(droppedAt-1) }
+func (t *timeline) keepsView(definedAt, droppedAt int64) bool {
+	return t.at(definedAt) == t.at(droppedAt-1)
+}
 
 // cascadeReport drops a view. Its run is named like a carried one, after the time at which the view was defined.
 func cascadeReport(view graph.Name, definedAt, droppedAt int64) graph.Delta {

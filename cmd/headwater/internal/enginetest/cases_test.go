@@ -38,6 +38,13 @@ var writtenCases = []writtenCase{
 			"CREATE OR REPLACE TABLE $work.fees AS SELECT city AS a FROM $raw.orders",
 	},
 	{
+		name: "one date renamed", source: "city",
+		sql: "CREATE TABLE $next.bak_20260221 AS SELECT amount AS a FROM $raw.orders; " +
+			"CREATE TABLE $next.bak_20260222 AS SELECT amount AS a FROM $raw.orders; " +
+			"CREATE TABLE $next.bak_20260223 AS SELECT city AS a FROM $raw.orders; " +
+			"ALTER TABLE $next.bak_20260223 RENAME TO $next.fees",
+	},
+	{
 		name: "view replaced after a rename", source: "city", needsRuns: true,
 		sql: "CREATE VIEW $next.old AS SELECT amount AS a FROM $raw.orders; " +
 			"ALTER VIEW $next.old RENAME TO $next.fees; " +
