@@ -56,7 +56,7 @@ type resolver struct {
 	tables      []*Table
 	infos       []tableInfo // parallel to tables
 	byName      map[string]int32
-	temporaries map[string]int32 // those that are in no schema, by their names in lower case
+	temporaries map[string]int32 // those that were created without a schema, by their names in lower case
 	keyBuf      []byte           // for the keys of byName
 	baseColumns []baseColumn
 	columns     []column

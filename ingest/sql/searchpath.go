@@ -110,7 +110,7 @@ func (r *resolver) isTemporaryView(x *syntax.CreateView) bool {
 	if x.Temporary || !mayBeImplicit || x.Query == nil {
 		return x.Temporary
 	}
-	if !slices.ContainsFunc(r.tables, func(t *Table) bool { return t != nil && t.Temporary }) {
+	if len(r.temporaries) == 0 {
 		return false
 	}
 	var names, ctes []syntax.Ident
@@ -123,7 +123,7 @@ func (r *resolver) isTemporaryView(x *syntax.CreateView) bool {
 		return true
 	})
 	return slices.ContainsFunc(names, func(name syntax.Ident) bool {
-		r.steps += (len(r.tables) + len(ctes)) / namesPerStep
+		r.steps += len(ctes) / namesPerStep
 		r.checkDeadline()
 		isCTE := func(c syntax.Ident) bool { return strings.EqualFold(c.Text, name.Text) }
 		return r.isTemporary(name) && !slices.ContainsFunc(ctes, isCTE)
@@ -135,11 +135,9 @@ const namesPerStep = 16
 
 // isTemporary reports whether the session has a temporary table with a name. It hides the tables of the search path.
 func (r *resolver) isTemporary(name syntax.Ident) bool {
-	return slices.ContainsFunc(r.tables, func(t *Table) bool {
-		isNamed := t != nil && t.Database == r.currentDatabase && strings.EqualFold(t.Name, name.Text)
-		isOwn := isNamed && r.infos[t.id].script == r.sequence.index
-		return isOwn && r.isLiveTemporary(t.id) && !r.isBeingCreated(t.id)
-	})
+	id, ok := r.temporaries[strings.ToLower(name.Text)]
+	isLive := ok && r.isLiveTemporary(id) && !r.isBeingCreated(id)
+	return isLive || strings.HasPrefix(name.Text, "#")
 }
 
 // schemaHas reports whether the script so far, or the catalog, has a table, and whether the catalog has only its name.

@@ -29,7 +29,7 @@ func (r *resolver) resolveCreated(t *syntax.Table, isTemporary bool) int32 {
 // noteShortName records whether a temporary table has been named without a schema.
 func (r *resolver) noteShortName(id int32, isShort bool) {
 	r.infos[id].hasShortName = isShort
-	if isShort && r.rules.separateTemporaries {
+	if isShort {
 		if r.temporaries == nil {
 			r.temporaries = map[string]int32{}
 		}
@@ -43,7 +43,7 @@ func (r *resolver) temporaryFromBefore(t *syntax.Table) (id int32, ok bool) {
 		return 0, false
 	}
 	id, ok = r.temporaries[strings.ToLower(t.Name.Parts[0].Text)]
-	if !ok || r.tables[id].Database == r.currentDatabase {
+	if !ok || !r.rules.separateTemporaries || r.tables[id].Database == r.currentDatabase {
 		return 0, false
 	}
 	body := r.current.Tree.Body
