@@ -66,7 +66,9 @@ func (t *timeline) hasStar(u *user) (found bool) {
 	for _, content := range u.contents {
 		for _, w := range content.Writes {
 			w.Lineage.EachSource(func(s *graph.Source) {
-				found = found || s.IsStar() && (t.is(w.Name) || t.is(s.Name) && !u.declared)
+				if s.IsStar() && !found {
+					found = t.is(w.Name) || t.is(s.Name) && !u.declared
+				}
 			})
 		}
 	}
@@ -77,7 +79,8 @@ func (t *timeline) hasStar(u *user) (found bool) {
 // that none had then.
 func (t *timeline) laterColumns(table graph.Name, u *user, at int64) (bindings []graph.Binding) {
 	for _, r := range t.columnRenames {
-		isLater := at < r.at && t.at(at) == t.at(r.at) && (r.isDefined || !u.declared)
+		willRunAgain := u.declared && !r.isDefined // a definition does, after any statement that has really run
+		isLater := at < r.at && t.at(at) == t.at(r.at) && !willRunAgain
 		wasInUse := slices.ContainsFunc(t.freed, func(c freedColumn) bool {
 			return at <= c.at && c.at <= r.at && strings.EqualFold(c.path, r.to)
 		})

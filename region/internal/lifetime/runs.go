@@ -196,7 +196,8 @@ func (t *timeline) readContents(u *user, r *run) (e effect) {
 				t.addOutput(x, r, c, w)
 				// Without inputs, CREATE is also what engines report for CREATE TABLE IF NOT EXISTS.
 				isCreation := w.Lifecycle == "CREATE" && r.Content.SQL == "" && len(x.inputs) > 0
-				e.created = e.created || isCreation || i > 0 && isCopiedWithSchema(&w, r.Content.SQL)
+				isCopy := i > 0 && isCopiedWithSchema(&w, r.Content.SQL)
+				e.created = e.created || isCreation || isCopy
 			}
 		}
 	}
