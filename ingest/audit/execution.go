@@ -286,6 +286,10 @@ func (t *turn) report(e *execution, s reading, at int64) {
 	}
 	t.markCreated(e, s.statement)
 	for _, change := range s.changes {
+		if t.leavesSeries(change) { // only the SQL of a job tells the region which date it was
+			writes = append(slices.Clip(writes), change.Name)
+			continue
+		}
 		if slices.Contains(s.unknown, change.Name) || slices.Contains(s.unknown, change.RenamedFrom) {
 			continue
 		}
@@ -306,7 +310,7 @@ func (t *turn) report(e *execution, s reading, at int64) {
 	switch {
 	case len(writes) > 0:
 		target = writes[0]
-	case !s.isUnfollowed:
+	case !s.isUnfollowed && !s.copiesSchema:
 		return
 	}
 	subject := t.processOf(e, s.statement, target, s.script, s.temporaries)

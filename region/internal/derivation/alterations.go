@@ -16,6 +16,7 @@ import (
 	"headwater/internal/columntype"
 	"headwater/internal/mention"
 	"headwater/internal/problem"
+	"headwater/region/internal/lifetime"
 )
 
 // An alteration is the schema that a statement has left.
@@ -202,9 +203,10 @@ func (x *Engine) applyPasts(
 			continue
 		}
 		id, failed := x.resolve(ctx, x.ids.ID(m.turn.bound(w.Name)))
-		err = cmp.Or(err, failed)
+		isEarlier, unread := x.meansEarlierTable(w.Name, m.turn)
+		err = cmp.Or(err, failed, unread)
 		left := columntype.Paths(w.Facts.Columns)
-		if x.completeSchema(d, w, id, pasts[id], m) {
+		if x.completeSchema(d, w, id, pasts[id], m, isEarlier) {
 			err = cmp.Or(err, x.doubtUnapplied(ctx, derived, w.Name, id, left, m))
 		}
 	}
@@ -217,8 +219,10 @@ func (x *Engine) applyPasts(
 }
 
 // completeSchema gives the columns of an altered output their types, or removes them if they may not be all.
-// It reports whether the change is lost that way.
-func (x *Engine) completeSchema(d *graph.Delta, w *graph.Dataset, id graph.ID, p tablePast, m *moment) (isLost bool) {
+// It reports whether the change is lost that way. isEarlier is the result of meansEarlierTable.
+func (x *Engine) completeSchema(
+	d *graph.Delta, w *graph.Dataset, id graph.ID, p tablePast, m *moment, isEarlier bool,
+) (isLost bool) {
 	isUnwritten := x.schemas.isAdded(id)
 	if isUnwritten { // past schemas are read from the store
 		x.schedule(graph.Delta{Task: graph.RederiveUsers, Node: id, Time: m.from})
@@ -227,13 +231,13 @@ func (x *Engine) completeSchema(d *graph.Delta, w *graph.Dataset, id graph.ID, p
 	// A reader may know only some columns, and a log reports the schemas of its statements itself.
 	// An earlier table has no past of its own, but its snapshots need the columns that it had.
 	isLogged := graph.AuthorityOf(d.Origin, "") == graph.ByObservation
-	isEarlier := m.turn.bound(w.Name) != w.Name || slices.Contains(m.turn.left, w.Name)
 	lacksSchema := len(p.found) == 0 && !isUnwritten && !isEarlier
 	isLost = lacksSchema && !isLogged && len(w.Facts.Columns) > 0
 	if lacksSchema || isLogged {
 		w.Facts.Columns = nil
 	}
-	w.Facts.Columns = columntype.WithDefinitions(w.Facts.Columns, slices.Concat(p.found, p.defined), renamedColumns(w))
+	before := slices.Concat(p.found, p.defined)
+	w.Facts.Columns = columntype.WithDefinitions(w.Facts.Columns, before, lifetime.RenamedColumns(w))
 	if len(w.Facts.Columns) == 0 {
 		w.Facts.Deleted = nil
 	}
@@ -251,15 +255,4 @@ func (x *Engine) doubtUnapplied(
 		derived.Facts.Tags = append(derived.Facts.Tags, graph.Tag{Name: mention.IncompleteTag, Value: why.Key()})
 	}
 	return err
-}
-
-// renamedColumns returns the new and old names of the columns that an output takes from itself.
-func renamedColumns(w *graph.Dataset) (pairs [][2]string) {
-	for i := 0; w.Lineage != nil && i < len(w.Lineage.Columns); i++ {
-		c := &w.Lineage.Columns[i]
-		if len(c.Inputs) == 1 && c.Inputs[0].Name.DataStore() == w.Name && c.Inputs[0].Expression == "" {
-			pairs = append(pairs, [2]string{c.Column, c.Inputs[0].Name.Column})
-		}
-	}
-	return pairs
 }

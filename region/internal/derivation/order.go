@@ -4,7 +4,6 @@ package derivation
 // tells the analyzer which tables existed when a job ran. alterations.go does the same for their columns.
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -31,8 +30,6 @@ type turn struct {
 
 	// dependsOn has the tables and schemas whose state at this turn has made a difference.
 	dependsOn []graph.ID
-	// left has the names whose tables have since made way for others.
-	left []graph.Name
 	// listed has the tables that were found in whole schemas.
 	listed map[graph.Name]bool
 }
@@ -60,32 +57,71 @@ func (t *turn) bound(name graph.Name) graph.Name {
 	return name
 }
 
-// withPast returns a deriver that asks what other jobs have left, if it is of the kind that can.
-func withPast(d Deriver, tablesIn func(graph.Name) []graph.Name, created func(graph.Name) []string) Deriver {
-	if own, ok := d.(*derive.Deriver); ok {
-		return &derive.Deriver{Naming: own.Naming, TablesIn: tablesIn, Created: created, Alters: true}
+// meansEarlierTable reports whether the table that a job has used under a name has since left that name to another.
+// A binding says so. For a job that has run only once, the drops of the name show it too, and sooner.
+func (x *Engine) meansEarlierTable(name graph.Name, t *turn) (bool, error) {
+	if t.bound(name) != name {
+		return true, nil
 	}
-	return d
+	id := x.ids.ID(name)
+	if t.recurs || t.isDefinition || !x.clock.mayHaveChanged(id, t.start-1) {
+		return false, nil
+	}
+	deletions, err := view.StoredDeletions(x.view, id)
+	isSince := func(d plan.Deletion) bool { return d.Dropped >= t.end && d.Revived != 0 }
+	return slices.ContainsFunc(deletions, isSince), err
+}
+
+// columnsMeant returns the node that a job means by a name at a moment, and its columns. columnsAt looks up both.
+func (x *Engine) columnsMeant(
+	name graph.Name, m *moment, columnsAt func(graph.Name, int64) (graph.ID, []string, error),
+) (graph.ID, []string, error) {
+	id, latest, err := columnsAt(m.turn.bound(name), m.seenAt())
+	if err != nil || m.turn.recurs && latest != nil {
+		return id, latest, err
+	}
+	if isEarlier, err := x.meansEarlierTable(name, m.turn); !isEarlier || err != nil {
+		return id, latest, err
+	}
+
+	// The changes of an earlier table's columns, and the job that has created it empty, still have the name.
+	_, then, err := columnsAt(name, min(m.turn.start-Instant, m.seenAt()))
+	if then == nil && m.turn.bound(name) != name {
+		return id, latest, err
+	}
+	return id, then, err
+}
+
+// lookAgain makes a job depend on the state of a table or a schema at its turn. What is planned but not yet written
+// can't be seen, so a new report is derived again afterwards.
+func (x *Engine) lookAgain(d *graph.Delta, m *moment, id graph.ID) {
+	m.turn.dependsOn = append(m.turn.dependsOn, id)
+	if d.Task == graph.Report {
+		x.schedule(graph.Delta{Task: graph.RederiveUsers, Node: id, Time: m.from})
+	}
 }
 
 // deriverAt returns the deriver for a moment of a job whose SQL has a dialect. It reports errors to fail.
 func (x *Engine) deriverAt(ctx context.Context, d *graph.Delta, dialect string, m *moment, fail func(error)) Deriver {
-	// What is planned but not yet written can't be seen, so a new report is derived again afterwards.
-	lookAgain := func(id graph.ID) {
-		m.turn.dependsOn = append(m.turn.dependsOn, id)
-		if d.Task == graph.Report {
-			x.schedule(graph.Delta{Task: graph.RederiveUsers, Node: id, Time: m.from})
-		}
+	own, ok := x.Deriver.(*derive.Deriver)
+	if !ok { // only this kind asks what other jobs have left
+		return x.Deriver
 	}
-	tablesIn := func(prefix graph.Name) []graph.Name {
+
+	list := func(prefix graph.Name, has tableFilter) []graph.Name {
 		if prefix.Namespace == "" {
 			if prefix = x.schemaOf(ctx, d, dialect, prefix, fail); prefix.IsZero() {
 				return nil
 			}
 		}
-		lookAgain(prefix.ID())
-		tables, err := x.tablesAt(ctx, prefix, m.turn.start-Instant)
+		x.lookAgain(d, m, prefix.ID())
+		tables, err := x.tablesAt(ctx, prefix, m.turn.start-Instant, has)
 		fail(err)
+		return tables
+	}
+	undatedIn := func(prefix graph.Name) []graph.Name { return list(prefix, m.turn.isUndated) }
+	tablesIn := func(prefix graph.Name) []graph.Name {
+		tables := list(prefix, m.turn.wasWritten)
 		for _, n := range tables {
 			if m.turn.listed == nil {
 				m.turn.listed = map[graph.Name]bool{}
@@ -105,11 +141,21 @@ func (x *Engine) deriverAt(ctx context.Context, d *graph.Delta, dialect string, 
 		}
 		columns, err := x.createdBefore(ctx, table, id, m)
 		if fail(err); columns != nil || x.schemas.isAdded(id) || x.changedSchemas[id] {
-			lookAgain(id)
+			x.lookAgain(d, m, id)
 		}
 		return columns
 	}
-	return withPast(x.Deriver, tablesIn, created)
+	hasRunOnce := func(table graph.Name) bool {
+		if m.turn.recurs || m.turn.isDefinition {
+			return false
+		}
+		m.turn.dependsOn = append(m.turn.dependsOn, table.ID()) // its next run has it derived again
+		return true
+	}
+	return &derive.Deriver{
+		Naming: own.Naming, Alters: true,
+		TablesIn: tablesIn, UndatedIn: undatedIn, Created: created, HasRunOnce: hasRunOnce,
+	}
 }
 
 // schemaOf returns the result of findSchema for a job, or the zero name.
@@ -128,39 +174,6 @@ func (x *Engine) schemaOf(
 		x.schedule(graph.Delta{Task: graph.Rederive, Subject: d.Subject, Origin: d.Origin, Time: d.Time})
 	}
 	return graph.Name{}
-}
-
-// tablesAt returns the tables whose names begin with a prefix, and that had been written and not dropped at a time.
-func (x *Engine) tablesAt(ctx context.Context, prefix graph.Name, at int64) (tables []graph.Name, _ error) {
-	if err := x.openView(ctx); err != nil {
-		return nil, err
-	}
-	names, err := view.StoredTablesIn(ctx, x.view, prefix)
-	if err != nil {
-		return nil, err
-	}
-	state := plan.NewState()
-	for _, name := range names {
-		id := name.ID()
-		deletions, err := view.StoredDeletions(x.view, id)
-		if err = cmp.Or(err, x.Store.Load(ctx, plan.Need{Writers: []graph.ID{id}}, state)); err != nil {
-			return nil, err
-		}
-		wasWritten := false
-		for k := range state.Writers(id) {
-			if err := plan.LoadContribution(ctx, x.Store, state, k); err != nil {
-				return nil, err
-			}
-			if c := state.Contribution(k); c != nil && len(c.Record.Runs) > 0 && c.Record.Runs[0].Start <= at {
-				wasWritten = true
-				break
-			}
-		}
-		if wasWritten && deletions.At(at) == nil {
-			tables = append(tables, name)
-		}
-	}
-	return tables, nil
 }
 
 // createdBefore returns the columns that a table had at a turn, if another job had created it by then.

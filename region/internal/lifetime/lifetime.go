@@ -12,6 +12,7 @@
 //  5. The users of a column whose name has passed to another are moved to a path of its own (columns.go).
 //  6. Of several writers of the present table, the last one's schema counts.
 //  7. Regions exchange what they have concluded, for the readers of each other's tables (regions.go).
+//  8. A logged statement that one script repeats on changed tables counts once for each state of these (superseded.go).
 //
 // Nothing that producers have reported is changed, and all is concluded again when one of these jobs runs. Whatever is
 // declared rather than run, or whose runs are no longer known, keeps its lineage.
@@ -39,12 +40,14 @@ type Conclusion struct {
 	Bindings map[graph.Key][]graph.Binding
 	// Reports are to be applied before them. They may have been applied already.
 	Reports []graph.Delta
+	// Retractions are tasks that take back earlier reports.
+	Retractions []graph.Delta
 	// Related are names that tables had before they got this one. Their lineage is needed under this name.
 	Related []graph.ID
+	// Dependents are names whose conclusions may change with this one.
+	Dependents []graph.ID
 	// IsContested is set if a new user of the name may need a binding.
 	IsContested bool
-	// Summary is for other regions that use the name.
-	Summary Summary
 }
 
 // Options are the inputs of Conclude beside the history.
@@ -52,8 +55,10 @@ type Options struct {
 	Replaces Replaces
 	// IsRelated is set if the name is among the Related of another one.
 	IsRelated bool
-	// HistoryOf, unless nil, returns the history of another name: a former one of the table, or that of a view on it.
-	HistoryOf func(graph.ID) (view.NameHistory, error)
+	// HistoryOf, unless nil, returns the history of another name: a former one of the table, or that of a view on it
+	// or of a source. IsContested then returns Conclusion.IsContested as it was last concluded for another name.
+	HistoryOf   func(graph.ID) (view.NameHistory, error)
+	IsContested func(graph.ID) bool
 	// Elsewhere adds up the summaries of other regions.
 	Elsewhere Summary
 }
@@ -66,19 +71,32 @@ func (o Options) timelineOf(name graph.ID) (*timeline, error) {
 	return readTimeline(h, o.Replaces)
 }
 
+// joinedTimeline returns the timeline of a name with its tables and versions.
+func joinedTimeline(h view.NameHistory, o Options) (*timeline, error) {
+	t, err := readTimeline(h, o.Replaces)
+	if err != nil {
+		return nil, err
+	}
+	t.elsewhere = o.Elsewhere
+	t.isRelated = t.splitViews() || o.IsRelated
+	t.findFreedColumns()
+	if err := t.separateRuns(o); err != nil {
+		return nil, err
+	}
+	t.join()
+	return t, nil
+}
+
 // Conclude examines a name.
 func Conclude(h view.NameHistory, o Options) (Conclusion, error) {
 	c := Conclusion{Bindings: map[graph.Key][]graph.Binding{}}
-	t, err := readTimeline(h, o.Replaces)
+	t, err := joinedTimeline(h, o)
 	if err != nil {
 		return c, err
 	}
 	if c.Reports, err = existence(h); err != nil {
 		return c, err
 	}
-	t.elsewhere = o.Elsewhere
-	o.IsRelated = t.splitViews() || o.IsRelated
-	t.join()
 	tags, err := t.carryTags(h.Contributions)
 	if err != nil {
 		return c, err
@@ -88,9 +106,11 @@ func Conclude(h view.NameHistory, o Options) (Conclusion, error) {
 		return c, err
 	}
 	c.Reports = slices.Concat(c.Reports, tags, drops)
+	if c.Retractions, err = retractCascades(h, o.Replaces); err != nil {
+		return c, err
+	}
 
-	// While a renamed table is the only one that has had the name, the name is simply its alias.
-	needsOwnLineage, err := t.needsOwnLineage(h, o)
+	needsOwnLineage, err := t.endAliases(h, o)
 	if err != nil {
 		return c, err
 	}
@@ -100,16 +120,24 @@ func Conclude(h view.NameHistory, o Options) (Conclusion, error) {
 			return c, err
 		}
 		c.Reports, c.Related = append(c.Reports, carried...), t.renamedFrom
-		if t.endOf(t.present).renamed() {
-			t.present = len(t.ends)
-		}
 	}
 
 	c.bindUsers(t)
 	t.keepVersions()
-	c.Summary = t.summary()
+	c.Dependents = t.supersededOutputs()
+	c.IsContested = c.IsContested || len(drops) > 0 // a late definition of a view changes them
 	err = c.reportEarlierTables(t, h.Contributions)
 	return c, err
+}
+
+// endAliases returns the result of needsOwnLineage. If that is true, a table that has been renamed is no longer the
+// present one. While it is the only one that has had the name, the name is simply its alias.
+func (t *timeline) endAliases(h view.NameHistory, o Options) (bool, error) {
+	needsOwnLineage, err := t.needsOwnLineage(h, o)
+	if needsOwnLineage && t.endOf(t.present).renamed() {
+		t.present = len(t.ends)
+	}
+	return needsOwnLineage, err
 }
 
 // needsOwnLineage reports whether aliases no longer suffice for the tables that have been renamed from or to the name.
@@ -121,7 +149,7 @@ func (t *timeline) needsOwnLineage(h view.NameHistory, o Options) (bool, error) 
 	})
 	hasCarried := slices.ContainsFunc(t.users, func(u *user) bool { return u.isCarried() && len(u.writes) > 0 })
 	isReused := len(t.filled()) > 1 || t.hasLostAlias()
-	if o.IsRelated || wasCarried || hasCarried || isReused {
+	if t.isRelated || wasCarried || hasCarried || isReused {
 		return true, nil
 	}
 	if len(t.arrivals) == 0 {

@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode"
 
 	"headwater/graph"
 	"headwater/graph/plan"
-	"headwater/internal/jobs"
 )
 
 // A run is a report of a user, with what has been derived from it.
@@ -69,30 +69,6 @@ func (u *user) runs() ([]run, error) {
 	}
 	u.findStatements(runs)
 	return runs, nil
-}
-
-// findStatements numbers the statements of some runs. Only a log tells them apart, by their text or by their lineage.
-// Any other job is one statement, however its SQL changes.
-func (u *user) findStatements(runs []run) {
-	byHash, repeats := map[uint64]int{}, map[int]bool{}
-	for i := range runs {
-		r := &runs[i]
-		if u.isLogged() {
-			hashes := [...]uint64{r.Run.ContentHash, cmp.Or(r.original.Run.ContentHash, r.Run.ContentHash)}
-			r.use.statement = cmp.Or(byHash[hashes[0]], byHash[hashes[1]], i+1) - 1
-			for _, hash := range hashes {
-				byHash[hash] = r.use.statement + 1
-			}
-		}
-		since := r.use.readAt - runs[r.use.statement].use.readAt
-		isLater := since >= jobs.MaxScript || since != 0 && !u.isLogged()
-		if r.Sparse || isLater {
-			repeats[r.use.statement] = true
-		}
-	}
-	for i := range runs {
-		runs[i].use.once = !repeats[runs[i].use.statement]
-	}
 }
 
 func (t *timeline) readUser(u *user, replaces Replaces) error {
@@ -220,11 +196,29 @@ func (t *timeline) readContents(u *user, r *run) (e effect) {
 				t.addOutput(x, r, c, w)
 				// Without inputs, CREATE is also what engines report for CREATE TABLE IF NOT EXISTS.
 				isCreation := w.Lifecycle == "CREATE" && r.Content.SQL == "" && len(x.inputs) > 0
-				e.created = e.created || isCreation
+				isCopy := i > 0 && isCopiedWithSchema(&w, r.Content.SQL)
+				e.created = e.created || isCreation || isCopy
 			}
 		}
 	}
 	return e
+}
+
+// isCopiedWithSchema reports whether some SQL has created an output from a namesake, without naming either. Such a
+// table is not among those that [Replaces] can find.
+func isCopiedWithSchema(w *graph.Dataset, sql string) (isCopy bool) {
+	if w.Lifecycle != "CREATE" {
+		return false
+	}
+	short := w.Name.Name[strings.LastIndexByte(w.Name.Name, '.')+1:]
+	w.Lineage.EachSource(func(s *graph.Source) { isCopy = isCopy || strings.HasSuffix(s.Name.Name, "."+short) })
+	return isCopy && !strings.Contains(wordsOf(sql), wordsOf(short))
+}
+
+// wordsOf returns the words of a text in lower case, each between spaces.
+func wordsOf(text string) string {
+	endsWord := func(r rune) bool { return r != '_' && !unicode.IsLetter(r) && !unicode.IsDigit(r) }
+	return " " + strings.Join(strings.FieldsFunc(strings.ToLower(text), endsWord), " ") + " "
 }
 
 // addOutput adds the table, as an output w of a content of a run, to a use.

@@ -13,11 +13,13 @@ import (
 
 const viewKind = "VIEW"
 
-// bindsViews reports whether the views of the database stay with their tables and columns.
-func (t *timeline) bindsViews() bool {
-	scheme, _, _ := strings.Cut(t.name.Namespace, ":")
+// BindsViews reports whether the views in the database of a data store stay with their tables and columns.
+func BindsViews(store graph.Name) bool {
+	scheme, _, _ := strings.Cut(store.Namespace, ":")
 	return sql.BindsViews(scheme)
 }
+
+func (t *timeline) bindsViews() bool { return BindsViews(t.name) }
 
 // isBoundView reports whether a user defines a view that stays with its tables and columns.
 func (t *timeline) isBoundView(u *user) bool { return u.view && !u.declared && t.bindsViews() }
@@ -30,7 +32,7 @@ func (t *timeline) viewedAt(u *user) (uses []graph.Binding) {
 		}
 	}
 	for _, b := range u.record().Bindings {
-		if t.is(b.To) && b.To.Column == "" {
+		if t.is(b.To) && b.Name.Column == "" {
 			uses = append(uses, b)
 		}
 	}
@@ -49,8 +51,8 @@ func (c *Conclusion) follow(t *timeline, u *user) (isMoved bool) {
 			if u.declared && !f.isDefined { // a definition will run again after any statement that has really run
 				continue
 			}
-			if to := t.renamedTo(f); to != "" && viewed.Since <= f.at && t.at(f.at) == lifetime {
-				c.add(u, graph.Binding{Name: name.Of(f.path), To: name.Of(to), Since: f.at})
+			if f.renamedTo != "" && viewed.Since <= f.at && t.at(f.at) == lifetime {
+				c.add(u, graph.Binding{Name: name.Of(f.path), To: name.Of(f.renamedTo), Since: f.at})
 			}
 		}
 		if end := t.endOf(lifetime); end.renamed() && lifetime < t.present && !u.declared {
@@ -59,54 +61,6 @@ func (c *Conclusion) follow(t *timeline, u *user) (isMoved bool) {
 		}
 	}
 	return isMoved
-}
-
-// cascadeOrigin is that of the reports which drop a view together with its table.
-const cascadeOrigin = Origin + "/cascade"
-
-// cascade returns the reports that drop the views which were built on a dropped table. PostgreSQL refuses to drop a
-// table in any other way. Redshift has views that outlive their tables.
-func (t *timeline) cascade(o Options) (reports []graph.Delta, _ error) {
-	if !strings.HasPrefix(t.name.Namespace, "postgres:") || o.HistoryOf == nil {
-		return nil, nil
-	}
-	for _, u := range t.users {
-		if !t.isBoundView(u) {
-			continue
-		}
-		for _, viewed := range t.viewedAt(u) {
-			drop := t.endOf(t.at(viewed.Since))
-			if !drop.dropped || drop.by == u {
-				continue
-			}
-			for _, name := range t.viewsOf(u, drop.at-1) {
-				own, err := o.timelineOf(name.ID())
-				if err != nil {
-					return nil, err
-				}
-				if own.at(u.last.end) == own.at(drop.at-1) { // otherwise the name has passed to another
-					dropped := graph.Content{Writes: []graph.Dataset{{Name: name, Lifecycle: graph.LifecycleDrop}}}
-					d := graph.Delta{Subject: name, Origin: cascadeOrigin, Time: drop.at, Content: dropped}
-					reports = append(reports, d)
-				}
-			}
-		}
-	}
-	return reports, nil
-}
-
-// viewsOf returns the views that a user has built on the table which has had the name at a time.
-func (t *timeline) viewsOf(u *user, at int64) (views []graph.Name) {
-	for _, content := range u.contents {
-		for _, w := range content.Bound(u.record().Bindings, at).Writes {
-			isOnTable := false
-			w.Lineage.EachSource(func(s *graph.Source) { isOnTable = isOnTable || t.is(s.Name) })
-			if isOnTable && w.Facts.Kind == viewKind {
-				views = append(views, w.Name)
-			}
-		}
-	}
-	return views
 }
 
 // replacements returns the times at which the name, or that of a column, has stopped meaning what snapshots have read.

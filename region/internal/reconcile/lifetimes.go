@@ -76,6 +76,9 @@ func (l *lifetimes) dirty(changes []plan.Change, refreshes []plan.Refresh, mark 
 	defer l.mu.Unlock()
 	for i := range refreshes {
 		if r := &refreshes[i]; r.Record != nil && r.Time != 0 { // a run, not a graph.Rebind
+			if lifetime.EndsRepeats(r.Record) {
+				mark(r.Key.Subject, sameNames)
+			}
 			for _, binding := range r.Record.Bindings {
 				if !binding.MarksReplacement() {
 					mark(binding.Name.ID().Base(), reused)
@@ -250,13 +253,14 @@ func (x *examination) name(ctx context.Context, name graph.ID, why reason) error
 	if dated.IsPattern(h.Name) { // one date does not replace another
 		return nil
 	}
-	c, err := x.conclude(ctx, h, why == related)
+	c, err := lifetime.Conclude(h, x.optionsFor(ctx, h, why == related))
 	if err != nil {
 		return err
 	}
 
-	// Carried writes change the history, so all else is concluded again once they have been applied.
+	// Retractions and carried writes change the history, so all else is concluded again once they have been applied.
 	known := len(x.reports)
+	x.reports = append(x.reports, c.Retractions...)
 	for _, d := range c.Reports {
 		if lifetime.IsCarried(d.Origin) {
 			x.reports = append(x.reports, d)
@@ -276,14 +280,20 @@ func (x *examination) name(ctx context.Context, name graph.ID, why reason) error
 			return err
 		}
 	}
+	for _, id := range c.Dependents {
+		if err := x.name(ctx, id, reused); err != nil {
+			return err
+		}
+	}
 	return nil
 }
 
-func (x *examination) conclude(ctx context.Context, h view.NameHistory, isRelated bool) (lifetime.Conclusion, error) {
-	return lifetime.Conclude(h, lifetime.Options{
+func (x *examination) optionsFor(ctx context.Context, h view.NameHistory, isRelated bool) lifetime.Options {
+	return lifetime.Options{
 		Replaces: x.cache.replaces(x.options.Replaces), IsRelated: isRelated, Elsewhere: x.learnedAbout(h.IDs),
-		HistoryOf: func(id graph.ID) (view.NameHistory, error) { return x.cache.historyOf(ctx, x.view, id) },
-	})
+		HistoryOf:   func(id graph.ID) (view.NameHistory, error) { return x.cache.historyOf(ctx, x.view, id) },
+		IsContested: x.isContested,
+	}
 }
 
 // namesOf returns the names that a pending process makes worth examining, sorted.
@@ -341,24 +351,6 @@ func (l *lifetimes) namesOf(ctx context.Context, v view.View, it item) (names []
 		names = append(names, item{name, reasons[name]})
 	}
 	return names, nil
-}
-
-// report adds some reports, except those whose contributions have one that is as new.
-func (x *examination) report(ctx context.Context, reports []graph.Delta) error {
-	for _, d := range reports {
-		known := false
-		if err := view.StoredHeads(ctx, x.view, d.Subject.ID(), func(r *plan.Record) error {
-			last, _ := r.LastEvents()
-			known = known || r.Origin == d.Origin && (last >= d.Time || d.Origin == lifetime.Origin)
-			return nil
-		}); err != nil {
-			return err
-		}
-		if !known {
-			x.reports = append(x.reports, d)
-		}
-	}
-	return nil
 }
 
 // hasSeveralWriters reports whether several jobs write a name.
