@@ -3,6 +3,7 @@ package tracelog_test
 import (
 	"bytes"
 	"encoding/json"
+	"io"
 	"net/http"
 	"net/http/httptest"
 	"strings"
@@ -48,5 +49,68 @@ func TestHandler(t *testing.T) {
 	}
 	if a := trace.NewReceiver(trace.Options{Region: "eu"}).AddLog(out.Bytes(), time.Now()); a.Accepted != len(lines) {
 		t.Errorf("headwater rejects lines: %+v", a.Errors)
+	}
+}
+
+func TestStreamsAndWebSocketsKeepWorking(t *testing.T) {
+	mux, received := http.NewServeMux(), make(chan struct{})
+	mux.HandleFunc("/stream", func(w http.ResponseWriter, r *http.Request) {
+		io.WriteString(w, "first")
+		w.(http.Flusher).Flush()
+		select {
+		case <-received:
+		case <-r.Context().Done():
+		}
+	})
+	mux.HandleFunc("/socket", func(w http.ResponseWriter, _ *http.Request) {
+		conn, _, err := w.(http.Hijacker).Hijack()
+		if err != nil {
+			t.Error(err)
+			return
+		}
+		defer conn.Close()
+		io.WriteString(conn, "HTTP/1.1 200 OK\r\n\r\ntaken")
+	})
+	server := httptest.NewServer(tracelog.New(io.Discard, "", "desk").Handler(mux))
+	defer server.Close()
+	defer close(received)
+
+	for path, want := range map[string]string{"/stream": "first", "/socket": "taken"} {
+		response, err := server.Client().Get(server.URL + path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		got := make([]byte, len(want))
+		if _, err := io.ReadFull(response.Body, got); err != nil || string(got) != want {
+			t.Errorf("%s: got %q and %v, want %q", path, got, err, want)
+		}
+		response.Body.Close()
+	}
+}
+
+func TestRoutesOfAMountedMuxStayApart(t *testing.T) {
+	var out bytes.Buffer
+	log := tracelog.New(&out, "", "desk")
+	log.Version = "7"
+	api, mux := http.NewServeMux(), http.NewServeMux()
+	api.HandleFunc("GET /loans/{id}", func(_ http.ResponseWriter, r *http.Request) {
+		tracelog.SQL(r.Context(), "postgres://db:5432/lib", "select fee from loans")
+	})
+	mux.Handle("/plain/", http.StripPrefix("/plain", api))
+	mux.Handle("/wrapped/", http.StripPrefix("/wrapped", log.Handler(api)))
+	mux.HandleFunc("/static/", func(http.ResponseWriter, *http.Request) {})
+
+	for path, want := range map[string]string{
+		"/plain/loans/1":   "GET /plain/loans/1",
+		"/wrapped/loans/1": "GET /wrapped/loans/{id}",
+		"/wrapped/nowhere": "GET /wrapped/",
+		"/static/logo.png": "GET /static/",
+	} {
+		out.Reset()
+		log.Handler(mux).ServeHTTP(httptest.NewRecorder(), httptest.NewRequest(http.MethodGet, path, nil))
+		var line struct{ Request, Version string }
+		if err := json.Unmarshal(out.Bytes(), &line); err != nil || line.Request != want || line.Version != "7" {
+			t.Errorf("%s is logged as %s, want one line for %s", path, &out, want)
+		}
 	}
 }

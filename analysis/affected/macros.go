@@ -1,6 +1,7 @@
 package affected
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"regexp"
@@ -9,6 +10,7 @@ import (
 	"headwater/analysis/script"
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/ingest/metadata"
 	"headwater/ingest/sql"
 	"headwater/ingest/task"
 	"headwater/internal/need"
@@ -19,19 +21,24 @@ var listsColumns = regexp.MustCompile(`\b(get_(filtered_)?columns_in_relation|db
 
 // throughMacro returns what altered columns do to a model of dbt whose compiled SQL only names them because such a macro
 // has listed them. The next run lists others, so the macro acts as a star does. ok is false for any other model.
-func (s *search) throughMacro(ctx context.Context, job graph.ID, source *need.Source, own []alteration) (f finding, ok bool, _ error) {
+func (s *search) throughMacro(
+	ctx context.Context, job graph.ID, source *need.Source, own []alteration,
+) (f finding, ok bool, _ error) {
 	var settings task.Settings
+	var model metadata.Model
 	gaps, err := s.view.Nodes(ctx, []graph.ID{job}, view.WantObserved, func(n view.Node) error {
-		_ = json.Unmarshal(n.Observed[task.Member], &settings) // without the facet, there is no template
+		// A facet that is missing or withheld has no template.
+		_, _ = json.Unmarshal(n.Observed[task.Member], &settings), json.Unmarshal(n.Observed[metadata.ModelFacet], &model)
 		return nil
 	})
 	s.result.Gaps = append(s.result.Gaps, gaps...)
+	template := cmp.Or(model.Code, settings.Template)
 	isMeant := func(a alteration) bool {
 		word := regexp.MustCompile(`(?i)(^|\W)` + regexp.QuoteMeta(a.column) + `($|\W)`)
-		return word.MatchString(settings.Template) || source.Code.SettingWith(a.column) != "" ||
+		return word.MatchString(template) || source.Code.SettingWith(a.column) != "" ||
 			len(source.Needs(ctx, a.step.node.ID, a.column, sql.UseFilter)) > 0
 	}
-	if err != nil || !listsColumns.MatchString(settings.Template) || slices.ContainsFunc(own, isMeant) {
+	if err != nil || !listsColumns.MatchString(template) || slices.ContainsFunc(own, isMeant) {
 		return f, false, err
 	}
 

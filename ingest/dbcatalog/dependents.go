@@ -67,8 +67,12 @@ func addTriggerNeeds(t *task.Task, analyzed analyzedTask, tables map[graph.ID]*m
 		if n.Table == nil || inStatement[n.Table] || n.Use&sql.UseByName == 0 {
 			continue
 		}
-		if name, ok := analyzed.names.Table(n.Table); ok {
-			addDependent(tables[name.ID()], metadata.Dependent{Kind: triggerKind, Name: t.ID, Own: true}, n.Column)
+		// The first analysis has completed the name with the database and the schema.
+		for _, table := range analyzed.analysis.Tables {
+			extra := len(table.Parts) - len(n.Table.Parts)
+			if name, ok := analyzed.names.Table(table); ok && extra >= 0 && slices.Equal(table.Parts[extra:], n.Table.Parts) {
+				addDependent(tables[name.ID()], metadata.Dependent{Kind: triggerKind, Name: t.ID, Own: true}, n.Column)
+			}
 		}
 	}
 }

@@ -23,13 +23,14 @@ import (
 
 // TestStories runs testdata/stories. These are the commands:
 //
-//	trace [service attributes]   send a trace, written as internal/spantext describes
+//	trace [times=N]              send a trace, written as internal/spantext describes, once a second
 //	log                          send lines of a trace log
 //	report                       show what is reported to the graph
 //	schema TABLE COLUMN…         report the columns of a table in postgres://db:5432
 //	define                       send the definition of a page
 //	stored                       restore operations of the service web, as facets of an earlier release
 //	calls                        show how often each statement ran
+//	releases                     show the statements that current versions may no longer run
 //	restart                      continue with a new receiver on the same store
 //	wait DURATION                let time pass
 func TestStories(t *testing.T) {
@@ -41,9 +42,22 @@ func TestStories(t *testing.T) {
 			now = now.Add(time.Second)
 			switch d.Cmd {
 			case "trace":
-				traces++
-				r.Add(parseTrace(t, traces, d.Input), now)
+				times := 1
+				d.MaybeScanArgs(t, "times", &times)
+				for i := range times {
+					traces, now = traces+1, now.Add(time.Duration(min(i, 1))*time.Second)
+					r.Add(parseTrace(t, traces, d.Input), now)
+					if times > 1 {
+						r.evaluate(r.pending.due(now, true), now, true)
+					}
+				}
 				return ""
+			case "releases":
+				r.evaluate(r.pending.due(now, true), now, true)
+				if err := r.report(t.Context(), now); err != nil {
+					return err.Error()
+				}
+				return describeReleases(r)
 			case "log":
 				a := r.AddLog([]byte(d.Input), now)
 				return fmt.Sprintf("accepted %d, rejected %d %v", a.Accepted, a.Rejected, a.Errors)
@@ -107,6 +121,21 @@ func describeCalls(r *Receiver) string {
 		for _, o := range s.operations {
 			for a, w := range o.accesses {
 				lines = append(lines, fmt.Sprintf("%s: %g", a.statement.SQL, w.Days[0].Calls))
+			}
+		}
+	}
+	slices.Sort(lines)
+	return strings.Join(lines, "\n")
+}
+
+func describeReleases(r *Receiver) string {
+	var lines []string
+	for _, s := range r.flows.services {
+		for _, o := range s.operations {
+			for a, w := range o.accesses {
+				if w.superseded != nil {
+					lines = append(lines, fmt.Sprintf("%s: ended=%t", a.statement.SQL, w.superseded.Ended))
+				}
 			}
 		}
 	}

@@ -17,16 +17,23 @@
 package tracelog
 
 import (
+	"bufio"
 	"context"
 	"encoding/json"
 	"io"
+	"net"
 	"net/http"
+	"strings"
 	"sync"
 	"time"
 )
 
 // A Logger writes the lines of one service. It is safe for concurrent use.
 type Logger struct {
+	// Version is that of the service. With it, Headwater notices when a release stops using a column. Set it before
+	// the first request.
+	Version string
+
 	application, service string
 
 	mu  sync.Mutex // guards out
@@ -42,6 +49,7 @@ type line struct {
 	Time         time.Time           `json:"time"`
 	Application  string              `json:"application,omitempty"`
 	Service      string              `json:"service"`
+	Version      string              `json:"version,omitempty"`
 	Request      string              `json:"request"`
 	CalledAt     string              `json:"calledAt"`
 	Milliseconds float64             `json:"milliseconds"`
@@ -52,28 +60,43 @@ type line struct {
 
 // A request collects what the handling of a request uses.
 type request struct {
-	mu   sync.Mutex // guards line
+	logger *Logger
+
+	mu   sync.Mutex // guards the rest
 	line line
+	// path is that of the request as the client has sent it. pattern is that of the innermost mux that has matched.
+	path, pattern string
 }
 
 type requestKey struct{}
 
 // Handler returns a handler that calls next and writes a line for each request. If next is a http.ServeMux, the line has
 // the pattern of the route, otherwise the path.
+//
+// A mux that is mounted with http.StripPrefix keeps its patterns to itself, so its requests are logged with their paths.
+// To log its patterns, wrap it too. Each request still gets one line:
+//
+//	mux.Handle("/api/", http.StripPrefix("/api", log.Handler(api)))
 func (l *Logger) Handler(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if q, ok := r.Context().Value(requestKey{}).(*request); ok && q.logger == l {
+			r = r.WithContext(r.Context())
+			r.Pattern = "" // that of the outer mux
+			defer q.matched(r)
+			next.ServeHTTP(w, r)
+			return
+		}
+
 		began := time.Now()
-		q := &request{line: line{Time: began, Application: l.application, Service: l.service, CalledAt: origin(r)}}
+		q := &request{logger: l, path: r.URL.Path}
+		q.line = line{Time: began, Application: l.application, Service: l.service, Version: l.Version, CalledAt: origin(r)}
 		r = r.WithContext(context.WithValue(r.Context(), requestKey{}, q))
 		recorder := &statusRecorder{ResponseWriter: w}
 		defer func() {
+			q.matched(r)
 			q.mu.Lock()
 			defer q.mu.Unlock()
-			if q.line.Request = r.Pattern; q.line.Request == "" {
-				q.line.Request = r.Method + " " + r.URL.Path
-			} else if q.line.Request[0] == '/' {
-				q.line.Request = r.Method + " " + q.line.Request
-			}
+			q.line.Request = q.name(r.Method)
 			q.line.Milliseconds = float64(time.Since(began).Microseconds()) / 1000
 			q.line.Failed = recorder.status >= 500
 			l.mu.Lock()
@@ -82,6 +105,34 @@ func (l *Logger) Handler(next http.Handler) http.Handler {
 		}()
 		next.ServeHTTP(recorder, r)
 	})
+}
+
+// matched records the pattern that a mux has set, with the prefix that was stripped before. The first call counts.
+func (q *request) matched(r *http.Request) {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	start := strings.IndexByte(r.Pattern, '/')
+	if q.pattern != "" || start < 0 {
+		return
+	}
+	prefix, isStripped := strings.CutSuffix(q.path, r.URL.Path)
+	if !isStripped {
+		prefix = ""
+	}
+	q.pattern = r.Pattern[:start] + prefix + r.Pattern[start:]
+}
+
+// name returns the method and the route. A pattern for a whole subtree is no route of a request that uses data: several
+// handlers may be behind it, and their tables would be mixed up.
+func (q *request) name(method string) string {
+	isSubtree := strings.HasSuffix(q.pattern, "/") && len(q.line.Uses)+len(q.line.Fields) > 0
+	switch {
+	case q.pattern == "" || isSubtree:
+		return method + " " + q.path
+	case q.pattern[0] == '/':
+		return method + " " + q.pattern
+	}
+	return q.pattern
 }
 
 // origin returns the scheme and the host that the client has called.
@@ -133,7 +184,8 @@ func Field(ctx context.Context, name string, sources ...string) {
 	}
 }
 
-// A statusRecorder records the status of a response.
+// A statusRecorder records the status of a response. Libraries for event streams and WebSockets look for methods on the
+// writer itself, so it has those that the writers of net/http have.
 type statusRecorder struct {
 	http.ResponseWriter
 	status int
@@ -146,3 +198,35 @@ func (w *statusRecorder) WriteHeader(status int) {
 
 // Unwrap is for http.ResponseController.
 func (w *statusRecorder) Unwrap() http.ResponseWriter { return w.ResponseWriter }
+
+// Flush implements http.Flusher.
+func (w *statusRecorder) Flush() { _ = w.FlushError() } // the next write fails too
+
+// FlushError is for http.ResponseController.
+func (w *statusRecorder) FlushError() error {
+	return http.NewResponseController(w.ResponseWriter).Flush()
+}
+
+// Hijack implements http.Hijacker.
+func (w *statusRecorder) Hijack() (net.Conn, *bufio.ReadWriter, error) {
+	return http.NewResponseController(w.ResponseWriter).Hijack()
+}
+
+// ReadFrom implements io.ReaderFrom, with which files are sent without a copy.
+func (w *statusRecorder) ReadFrom(r io.Reader) (int64, error) { return io.Copy(w.ResponseWriter, r) }
+
+// Push implements http.Pusher.
+func (w *statusRecorder) Push(target string, options *http.PushOptions) error {
+	if p, ok := w.ResponseWriter.(http.Pusher); ok {
+		return p.Push(target, options)
+	}
+	return http.ErrNotSupported
+}
+
+// CloseNotify implements http.CloseNotifier, which is deprecated, but which the streams of Gin still assert.
+func (w *statusRecorder) CloseNotify() <-chan bool {
+	if n, ok := w.ResponseWriter.(interface{ CloseNotify() <-chan bool }); ok {
+		return n.CloseNotify()
+	}
+	return nil
+}

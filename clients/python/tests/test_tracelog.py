@@ -50,13 +50,13 @@ class TraceLogTest(unittest.TestCase):
             tracelog.field("total", "orders#total")
             raise KeyError
 
-        wrapped = tracelog.WSGIMiddleware(app, self.out, service="orders", application="shop")
+        wrapped = tracelog.WSGIMiddleware(app, self.out, service="orders", application="shop", version="2")
         self.assertRaises(KeyError, get_wsgi, wrapped, "/orders/7")
         tracelog.read("outside a request")
         uses = [{"sql": "select 1", "database": "db"}, {"call": "GET /prices"}, {"write": "kafka visits"}]
         self.assertEqual(
-            self.lines("application", "service", "request", "failed", "uses", "fields"),
-            [("shop", "orders", "GET /orders/{id}", True, uses, {"total": ["orders#total"]})],
+            self.lines("application", "service", "version", "request", "failed", "uses", "fields"),
+            [("shop", "orders", "2", "GET /orders/{id}", True, uses, {"total": ["orders#total"]})],
         )
 
     def test_address_and_called_service(self) -> None:

@@ -274,6 +274,16 @@ export type FindingKind =
   /** A run wrote fewer than half the usual number of rows. */
   | 'ROW_DROP';
 
+/** When something that has to be edited starts to fail. */
+export type FixStage =
+  /** It fails as soon as you make the change. */
+  | 'FIRST'
+  /**
+   * It does not fail for the change at once. It needs a copy of the column that a broken job makes, it waits for another
+   * broken job, or its code gets the column from a `SELECT *`.
+   */
+  | 'LATER';
+
 /** What a reader claims about an edge. */
 export type FlowFlagKind =
   /** The edge exists in reality, but is missing from the lineage graph. */
@@ -350,6 +360,27 @@ export type ImpactEffect =
   | 'BREAKS'
   /** The node's job still runs, but the node's data or columns change. */
   | 'CHANGES';
+
+/** What has a need. */
+export type NeedKind =
+  /** Another object in a database, such as a rule or a publication. */
+  | 'DATABASE_OBJECT'
+  /** An endpoint, an API or a page. */
+  | 'ENDPOINT'
+  /** A foreign key. */
+  | 'FOREIGN_KEY'
+  /** A generated column. */
+  | 'GENERATED_COLUMN'
+  /** A job, which may also define a view, a routine or a chart. */
+  | 'JOB'
+  /** A row security policy. */
+  | 'POLICY'
+  /** Work of a service that answers no request, such as a scheduled task or the consumer of a topic. */
+  | 'TASK'
+  /** A data test. */
+  | 'TEST'
+  /** A trigger. */
+  | 'TRIGGER';
 
 /** The type of a node. */
 export type NodeKind =
@@ -1114,11 +1145,15 @@ export type AffectedQueryVariables = Exact<{
 }>;
 
 
-export type AffectedQuery = { impact: { certain: boolean, complete: boolean, root:
+export type AffectedQuery = { impact: { tracedDays: number | null, certain: boolean, complete: boolean, root:
       | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
       | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
       | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-    , affected: Array<{ effect: ImpactEffect, cause: ImpactCause, owners: Array<string>, activity: Activity, lastRunAt: string | null, distance: number, priority: string | null, reason: string, doubt: string | null, node:
+    , fixes: Array<{ stage: FixStage, owners: Array<string>, active: boolean, reason: string, doubt: string | null, node:
+        | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+      , process: { id: string, name: string, processKind: string } | null, needs: Array<{ kind: NeedKind, name: string | null, statement: string | null, file: string | null, line: number | null, callsPerDay: number | null, observedDays: number | null, lastUsedAt: string | null, version: string | null, doubt: string | null }> }>, rootUsage: { reads: number, loggedDays: number } | null, affected: Array<{ effect: ImpactEffect, cause: ImpactCause, owners: Array<string>, activity: Activity, lastRunAt: string | null, distance: number, priority: string | null, reason: string, doubt: string | null, node:
         | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
         | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
@@ -1138,7 +1173,7 @@ export type IfDroppedQueryVariables = Exact<{
 }>;
 
 
-export type IfDroppedQuery = { impact: { certain: boolean, affected: Array<{ effect: ImpactEffect, cause: ImpactCause, activity: Activity }>, tests: Array<{ name: string }> } };
+export type IfDroppedQuery = { impact: { certain: boolean, affected: Array<{ effect: ImpactEffect, cause: ImpactCause, activity: Activity }>, tests: Array<{ name: string }>, fixes: Array<{ active: boolean }> } };
 
 export type BackfillQueryVariables = Exact<{
   of: NodeRef;
@@ -1157,6 +1192,15 @@ export type BackfillQuery = { backfill: { complete: boolean, skipped: Array<{ re
         | { id: string, name: string }
         | { id: string, name: string }
       , runs: { from: string | null, to: string | null } | null }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
+
+export type NeedDetailsFragment = { kind: NeedKind, name: string | null, statement: string | null, file: string | null, line: number | null, callsPerDay: number | null, observedDays: number | null, lastUsedAt: string | null, version: string | null, doubt: string | null };
+
+export type NeedsQueryVariables = Exact<{
+  of: NodeRef;
+}>;
+
+
+export type NeedsQuery = { needs: { complete: boolean, needs: Array<{ kind: NeedKind, name: string | null, statement: string | null, file: string | null, line: number | null, callsPerDay: number | null, observedDays: number | null, lastUsedAt: string | null, version: string | null, doubt: string | null, dataStore: { id: string, name: string } }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
 
 export type TagMarkFragment = { name: string, value: string | null, possible: boolean, level: string | null };
 
@@ -1334,7 +1378,11 @@ export type UsageQueryVariables = Exact<{
 }>;
 
 
-export type UsageQuery = { usage: { from: string, logged: boolean, reads: number, readsOfUnknownColumns: number, users: number, lastRead: string | null, complete: boolean, days: Array<{ day: string, reads: number }>, columns: Array<{ path: string, reads: number }>, gaps: Array<{ region: string, reason: string }> } };
+export type UsageQuery = { usage: { from: string, logged: boolean, reads: number, readsOfUnknownColumns: number, users: number, lastRead: string | null, complete: boolean, traced: Array<{ kind: NeedKind, name: string | null, statement: string | null, file: string | null, line: number | null, callsPerDay: number | null, observedDays: number | null, lastUsedAt: string | null, version: string | null, doubt: string | null, other:
+        | { id: string, name: string }
+        | { id: string, name: string }
+        | { id: string, name: string }
+       | null }>, days: Array<{ day: string, reads: number }>, columns: Array<{ path: string, reads: number }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type SiteFolderQueryVariables = Exact<{
   kind: NodeKind;
@@ -1679,6 +1727,20 @@ export const LinkedRunFragmentDoc = new TypedDocumentString(`
   startedAt
 }
     `, {"fragmentName":"LinkedRun"}) as unknown as TypedDocumentString<LinkedRunFragment, unknown>;
+export const NeedDetailsFragmentDoc = new TypedDocumentString(`
+    fragment NeedDetails on Need {
+  kind
+  name
+  statement
+  file
+  line
+  doubt: doubtPhrase
+  callsPerDay
+  observedDays
+  lastUsedAt
+  version
+}
+    `, {"fragmentName":"NeedDetails"}) as unknown as TypedDocumentString<NeedDetailsFragment, unknown>;
 export const PlanOperatorFragmentDoc = new TypedDocumentString(`
     fragment PlanOperator on PlanNode {
   number
@@ -3540,6 +3602,29 @@ export const AffectedDocument = new TypedDocumentString(`
     root {
       ...NodeSummary
     }
+    fixes {
+      stage
+      node {
+        ...NodeSummary
+      }
+      process {
+        processKind: kind
+        id
+        name
+      }
+      reason: reasonPhrase
+      doubt: doubtPhrase
+      owners
+      active
+      needs {
+        ...NeedDetails
+      }
+    }
+    rootUsage {
+      reads
+      loggedDays
+    }
+    tracedDays
     affected {
       node {
         ...NodeSummary
@@ -3623,6 +3708,18 @@ fragment DoubtCause on DoubtCause {
   summary: summaryPhrase
   remedy: remedyPhrase
 }
+fragment NeedDetails on Need {
+  kind
+  name
+  statement
+  file
+  line
+  doubt: doubtPhrase
+  callsPerDay
+  observedDays
+  lastUsedAt
+  version
+}
 fragment TagMark on Tag {
   name
   value
@@ -3671,6 +3768,9 @@ export const IfDroppedDocument = new TypedDocumentString(`
     }
     tests {
       name
+    }
+    fixes {
+      active
     }
     certain
   }
@@ -3733,6 +3833,38 @@ fragment DoubtCause on DoubtCause {
   summary: summaryPhrase
   remedy: remedyPhrase
 }`) as unknown as TypedDocumentString<BackfillQuery, BackfillQueryVariables>;
+export const NeedsDocument = new TypedDocumentString(`
+    query Needs($of: NodeRef!) {
+  needs(of: $of, direction: UPSTREAM) {
+    needs {
+      ...NeedDetails
+      dataStore {
+        id
+        name
+      }
+    }
+    complete
+    truncated {
+      reason
+    }
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    fragment NeedDetails on Need {
+  kind
+  name
+  statement
+  file
+  line
+  doubt: doubtPhrase
+  callsPerDay
+  observedDays
+  lastUsedAt
+  version
+}`) as unknown as TypedDocumentString<NeedsQuery, NeedsQueryVariables>;
 export const SearchColumnsDocument = new TypedDocumentString(`
     query SearchColumns($text: String!, $tag: String, $owner: String, $type: String, $region: String) {
   search(
@@ -4682,6 +4814,13 @@ export const UsageDocument = new TypedDocumentString(`
     readsOfUnknownColumns
     users
     lastRead
+    traced {
+      ...NeedDetails
+      other: node {
+        id
+        name
+      }
+    }
     days {
       day
       reads
@@ -4697,7 +4836,18 @@ export const UsageDocument = new TypedDocumentString(`
     }
   }
 }
-    `) as unknown as TypedDocumentString<UsageQuery, UsageQueryVariables>;
+    fragment NeedDetails on Need {
+  kind
+  name
+  statement
+  file
+  line
+  doubt: doubtPhrase
+  callsPerDay
+  observedDays
+  lastUsedAt
+  version
+}`) as unknown as TypedDocumentString<UsageQuery, UsageQueryVariables>;
 export const SiteFolderDocument = new TypedDocumentString(`
     query SiteFolder($kind: NodeKind!, $path: [String!]!, $after: String) {
   browse(kind: $kind, path: $path, first: 1000, after: $after) {

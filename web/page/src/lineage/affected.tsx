@@ -1,4 +1,4 @@
-// The impact of a change, beginning with what breaks.
+// The impact of a change, beginning with what to fix.
 import {Download} from 'lucide-react'
 import {Fragment, type ReactNode} from 'react'
 import {useApi} from '../api/client'
@@ -15,6 +15,7 @@ import {AffectedRows, type Entry} from './affectedrows'
 import {Backfill} from './backfill'
 import {headlineOf, outcomeOf, outcomes} from './effects'
 import {save} from './export'
+import {Fixes, Observed} from './fixes'
 import {environmentOf, kindOf, nameOf, valueKinds} from './graph'
 import {changeOf, changesOf, type Change} from './question'
 import {parseScope} from './scope'
@@ -66,8 +67,10 @@ export function Affected(): ReactNode {
         </div>
       )}
       {impact?.affected.length === 0 && <p>{t('unseenReaders')}</p>}
+      {impact && <Observed impact={impact} />}
       <Notes notes={notes} />
       {change === 'DATA' && !view.at && <Backfill key={of} id={of} dependencies={dependencies} />}
+      {impact && <Fixes fixes={impact.fixes} />}
       {impact && <Outcomes impact={impact} />}
       {impact && impact.excluded.length > 0 && <Excluded flows={impact.excluded} />}
     </main>

@@ -15,7 +15,7 @@ export function outcomeOf(entry: Impact['affected'][number]): Outcome {
 }
 
 /** hidden counts what a setting leaves out. Nothing is affected only if nothing is hidden or in doubt. */
-export function headlineOf({affected, tests, certain}: Impact, hidden = 0): string {
+export function headlineOf({affected, tests, fixes, certain}: Impact, hidden = 0): string {
   const parts = outcomes.flatMap(outcome => {
     const count = affected.filter(e => outcomeOf(e) === outcome).length
     return [
@@ -23,6 +23,9 @@ export function headlineOf({affected, tests, certain}: Impact, hidden = 0): stri
       ...(outcome === 'breaks' && tests.length > 0 ? [t('count tests', tests.length)] : []),
     ]
   })
+  // A foreign key or a policy is no node, but it is in the way.
+  const toFix = fixes.filter(f => f.active).length
+  if (parts.length === 0 && toFix > 0) parts.push(t('count fixes', toFix))
   if (parts.length === 0)
     return t(hidden > 0 ? 'noValueAffected' : certain ? 'nothingAffected' : 'nothingKnownAffected')
   return parts.join(' · ') + (certain ? '' : ` ${t('notCertain')}`)

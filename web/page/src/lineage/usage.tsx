@@ -1,16 +1,21 @@
-// How often a data store was read, according to the query logs.
+// How often a data store was read, according to the query logs and to traces.
 import {useApi} from '../api/client'
 import {UsageDocument, type UsageQuery} from '../api/generated'
 import {formatTime, language, t} from '../messages'
 import {missingFrom} from '../missing'
 import {Notes} from '../state'
 import {fillDays} from './days'
+import {NeededTables, NeedList} from './needs'
 
 /** The kinds of data stores that a query log could cover. Of others, it is not worth saying that none does. */
 const queried = ['TABLE', 'VIEW', 'MATERIALIZED_VIEW']
 const shownColumns = 5
 
 export function Usage({id, kind}: {id: string; kind: string}) {
+  return ['ENDPOINT', 'API'].includes(kind) ? <NeededTables id={id} /> : <StoreUsage id={id} kind={kind} />
+}
+
+function StoreUsage({id, kind}: {id: string; kind: string}) {
   const result = useApi(UsageDocument, {of: {id}})
   const usage = result.data?.usage
   const notes = missingFrom(result)
@@ -21,6 +26,12 @@ export function Usage({id, kind}: {id: string; kind: string}) {
       <Notes notes={notes} />
       {usage?.logged && <Reads usage={usage} now={result.dataUpdatedAt} />}
       {usage?.complete && !usage.logged && <p className="quiet">{t('notLogged')}</p>}
+      {usage && usage.traced.length > 0 && (
+        <>
+          <h3>{t('tracedUse')}</h3>
+          <NeedList list={usage.traced} />
+        </>
+      )}
     </section>
   )
 }
