@@ -22,6 +22,7 @@ func Compare(before, after *Revision) *Report {
 		r.files = slices.DeleteFunc(r.files, func(f *analyzed) bool { return f.Check })
 	}
 	c.compareTables()
+	c.compareMigrations()
 	c.compareSettings()
 	for i := range c.changes {
 		c.follow(&c.changes[i])

@@ -11,7 +11,7 @@ import (
 // Definitions do not show that.
 func (c *comparison) changedControl() (problems []Problem) {
 	for _, f := range c.new.files {
-		if !c.new.edits.files[f.Path] {
+		if !c.new.edits.files[f.Path] || f.Step > 0 {
 			continue
 		}
 		i := slices.IndexFunc(c.old.files, func(old *analyzed) bool { return old.Path == f.Path && old.Table == f.Table })

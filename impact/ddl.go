@@ -31,8 +31,10 @@ func (r *revision) apply(f *analyzed, c *sql.Change) {
 		if len(c.Columns) == 0 {
 			return
 		}
+		isNew := r.tables[r.resolve(name)] == nil
 		t := r.table(name, f.Path, f.line(c.Span.Start))
 		t.owners = append(t.owners, f.Owners...)
+		t.open = t.open || isNew && c.Verb == "ADD COLUMN" // it has other columns, which no file declares
 		for _, s := range c.Columns {
 			added := t.addColumn(column{name: s.Name, path: f.Path, line: f.line(c.Span.Start)})
 			added.typ, added.declared = f.typeOf(s), true

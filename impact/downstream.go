@@ -73,8 +73,16 @@ func (c *comparison) follow(change *Change) {
 	case TableAdded, ColumnAdded:
 		change.Level = Harmless
 		return
+	case ColumnRequired: // it concerns only writers
+		if len(change.Broken) > 0 {
+			change.Level = Breaking
+		}
+		return
 	case TableRenamed, TableRemoved:
 		change.Broken = append(change.Broken, c.readers[key(cmp.Or(change.Was, change.Table), "")]...)
+		change.Broken = slices.DeleteFunc(change.Broken, func(r Reader) bool {
+			return c.isEarlierMigration(r, change) && c.ranBefore(r, change)
+		})
 		from = change.Broken
 	case ColumnRemoved, ColumnRenamed:
 		change.Broken = append(change.Broken, c.readersOfLost(change.Table, change.Column)...)
@@ -177,12 +185,17 @@ func (c *comparison) addContext(report *Report) {
 			report.Uses = append(report.Uses, u)
 		}
 	}
-	changed := func(f *analyzed) bool { return c.new.edits.files[f.Path] || f.Problem != "" && !f.Same }
+	changed := func(f *analyzed) bool {
+		if f.Step > 0 {
+			return !f.Same
+		}
+		return c.new.edits.files[f.Path] || f.Problem != "" && !f.Same
+	}
 	for _, f := range c.new.files {
 		report.Problems = append(report.Problems, f.problems(changed(f))...)
 	}
 	for _, f := range c.old.files {
-		if changed(f) && !slices.ContainsFunc(report.Problems, func(p Problem) bool { return p.Path == f.Path }) {
+		if changed(f) && f.Step == 0 && !slices.ContainsFunc(report.Problems, func(p Problem) bool { return p.Path == f.Path }) {
 			for _, p := range f.problems(true) {
 				p.Text = "before the change, " + p.Text
 				report.Problems = append(report.Problems, p)

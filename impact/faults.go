@@ -24,6 +24,9 @@ func (c *comparison) findFaults() (problems []Problem) {
 	}
 	unmade := map[string][]string{} // by path, since a loop in a template makes many models of one file
 	for _, f := range c.new.files {
+		if f.Step > 0 {
+			continue
+		}
 		was, existed := old[[2]string{f.Path, f.Table}]
 		if !existed {
 			was = &analyzed{File: &File{}, Analysis: &sql.Analysis{}}

@@ -5,6 +5,9 @@
 // if they are computed by the same expression from the same stored columns, however the SQL is written; see [sql.Definer]. A
 // column that was renamed counts as the same one in all tables that read it, so that each change is reported where it is made.
 // Then it follows the lineage of columns at the new revision from each change to what it affects.
+//
+// New DDL statements are also replayed on top of the old ones. That shows what a migration does to a table which no
+// file creates, and tells a rename from a drop and an addition.
 package impact
 
 import (
@@ -26,6 +29,9 @@ type Revision struct {
 	Names map[string]string
 	// Options are for the analysis of the SQL. Catalog supplies the columns of tables that the revision does not define.
 	Options sql.Options
+	// Existing, unless nil, returns a table as the database has it before the change, or nil if that is not known.
+	// Compare calls that of the new revision for the tables that new statements alter and that no file declares.
+	Existing func(table string) *Table
 }
 
 // A File is a file with SQL.
@@ -57,6 +63,9 @@ type File struct {
 	Contract []string
 	// Check is set for a query that makes no table, such as a test. Table then describes it. It can break, but is not compared.
 	Check bool
+	// Step is the position, from 1, of a migration whose name does not say when it runs. It is 0 for other files.
+	// One file may have several steps. Same is then set for each that both revisions have.
+	Step int
 }
 
 // A Table is a table that no SQL defines.
@@ -106,6 +115,9 @@ const (
 	TypeChanged       Kind = "type changed"
 	ExpressionChanged Kind = "expression changed"
 	RowsChanged       Kind = "rows changed"
+	// ColumnRequired is a column that is added as NOT NULL without a default, becomes NOT NULL, or is NOT NULL and
+	// loses its default. Change.Broken has the INSERT statements that leave it out.
+	ColumnRequired Kind = "column required"
 	// ColumnMissing is a name in SQL that has changed, for which none of its tables has a column.
 	ColumnMissing Kind = "column missing"
 	// SettingChanged is a change of how data is stored or removed, rather than computed.

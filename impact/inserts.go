@@ -24,11 +24,27 @@ func namesColumns(w write) bool {
 
 // ranBefore reports whether a reader is a migration that has run before the one with a change, and has left no view.
 func (c *comparison) ranBefore(r Reader, change *Change) bool {
-	if series(r.Path) == "" || series(r.Path) != series(change.Path) || compareVersions(r.Path, change.Path) >= 0 {
+	isEarlier := series(r.Path) != "" && series(r.Path) == series(change.Path) && compareVersions(r.Path, change.Path) < 0
+	if !isEarlier && !c.isEarlierMigration(r, change) {
 		return false
 	}
 	t := c.new.tables[c.new.resolve(r.Table)]
 	return t == nil || !slices.ContainsFunc(t.writes, func(w write) bool { return strings.HasSuffix(w.target.Mode, "VIEW") })
+}
+
+// isEarlierMigration reports whether a reader and a change are both in migrations, and the reader runs first.
+func (c *comparison) isEarlierMigration(r Reader, change *Change) bool {
+	readers, changers := c.new.byPath[r.Path], c.new.byPath[change.Path]
+	if len(readers) == 0 || len(changers) == 0 {
+		return false
+	}
+	if !readers[0].isMigration || !changers[0].isMigration {
+		return false
+	}
+	if r.Path == change.Path {
+		return r.Line <= change.Line
+	}
+	return !c.new.edits.files[r.Path] || compareFiles(readers[0], changers[0]) < 0
 }
 
 // findMisfits finds INSERT statements that had a value for each column of their table, or are new, and now have not.

@@ -39,7 +39,8 @@ var checkedColumn = regexp.MustCompile(`^\pL[\pL\d_]*$`)
 // findMissing finds columns that SQL reads since it was changed, but that do not exist. Those that are gone since then are in Broken.
 func (c *comparison) findMissing(edited []editedFile) {
 	for _, f := range edited {
-		if f.Problem != "" || f.hasUnknownColumns() {
+		// A step may use a column that code which was not understood has added.
+		if f.Problem != "" || f.hasUnknownColumns() || f.Step > 0 {
 			continue
 		}
 		for i := range f.Unresolved {

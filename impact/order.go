@@ -1,6 +1,7 @@
 package impact
 
 import (
+	"cmp"
 	"path"
 	"slices"
 	"strings"
@@ -10,7 +11,13 @@ import (
 // Otherwise, and in a cycle, they are in the order of their names, in which V10 follows V9.
 func inOrder(files []*analyzed) []*analyzed {
 	files = slices.Clone(files)
-	slices.SortStableFunc(files, func(a, b *analyzed) int { return compareVersions(a.Path, b.Path) })
+	slices.SortStableFunc(files, compareFiles)
+	previous := make(map[*analyzed][]*analyzed) // the step before each
+	for i := 1; i < len(files); i++ {
+		if files[i-1].Step > 0 {
+			previous[files[i]] = files[i-1 : i]
+		}
+	}
 	writers, definers := make(map[string][]*analyzed), make(map[string][]*analyzed)
 	for _, f := range files {
 		for _, t := range slices.Concat(f.outputs, f.altered) {
@@ -38,7 +45,7 @@ func inOrder(files []*analyzed) []*analyzed {
 			}
 			visited[f] = true
 			before := slices.Concat(f.follows(f.inputs, writers), f.follows(slices.Concat(f.outputs, f.altered), definers))
-			stack = append(stack, frame{f, before})
+			stack = append(stack, frame{f, slices.Concat(previous[f], before)})
 		}
 		push(f)
 		for len(stack) > 0 {
@@ -56,6 +63,16 @@ func inOrder(files []*analyzed) []*analyzed {
 	return ordered
 }
 
+// compareFiles orders files by their names. Steps come after all others, in their own order.
+func compareFiles(a, b *analyzed) int {
+	return cmp.Or(cmp.Compare(a.Step, b.Step), compareVersions(a.Path, b.Path))
+}
+
+// isDefinitionOf reports whether a file creates or alters a table.
+func (f *analyzed) isDefinitionOf(table string) bool {
+	return slices.Contains(f.created, table) || slices.Contains(f.altered, table)
+}
+
 // follows returns the files that f has to follow because of some tables, given the files by table.
 func (f *analyzed) follows(tables []string, files map[string][]*analyzed) (before []*analyzed) {
 	for _, t := range tables {
@@ -65,7 +82,10 @@ func (f *analyzed) follows(tables []string, files map[string][]*analyzed) (befor
 		// Once a migration has created the table, the later ones of its series stay later.
 		created := false
 		for _, other := range files[t] {
-			earlier, sibling := compareVersions(other.Path, f.Path) < 0, series(f.Path) != "" && series(other.Path) == series(f.Path)
+			if f.Step > 0 && (other.Step > 0 || !other.isDefinitionOf(t)) {
+				continue
+			}
+			earlier, sibling := compareFiles(other, f) < 0, series(f.Path) != "" && series(other.Path) == series(f.Path)
 			creates := slices.Contains(other.created, t)
 			created = created || earlier && creates
 			if earlier || !(created && sibling) && (creates || !slices.Contains(f.altered, t)) {

@@ -20,7 +20,10 @@ type revision struct {
 	// foreign has the names that only end like that of a model.
 	foreign map[string]bool
 	files   []*analyzed
-	edits   edits
+	// sequence has the files in the order in which they run, and byPath by their paths.
+	sequence []*analyzed
+	byPath   map[string][]*analyzed
+	edits    edits
 	// rivals are the definitions of tables that have given way to those of other files.
 	rivals []Problem
 }
@@ -33,6 +36,8 @@ type analyzed struct {
 	inputs, outputs, created, altered []string
 	// schemas are those that the analysis has used, or nil.
 	schemas *usedSchemas
+	// isMigration is set for a file that runs only once.
+	isMigration bool
 }
 
 // analyze analyzes the SQL of a revision. other, unless nil, is one whose results count for the same SQL over the same columns.
@@ -62,7 +67,7 @@ func analyze(rev *Revision, e edits, other *revision) *revision {
 	for worker := range runtime.GOMAXPROCS(0) {
 		wait.Go(func() {
 			for i := worker; i < len(rev.Files); i += runtime.GOMAXPROCS(0) {
-				f := &analyzed{File: &rev.Files[i]}
+				f := &analyzed{File: &rev.Files[i], isMigration: rev.Files[i].runsOnce()}
 				if same := known[[2]string{f.File.Dialect, f.SQL}]; same != nil && f.Table != "" {
 					f.Analysis, f.schemas = same.Analysis, same.schemas
 				} else {
@@ -73,7 +78,9 @@ func analyze(rev *Revision, e edits, other *revision) *revision {
 		})
 	}
 	wait.Wait()
+	r.byPath = make(map[string][]*analyzed, len(r.files))
 	for _, f := range r.files {
+		r.byPath[f.Path] = append(r.byPath[f.Path], f)
 		for _, o := range f.Outputs {
 			f.outputs = append(f.outputs, f.nameOf(o))
 		}
@@ -115,6 +122,11 @@ func analyze(rev *Revision, e edits, other *revision) *revision {
 			r.addName(o)
 		}
 	}
+	for _, f := range r.files { // a migration may be the only file that names a table in its DDL
+		for i := 0; f.isMigration && i < len(f.Changes); i++ {
+			r.addName(r.resolve(f.nameOf(f.Changes[i].Table)))
+		}
+	}
 	for _, f := range r.files {
 		for _, in := range f.Inputs {
 			f.inputs = append(f.inputs, f.nameOf(in))
@@ -125,7 +137,8 @@ func analyze(rev *Revision, e edits, other *revision) *revision {
 		r.resolveAll(f.inputs, f.outputs, f.created, f.altered)
 	}
 	options.Catalog = r
-	for _, f := range inOrder(r.files) {
+	r.sequence = inOrder(r.files)
+	for _, f := range r.sequence {
 		// Values go to the columns of a table by their position.
 		if f.schemas != nil {
 			if !f.schemas.areIn(r) {
@@ -325,6 +338,9 @@ func (r *revision) add(f *analyzed) {
 		creates := slices.Contains([]string{"CREATE", "VIEW", "MATERIALIZED VIEW"}, target.Mode)
 		name := f.targetName(target)
 		if creates && outranked[target.Table] || name == "" {
+			continue
+		}
+		if f.hasRun() && !creates { // it defines nothing
 			continue
 		}
 		if name == f.Table && target.Table.Kind == sql.QueryTable && !r.create(f, name, false) {

@@ -49,7 +49,9 @@ func (r *revision) create(f *analyzed, name string, keepsExisting bool) bool {
 		return true
 	}
 	loses := r.edits.outranks(rival, f.Path)
-	if path.Dir(rival) != path.Dir(f.Path) && (r.edits.files[rival] || r.edits.files[f.Path]) {
+	// A dump of the schema often accompanies the migrations of a tool, and these may be in several folders.
+	isStep := f.Step > 0 || slices.ContainsFunc(r.byPath[rival], func(other *analyzed) bool { return other.Step > 0 })
+	if !isStep && path.Dir(rival) != path.Dir(f.Path) && (r.edits.files[rival] || r.edits.files[f.Path]) {
 		winner, loser := f.Path, rival
 		if loses {
 			winner, loser = loser, winner
@@ -70,6 +72,9 @@ func (r *revision) survives(t *table, f *analyzed, drop *sql.Change) bool {
 	})
 	if recreated && t.creator != f.Path && (path.Dir(t.creator) != path.Dir(f.Path) || t.creator == "") {
 		return true // create decides
+	}
+	if f.Step > 0 || f.isMigration && r.edits.files[f.Path] {
+		return false
 	}
 	hidden := func(file string) bool { return r.edits.files[file] && !r.edits.files[f.Path] }
 	// A table that the script itself has written stays: it is a step on the way to others.

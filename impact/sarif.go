@@ -7,6 +7,7 @@ import (
 	"io"
 	"net/url"
 	"slices"
+	"strings"
 )
 
 // maxResults is the number of results that GitHub shows for one upload.
@@ -95,7 +96,7 @@ func (r *Report) WriteSARIF(w io.Writer) error {
 				message += fmt.Sprintf(" So do %d more places.", len(places)-n)
 				break
 			}
-			message += " Still read by " + b.label(plain) + "."
+			message += " " + strings.ToUpper(c.brokenBy()[:1]) + c.brokenBy()[1:] + " " + b.label(plain) + "."
 		}
 		if further := c.further(); len(further) > 0 {
 			message += " Affects " + affectedText(further, plain, 10) + "."
@@ -106,7 +107,7 @@ func (r *Report) WriteSARIF(w io.Writer) error {
 		result := sarifResult{RuleID: rule.id, Level: rule.level, Message: sarifMessage{message}, Locations: []sarifLocation{location(c.Path, c.Line)}}
 		for n, b := range places {
 			at := location(b.Path, b.Line)
-			at.ID, at.Message = n+1, &sarifMessage{"still read by " + b.label(plain)}
+			at.ID, at.Message = n+1, &sarifMessage{c.brokenBy() + " " + b.label(plain)}
 			result.RelatedLocations = append(result.RelatedLocations, at)
 		}
 		id := sha256.Sum256([]byte(string(c.Kind) + "\x00" + key(c.Table, c.Column) + "\x00" + c.To + "\x00" + c.Was + "\x00" + c.Now))

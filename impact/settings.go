@@ -48,8 +48,14 @@ func (c *comparison) compareSettings() {
 		before[[2]string{f.Path, f.Table}], texts[[2]string{f.Path, f.SQL}] = f, true
 	}
 	for _, f := range c.new.files {
+		if f.hasRun() {
+			continue
+		}
 		// A script may have several texts of SQL.
 		old := before[[2]string{f.Path, f.Table}]
+		if f.Step > 0 {
+			old = nil
+		}
 		if old != nil && old.SQL != f.SQL && texts[[2]string{f.Path, f.SQL}] {
 			continue
 		}

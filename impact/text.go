@@ -27,6 +27,8 @@ func (c *Change) Describe(quote func(string) string) string {
 		text = quote(c.Column) + " renamed to " + quote(c.To)
 	case TypeChanged:
 		text = "type of " + quote(c.Column) + ": " + orUnknown(c.Was, quote) + " → " + orUnknown(c.Now, quote)
+	case ColumnRequired:
+		text = quote(c.Column) + " now requires a value"
 	case ExpressionChanged:
 		text = quote(c.Column) + " computed differently: " + quote(was) + " → " + quote(now)
 	case ColumnMissing:
@@ -202,7 +204,7 @@ func (r *Report) WriteText(w io.Writer) error {
 		}
 		fmt.Fprintf(&b, "  %s  %s\n", c.Describe(plain), place(c.Path, c.Line))
 		for _, r := range c.brokenPlaces() {
-			fmt.Fprintf(&b, "    still read by %s  %s\n", r.label(plain), place(r.Path, r.Line))
+			fmt.Fprintf(&b, "    %s %s  %s\n", c.brokenBy(), r.label(plain), place(r.Path, r.Line))
 		}
 		if further := c.further(); len(further) > 0 {
 			fmt.Fprintf(&b, "    affects %s\n", affectedText(further, plain, 8))
@@ -234,6 +236,14 @@ func (r *Report) WriteText(w io.Writer) error {
 	}
 	_, err := io.WriteString(w, b.String())
 	return err
+}
+
+// brokenBy returns the words that introduce a place in c.Broken.
+func (c *Change) brokenBy() string {
+	if c.Kind == ColumnRequired {
+		return "left out by an INSERT into"
+	}
+	return "still read by"
 }
 
 // A brokenPlace is a line that reads what is gone, with the columns that it is read for.

@@ -12,7 +12,7 @@ import (
 // the names of variables, so they do not show that.
 func (c *comparison) changedVariables() (problems []Problem) {
 	for _, f := range c.new.files {
-		if !c.new.edits.files[f.Path] {
+		if !c.new.edits.files[f.Path] || f.Step > 0 {
 			continue
 		}
 		i := slices.IndexFunc(c.old.files, func(old *analyzed) bool { return old.Path == f.Path })

@@ -23,6 +23,7 @@ import (
 type impactOptions struct {
 	base, head, format, failOn, link, dialect, schema, compiled, namespace string
 	variables                                                              map[string]string
+	migrations                                                             []string
 	doubts                                                                 *doubtCheck
 }
 
@@ -46,6 +47,11 @@ func impactCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 			"`namespace` of the repository's tables on the server, such as postgres://db:5432; if set, the server is "+
 				"queried for downstream nodes outside the repository")
 		f.Func("var", "set a variable used in the files, as `NAME=VALUE`; can be repeated", setIn(o.variables))
+		f.Func("migration", "`file` with the SQL of a migration that the change runs, or - for standard input; "+
+			"can be repeated, and works without --base", func(name string) error {
+			o.migrations = append(o.migrations, name)
+			return nil
+		})
 		connect := clientFlags(f)
 		usage := f.Usage
 		f.Usage = func() {
@@ -55,7 +61,10 @@ func impactCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 					"scan reads.\nIf you pass paths, only changes under those paths are shown.")
 		}
 		return func(ctx context.Context, args []string) error {
-			if o.base == "" {
+			if o.base == "" && len(o.migrations) > 0 && (o.head != "" || len(args) > 0) {
+				return wrongFlags("--head and paths need --base")
+			}
+			if o.base == "" && len(o.migrations) == 0 {
 				return wrongFlags("--base is missing; to check a change to a single table or column, use `headwater affected`")
 			}
 			if *asJSON && isSet(f, "format") && o.format != "json" {
@@ -82,66 +91,108 @@ func impactCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 // less often takes a quarter off the processor time of bench dbt, and adds a tenth to the memory.
 const impactGCPercent = 400
 
-// report compares the revisions.
+// report compares the revisions, and asks the server if there is one.
 func (o *impactOptions) report(ctx context.Context, paths []string, c client) (*impact.Report, error) {
 	if os.Getenv("GOGC") == "" {
 		defer debug.SetGCPercent(debug.SetGCPercent(impactGCPercent))
 	}
-	git, err := repository.Open(ctx, ".")
+	options, err := o.readOptions()
 	if err != nil {
 		return nil, err
 	}
-	options := repository.Options{Env: os.LookupEnv, SQL: sql.Options{Dialect: o.dialect}, Variables: o.variables}
-	options.Baseline = slices.Collect(maps.Keys(o.doubts.baseline))
-	var only []string // the paths below the root of the repository
-	for _, p := range paths {
-		abs, err := filepath.Abs(p)
-		if err != nil {
-			return nil, err
+	g := serverGraph{client: c, namespace: o.namespace, complete: options.Compiled != nil}
+	g.baseline = o.doubts.baseline
+
+	// Migrations name tables as the database does, whatever dbt has compiled.
+	schemas := alteredTables{graph: &serverGraph{client: c, namespace: o.namespace}, known: map[string]*impact.Table{}}
+	compare := func(before, after *impact.Revision) *impact.Report {
+		if o.namespace != "" {
+			after.Existing = func(table string) *impact.Table { return schemas.table(ctx, table) }
 		}
-		rel, err := filepath.Rel(git.Folder, abs)
-		if err != nil {
-			return nil, err
-		}
-		only = append(only, filepath.ToSlash(rel))
+		return impact.Compare(before, after)
 	}
+	var r *impact.Report
+	switch {
+	case o.base != "":
+		r, g.stored, err = o.compareRevisions(ctx, paths, options, compare)
+	case len(options.Migrations) == 0:
+		err = errors.New("--migration: there is no SQL to check; did the command that prints it fail?")
+	default:
+		r = compare(&impact.Revision{Options: options.SQL}, &impact.Revision{Files: options.Migrations, Options: options.SQL})
+	}
+	if err != nil || o.namespace == "" {
+		return r, err
+	}
+	if schemas.err != nil {
+		return nil, fmt.Errorf("ask %s for the columns of the altered tables: %w", c.server, schemas.err)
+	}
+	if err := g.addOutside(ctx, r); err != nil {
+		return nil, fmt.Errorf("ask %s what is downstream: %w", c.server, err)
+	}
+	return r, nil
+}
+
+// readOptions reads the files that flags name.
+func (o *impactOptions) readOptions() (options repository.Options, err error) {
+	options = repository.Options{Env: os.LookupEnv, SQL: sql.Options{Dialect: o.dialect}, Variables: o.variables}
+	options.Baseline = slices.Collect(maps.Keys(o.doubts.baseline))
 	if catalog, err := readSchemas(o.schema, o.dialect); err != nil {
-		return nil, err
+		return options, err
 	} else if catalog != nil {
 		options.SQL.Catalog = catalog
 	}
 	if o.compiled != "" {
 		if options.Compiled, err = dbt.Read(o.compiled); err != nil {
-			return nil, err
+			return options, err
 		}
+	}
+	options.Migrations, err = readMigrations(o.migrations)
+	return options, err
+}
+
+// compareRevisions compares those of the repository. stored has the names that its tables have in the database.
+func (o *impactOptions) compareRevisions(
+	ctx context.Context, paths []string, options repository.Options,
+	compare func(before, after *impact.Revision) *impact.Report,
+) (r *impact.Report, stored map[string]string, err error) {
+	git, err := repository.Open(ctx, ".")
+	if err != nil {
+		return nil, nil, err
+	}
+	var only []string // the paths below the root of the repository
+	for _, p := range paths {
+		abs, err := filepath.Abs(p)
+		if err != nil {
+			return nil, nil, err
+		}
+		rel, err := filepath.Rel(git.Folder, abs)
+		if err != nil {
+			return nil, nil, err
+		}
+		only = append(only, filepath.ToSlash(rel))
 	}
 	base, parted, err := git.MergeBase(ctx, o.base, o.head)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	before, after, err := git.Read(ctx, base, o.head, options)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	r := impact.Compare(&before.Revision, &after.Revision)
+	r = compare(&before.Revision, &after.Revision)
 	if len(only) > 0 {
+		for _, f := range options.Migrations {
+			only = append(only, f.Path)
+		}
 		r.Keep(only)
 	}
 	if err := after.AddDoubts(ctx, r, options); err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	if !parted {
 		r.Gaps = append(r.Gaps, "this clone lacks the commit where the branch diverged from "+o.base+", so later changes on that branch appear as if you had reverted them; fetch the full history")
 	}
-	if o.namespace == "" {
-		return r, nil
-	}
-	g := serverGraph{client: c, namespace: o.namespace, stored: after.Stored, complete: options.Compiled != nil}
-	g.baseline = o.doubts.baseline
-	if err := g.addOutside(ctx, r); err != nil {
-		return nil, fmt.Errorf("ask %s what is downstream: %w", c.server, err)
-	}
-	return r, nil
+	return r, after.Stored, nil
 }
 
 // isSet reports whether a flag was given.

@@ -60,7 +60,7 @@ var layout = map[string][]string{
 	"ingest/task/parser/config":     {"internal/budget", "internal/usertext"},
 	"ingest/task/shell":             {"ingest/redact", "internal/budget"},
 	"ingest/declared":               {"graph"},
-	"ingest/scan":                   {"internal/columntype", "ingest/internal/namescope", "internal/parallel", "internal/accept", "graph", "ingest", "ingest/dashboard", "ingest/dashboard/tool", "ingest/dbt", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/task/parser", "ingest/task/shell", "ingest/internal/connector", "ingest/internal/procedures", "ingest/internal/program", "ingest/internal/routines", "ingest/internal/models", "ingest/internal/jinja", "ingest/internal/sqlmesh", "ingest/internal/dataform", "internal/usertext", "internal/budget", "internal/mention", "internal/doubt"},
+	"ingest/scan":                   {"ingest/internal/migration", "internal/columntype", "ingest/internal/namescope", "internal/parallel", "internal/accept", "graph", "ingest", "ingest/dashboard", "ingest/dashboard/tool", "ingest/dbt", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/task/parser", "ingest/task/shell", "ingest/internal/connector", "ingest/internal/procedures", "ingest/internal/program", "ingest/internal/routines", "ingest/internal/models", "ingest/internal/jinja", "ingest/internal/sqlmesh", "ingest/internal/dataform", "internal/usertext", "internal/budget", "internal/mention", "internal/doubt"},
 	"ingest/dbcatalog":              {"internal/parallel", "ingest/internal/pgsession", "ingest/internal/address", "graph", "ingest/internal/procedures", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/internal/routines", "ingest/internal/httpsql", "ingest/internal/clickhouse", "internal/mention", "internal/columntype"},
 	"ingest/internal/otlp":          {},
 	"ingest/internal/address":       {"ingest/internal/pgsession", "ingest/naming", "ingest/redact"},
@@ -87,6 +87,9 @@ var layout = map[string][]string{
 	"ingest/internal/program/eval":   {"ingest/internal/jinja", "ingest/internal/program/syntax", "ingest/task/parser/config", "internal/budget"},
 	"ingest/internal/program/frame":  {"internal/budget"},
 	"ingest/internal/program/syntax": {"internal/budget"},
+
+	// The migrations of Django, Alembic and Liquibase, as SQL.
+	"ingest/internal/migration": {"ingest/internal/program", "ingest/internal/program/eval", "ingest/internal/program/syntax", "ingest/sql/syntax", "ingest/task/parser/config", "internal/budget"},
 
 	// Dashboards, and the tools that have them.
 	"ingest/dashboard":      {"internal/fieldpath", "graph", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "internal/budget"},

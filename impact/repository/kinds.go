@@ -32,6 +32,6 @@ func wanted(file string) bool {
 		!scan.IsSQL(file) && path.Base(file) != "profiles.yml" {
 		return false // the settings of editors and other tools
 	}
-	return (isDescription || scan.IsExpected(file) || scan.IsProgram(file) || isListed) &&
+	return (isDescription || scan.IsExpected(file) || scan.IsProgram(file) || isListed || scan.MayBeMigration(file)) &&
 		!strings.Contains("/"+file, "/dbt_packages/") && !strings.Contains("/"+file, "/target/") && !strings.Contains("/"+file, "/node_modules/")
 }

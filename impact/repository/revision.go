@@ -26,6 +26,9 @@ type Options struct {
 	Variables map[string]string
 	// Baseline has the stable IDs of doubts that a report lists as known.
 	Baseline []string
+	// Migrations are SQL that the change runs besides the migrations in its files, such as the output of a tool. If
+	// there are any, they stand for the changed migrations of tools that are not supported.
+	Migrations []impact.File
 }
 
 // A Revision is the SQL of a repository at one time.
@@ -48,6 +51,8 @@ type Revision struct {
 	stated map[string]bool
 	// broken has the programs that were not read whole.
 	broken map[string]impact.File
+	// steps identifies the migrations of tools, by File.Step from 1.
+	steps [][3]string
 }
 
 // Read reads two revisions. An empty revision is the working tree.
@@ -74,6 +79,7 @@ func (g *Git) Read(ctx context.Context, base, head string, o Options) (before, a
 		return nil, nil, err
 	}
 	align(before, after)
+	after.appendMigrations(o.Migrations)
 	return before, after, nil
 }
 
@@ -83,6 +89,7 @@ func (g *Git) readRevision(ctx context.Context, files, other map[string]string, 
 	r.Options, r.Names, r.databases, r.stated = o.SQL, map[string]string{}, map[string]string{}, map[string]bool{}
 	r.broken = map[string]impact.File{}
 	other = withMoved(other, files)
+	files = r.addMigrations(ctx, files, other, o)
 	paths := slices.Sorted(maps.Keys(files))
 	projects := dbt.Roots(paths)
 	r.texts, r.projects = files, projects

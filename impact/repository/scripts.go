@@ -62,6 +62,8 @@ func (r *Revision) addScripts(ctx context.Context, folder string, files, other m
 func align(before, after *Revision) {
 	after.addMoves(before)
 	after.keepBrokenPrograms(before)
+	before.markSteps(after)
+	after.markSteps(before)
 
 	// SQL is best compared within one dialect, and a change may have changed the guess. One that a project states is no guess.
 	dialects := map[string]string{}

@@ -872,6 +872,15 @@ func (v *ColumnStepsSqlChain) GetCertain() bool { return v.Certain }
 // GetDoubts returns ColumnStepsSqlChain.Doubts, and is useful for accessing the field via an interface.
 func (v *ColumnStepsSqlChain) GetDoubts() []Doubt { return v.Doubts }
 
+// ColumnTypesResponse is returned by ColumnTypes on success.
+type ColumnTypesResponse struct {
+	// Returns one node, or null if there is no node with that name or ID.
+	Node Node `json:"node"`
+}
+
+// GetNode returns ColumnTypesResponse.Node, and is useful for accessing the field via an interface.
+func (v *ColumnTypesResponse) GetNode() Node { return v.Node }
+
 // CompareCatalogFileResponse is returned by CompareCatalogFile on success.
 type CompareCatalogFileResponse struct {
 	// Checks a catalog file and returns what `applyCatalogFile` would do, without changing anything.
@@ -8132,6 +8141,14 @@ func (v *__ColumnStepsInput) GetDepth() int { return v.Depth }
 // GetLimit returns __ColumnStepsInput.Limit, and is useful for accessing the field via an interface.
 func (v *__ColumnStepsInput) GetLimit() int { return v.Limit }
 
+// __ColumnTypesInput is used internally by genqlient
+type __ColumnTypesInput struct {
+	Of NodeRef `json:"of"`
+}
+
+// GetOf returns __ColumnTypesInput.Of, and is useful for accessing the field via an interface.
+func (v *__ColumnTypesInput) GetOf() NodeRef { return v.Of }
+
 // __CompareCatalogFileInput is used internally by genqlient
 type __CompareCatalogFileInput struct {
 	File  string `json:"file"`
@@ -10566,6 +10583,49 @@ func ColumnSteps(
 	}
 
 	data_ = &ColumnStepsResponse{}
+	resp_ := &graphql.Response{Data: data_}
+
+	err_ = client_.MakeRequest(
+		ctx_,
+		req_,
+		resp_,
+	)
+
+	return data_, err_
+}
+
+// The query executed by ColumnTypes.
+const ColumnTypes_Operation = `
+query ColumnTypes ($of: NodeRef!) {
+	node(of: $of) {
+		__typename
+		... on DataStore {
+			deletedAt
+			columns(first: 2000) {
+				nodes {
+					path
+					type
+				}
+			}
+		}
+	}
+}
+`
+
+func ColumnTypes(
+	ctx_ context.Context,
+	client_ graphql.Client,
+	of NodeRef,
+) (data_ *ColumnTypesResponse, err_ error) {
+	req_ := &graphql.Request{
+		OpName: "ColumnTypes",
+		Query:  ColumnTypes_Operation,
+		Variables: &__ColumnTypesInput{
+			Of: of,
+		},
+	}
+
+	data_ = &ColumnTypesResponse{}
 	resp_ := &graphql.Response{Data: data_}
 
 	err_ = client_.MakeRequest(

@@ -1,0 +1,80 @@
+package migration
+
+import (
+	"path"
+	"slices"
+	"strings"
+)
+
+// codeExtensions are those of the languages in which tools have their migrations.
+const codeExtensions = ".py .rb .js .mjs .cjs .ts .mts .cts .coffee .cs .fs .vb .php .go .java .kt .groovy .scala " +
+	".exs .ex .rs .clj .swift .dart .pl .lua .cr"
+
+// dataExtensions are those of the formats in which tools describe their migrations.
+const dataExtensions = ".yaml .yml .json .xml .toml .hcl .edn .fizz .cql"
+
+// marks are texts that tell the migration of a tool.
+var marks = []struct{ tool, text string }{
+	{"Rails", "ActiveRecord::Migration"}, {"Sequel", "Sequel.migration"}, {"TypeORM", "implements MigrationInterface"},
+	{"Sequelize", "queryInterface"}, {"Knex", "knex.schema"}, {"Entity Framework", "migrationBuilder."},
+	{"Doctrine or Phinx", "extends AbstractMigration"}, {"Laravel", `Database\Migrations\Migration`},
+	{"goose", "goose.Add"}, {"Flyway in Java", "extends BaseJavaMigration"}, {"Ecto", "use Ecto.Migration"},
+	{"", "extends Migration"}, {"", ": Migration"}, {"", "exports.up"}, {"", "function up("}, {"", "MigrationTrait"},
+	{"", "databaseChangeLog"}, {"", "def upgrade("}, {"", "class Migration("},
+}
+
+// MayBeForeign reports whether a file has to be read to tell if it is the migration of a tool that is not supported.
+func MayBeForeign(file string) bool {
+	isReadable := isAmong(extension(file), codeExtensions) || isAmong(extension(file), dataExtensions)
+	return isReadable && (isNumbered(file) || slices.ContainsFunc(strings.Split(path.Dir(file), "/"), isFolderOfTool))
+}
+
+func isFolderOfTool(name string) bool {
+	name = strings.ToLower(name)
+	return strings.HasSuffix(name, "migrations") || isAmong(name, "migrate migration post_migrate changelog")
+}
+
+// isNumbered reports whether the name of a file begins with a version, as 0002_a, V2__a and Version2024 do.
+func isNumbered(file string) bool {
+	name := strings.ToLower(path.Base(file))
+	for _, prefix := range []string{"version", "migration", "v", "m"} {
+		if rest, ok := strings.CutPrefix(name, prefix); ok {
+			name = strings.TrimLeft(rest, "_-")
+			break
+		}
+	}
+	return name != "" && '0' <= name[0] && name[0] <= '9'
+}
+
+// addForeign adds a step with a problem if a changed file looks like a migration. Two of three signs make it one: its
+// folder, a number at the start of its name, and the marks of a tool.
+func (r *reader) addForeign(file, text string) {
+	if !MayBeForeign(file) || isInTests(file) || isCompanion(file) {
+		return
+	}
+	folders := strings.Split(strings.ToLower(path.Dir(file)), "/")
+	isCode := isAmong(extension(file), codeExtensions)
+	isInFolder := slices.ContainsFunc(folders, isFolderOfTool)
+	if !isCode { // tools keep snapshots and rows in folders below, and people their release notes in changelog
+		isInFolder = isFolderOfTool(folders[len(folders)-1]) && folders[len(folders)-1] != "changelog"
+	}
+	at := slices.IndexFunc(marks, func(m struct{ tool, text string }) bool { return strings.Contains(text, m.text) })
+	isMarked := at >= 0 && isCode
+	if !isMarked && !(isInFolder && isNumbered(file)) {
+		return
+	}
+	problem := "the file looks like a migration of a tool that Headwater does not read"
+	if isMarked && marks[at].tool != "" {
+		problem = "Headwater does not read migrations of " + marks[at].tool
+	}
+	problem += "; pass its SQL with --migration"
+	r.steps = append(r.steps, Step{Path: file, Problem: problem, ProblemLine: 1, Source: text, IsForeign: true})
+	r.used[file] = true
+}
+
+// isCompanion reports whether a file only accompanies a migration, as its test, its rollback or a snapshot does.
+func isCompanion(file string) bool {
+	name := strings.ToLower(path.Base(file))
+	parts := strings.Fields(".designer.cs modelsnapshot.cs snapshot.json _test.go _spec.rb .d.ts .test. .spec. .down.")
+	return slices.ContainsFunc(parts, func(part string) bool { return strings.Contains(name, part) })
+}

@@ -1,0 +1,214 @@
+package migration
+
+import (
+	"cmp"
+	"path"
+	"slices"
+	"strings"
+
+	"headwater/internal/budget"
+)
+
+// A changelogs reads those of Liquibase.
+type changelogs struct {
+	*reader
+	// roots has the parsed files. One that is not valid has nil.
+	roots map[string]*element
+	// isRead has the files whose steps have been added.
+	isRead     map[string]bool
+	properties map[string]string
+}
+
+// readLiquibase adds a step for each changeset, in the order in which the changelogs include them.
+func (r *reader) readLiquibase() {
+	c := &changelogs{r, map[string]*element{}, map[string]bool{}, map[string]string{}}
+	var files []string
+	isIncluded := map[string]bool{}
+	for _, file := range r.paths {
+		if !isChangelog(file, r.files[file]) || strings.Contains("/"+file, "/src/test/") {
+			continue
+		}
+		if root := c.root(file); root != nil {
+			files = append(files, file)
+			for _, e := range root.children {
+				for _, other := range c.included(file, e) {
+					isIncluded[other] = true
+				}
+			}
+		}
+	}
+
+	// Files that include each other in a circle come last.
+	for _, file := range files {
+		if !isIncluded[file] {
+			c.read(file)
+		}
+	}
+	for _, file := range files {
+		c.read(file)
+	}
+}
+
+// root returns a parsed changelog, or nil. One that is not valid gets a step with a problem.
+func (c *changelogs) root(file string) *element {
+	root, isParsed := c.roots[file]
+	if isParsed {
+		return root
+	}
+	root, err := parseChangelog(file, c.files[file])
+	if err != nil {
+		c.addProblem(file, 1, c.files[file], "the changelog of Liquibase is not valid: "+err.Error())
+	}
+	c.roots[file] = root
+	return root
+}
+
+func (c *changelogs) addProblem(file string, line int, source, problem string) {
+	c.add(file, source, &script{problem: problem, problemLine: line})
+}
+
+// included returns the files that an element of a changelog includes.
+func (c *changelogs) included(from string, e *element) (files []string) {
+	switch e.name {
+	case "include":
+		if file := c.locate(e.attributes["file"], from, e); file != "" {
+			return []string{file}
+		}
+	case "includeAll":
+		folder := strings.Trim(path.Clean(withoutScheme(e.attributes["path"])), "/")
+		if e.attributes["relativeToChangelogFile"] == "true" {
+			folder = path.Join(path.Dir(from), folder)
+		}
+		var folders []string
+		for _, file := range c.paths {
+			if at := strings.LastIndex("/"+file, "/"+folder+"/"); at >= 0 {
+				folders = append(folders, file[:at+len(folder)]+"/")
+			}
+		}
+		at := nearest(folders, from)
+		for i := 0; at >= 0 && i < len(c.paths); i++ {
+			file := c.paths[i]
+			isRunnable := extension(file) == ".sql" || isChangelog(file, c.files[file])
+			if strings.HasPrefix(file, folders[at]) && file != from && isRunnable {
+				files = append(files, file)
+			}
+		}
+	}
+	return files
+}
+
+func withoutScheme(name string) string {
+	return strings.TrimPrefix(strings.TrimPrefix(strings.ReplaceAll(name, `\`, "/"), "classpath*:"), "classpath:")
+}
+
+// locate returns the file that an element names, or an empty string.
+func (c *changelogs) locate(name, from string, e *element) string {
+	name = withoutScheme(c.expand(name))
+	if e.attributes["relativeToChangelogFile"] != "true" {
+		// The search path has a folder above the changelog more often than any other.
+		for folder := path.Dir(path.Dir(from)); folder != "." && folder != "/"; folder = path.Dir(folder) {
+			if _, exists := c.files[path.Join(folder, name)]; exists {
+				return path.Join(folder, name)
+			}
+		}
+	}
+	return c.find(name, from)
+}
+
+// read adds the steps of a changelog and of those that it includes.
+func (c *changelogs) read(file string) {
+	if c.isRead[file] || c.ctx.Err() != nil {
+		return
+	}
+	c.isRead[file] = true
+	root := c.root(file)
+	if root == nil {
+		return
+	}
+	c.used[file] = true
+	for _, e := range root.children {
+		switch e.name {
+		case "property":
+			if _, isSet := c.properties[e.attributes["name"]]; !isSet && c.appliesHere(e) {
+				c.properties[e.attributes["name"]] = c.expand(e.attributes["value"])
+			}
+		case "changeSet":
+			c.readChangeSet(file, e)
+		case "include", "includeAll":
+			c.include(file, e)
+		case "preConditions", "removeChangeSetProperty", "logicalFilePath", "objectQuotingStrategy", "context":
+		default:
+			c.addProblem(file, e.line, e.summary(), "the element "+e.name+" is not known")
+		}
+	}
+}
+
+func (c *changelogs) include(from string, e *element) {
+	files := c.included(from, e)
+	if name := e.attributes["file"]; e.name == "include" && len(files) == 0 {
+		c.addProblem(from, e.line, e.summary(), "the included file "+name+" was not found")
+	}
+	for _, file := range files {
+		if isAmong(extension(file), ".xml .yaml .yml .json .sql") {
+			c.read(file)
+		} else {
+			c.addProblem(file, 1, c.files[file], "the format of this changelog is not supported")
+		}
+	}
+}
+
+// appliesHere reports whether the attribute dbms of an element includes the database.
+func (c *changelogs) appliesHere(e *element) bool {
+	names := strings.Fields(strings.ToLower(strings.ReplaceAll(e.attributes["dbms"], ",", " ")))
+	isPositive := func(name string) bool { return !strings.HasPrefix(name, "!") }
+	if slices.Contains(names, "!"+c.vendor()) {
+		return false
+	}
+	return !slices.ContainsFunc(names, isPositive) || slices.Contains(names, c.vendor()) || slices.Contains(names, "all")
+}
+
+// expand replaces the properties in a text that have values.
+func (c *changelogs) expand(text string) string {
+	var b strings.Builder
+	for b.Len() <= budget.TaskText.Max() {
+		before, rest, hasStart := strings.Cut(text, "${")
+		name, after, hasEnd := strings.Cut(rest, "}")
+		if !hasStart || !hasEnd {
+			break
+		}
+		value, isSet := c.properties[name]
+		if !isSet {
+			value = "${" + name + "}"
+		}
+		b.WriteString(before + value)
+		text = after
+	}
+	return b.String() + text
+}
+
+func (c *changelogs) readChangeSet(file string, set *element) {
+	s := &script{dialect: c.dialect}
+	for _, rollback := range set.all("rollback") {
+		c.skipRollback(file, rollback)
+	}
+	if !c.appliesHere(set) || set.attributes["ignore"] == "true" {
+		return
+	}
+	for _, e := range set.children {
+		s.line = e.line
+		(&change{c, e, file, s}).translate()
+	}
+	c.add(file, set.summary(), s)
+}
+
+// skipRollback keeps the files that only a rollback runs from being taken for scripts.
+func (c *changelogs) skipRollback(from string, e *element) {
+	if name := cmp.Or(e.attributes["path"], e.attributes["file"]); name != "" {
+		if file := c.locate(name, from, e); file != "" {
+			c.used[file] = true
+		}
+	}
+	for _, child := range e.children {
+		c.skipRollback(from, child)
+	}
+}

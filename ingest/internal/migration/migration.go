@@ -1,0 +1,168 @@
+// Package migration translates the migrations of Django, Alembic and Liquibase to plain SQL, without running them.
+//
+// The SQL has what decides about tables and columns: their names, types, defaults and NOT NULL. Indexes, keys and
+// comments are left out. SQL that a migration has in it is passed on. Whatever may change the schema and is not
+// understood becomes the problem of its step, and so does a changed migration of any other tool.
+package migration
+
+import (
+	"cmp"
+	"context"
+	"io/fs"
+	"maps"
+	"path"
+	"slices"
+	"strings"
+
+	"headwater/ingest/internal/program"
+	"headwater/ingest/internal/program/eval"
+	"headwater/ingest/sql/syntax"
+)
+
+// A Step is one migration, or one changeset of Liquibase.
+type Step struct {
+	Path, SQL, Dialect string
+	// Lines has the line of the file for each line of SQL.
+	Lines []int
+	// Problem is the first thing that was not understood, or empty.
+	Problem     string
+	ProblemLine int
+	// Source is the text that the step was made from, or else a text that changes whenever that does.
+	Source string
+	// IsForeign is set for the migration of a tool that is not supported.
+	IsForeign bool
+}
+
+// A reader translates the migrations of one revision.
+type reader struct {
+	ctx     context.Context
+	files   map[string]string
+	paths   []string // sorted
+	dialect *syntax.Dialect
+	modules *program.Repository
+	sources map[string]*eval.Source
+	steps   []Step
+	// used has the files that the steps stand for.
+	used map[string]bool
+}
+
+// Read returns the migrations among some files in the order in which they run, and the files that they stand for.
+// other has the files of the revision that these are compared with. The migrations of a tool are read only if one of
+// them differs between the two. A dialect that is not known counts as PostgreSQL.
+func Read(ctx context.Context, files, other map[string]string, dialect string) (steps []Step, used map[string]bool) {
+	changed := changedFiles(files, other)
+	has := func(is func(file, text string) bool) bool {
+		inEither := func(file string) bool { return is(file, files[file]) || is(file, other[file]) }
+		return slices.ContainsFunc(changed, inEither)
+	}
+	r := &reader{ctx: ctx, files: files, paths: slices.Sorted(maps.Keys(files)), used: map[string]bool{}}
+	r.dialect, r.sources = cmp.Or(syntax.Lookup(dialect), syntax.Lookup("postgres")), map[string]*eval.Source{}
+	if has(mayBeDjango) || has(mayBeAlembic) {
+		r.modules = program.NewRepository(r.paths, func(string) (string, error) { return "", fs.ErrNotExist })
+	}
+	if has(mayBeDjango) {
+		r.readDjango()
+	}
+	if has(mayBeAlembic) {
+		r.readAlembic()
+	}
+
+	// A changelog may include any file of SQL.
+	hasSQL := has(func(file, _ string) bool { return extension(file) == ".sql" })
+	if has(isChangelog) || hasSQL && (hasChangelog(files) || hasChangelog(other)) {
+		r.readLiquibase()
+	}
+	for _, file := range changed {
+		if text, exists := files[file]; exists && !r.used[file] {
+			r.addForeign(file, text)
+		}
+	}
+	return r.steps, r.used
+}
+
+// changedFiles returns the sorted paths of the files that differ between two revisions.
+func changedFiles(files, other map[string]string) (changed []string) {
+	for file, text := range files {
+		if old, exists := other[file]; !exists || old != text {
+			changed = append(changed, file)
+		}
+	}
+	for file := range other {
+		if _, exists := files[file]; !exists {
+			changed = append(changed, file)
+		}
+	}
+	slices.Sort(changed)
+	return changed
+}
+
+func extension(file string) string { return strings.ToLower(path.Ext(file)) }
+
+// isInTests reports whether a program is in a folder of tests. The name of a migration may well have that word.
+func isInTests(file string) bool {
+	return program.IsTest(path.Join(path.Dir(file), "file"+path.Ext(file)))
+}
+
+// add adds the step for a script.
+func (r *reader) add(file, source string, s *script) {
+	step := Step{Path: file, Dialect: r.dialect.Name, Source: source, Problem: s.problem, ProblemLine: s.problemLine}
+	var text strings.Builder
+	for _, one := range s.statements {
+		text.WriteString(one.text + ";\n")
+		for i := range strings.Count(one.text, "\n") + 1 {
+			if one.isVerbatim {
+				step.Lines = append(step.Lines, one.line+i)
+			} else {
+				step.Lines = append(step.Lines, one.line)
+			}
+		}
+	}
+	step.SQL = text.String()
+	r.steps, r.used[file] = append(r.steps, step), true
+}
+
+// nearest returns the index of the path that has most folders in common with a file, or -1 if there are none.
+func nearest(paths []string, file string) int {
+	best, most := -1, -1
+	own := strings.Split(file, "/")
+	for i, candidate := range paths {
+		n, parts := 0, strings.Split(candidate, "/")
+		for n < min(len(own), len(parts)) && own[n] == parts[n] {
+			n++
+		}
+		if n > most {
+			best, most = i, n
+		}
+	}
+	return best
+}
+
+// inDependencyOrder returns items such that each follows those it depends on, and otherwise as they are.
+func inDependencyOrder[T comparable](items []T, dependencies func(T) []T) (ordered []T) {
+	seen := map[T]bool{}
+	var visit func(T)
+	visit = func(item T) {
+		if seen[item] {
+			return
+		}
+		seen[item] = true
+		for _, earlier := range dependencies(item) {
+			visit(earlier)
+		}
+		ordered = append(ordered, item)
+	}
+	for _, item := range items {
+		visit(item)
+	}
+	return ordered
+}
+
+// isAmong reports whether a word is one of a list that spaces separate.
+func isAmong(word, list string) bool {
+	for one := range strings.FieldsSeq(list) {
+		if one == word {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,32 @@
+package scan
+
+import (
+	"context"
+
+	translation "headwater/ingest/internal/migration"
+)
+
+// A Migration is one of Django or Alembic, or a changeset of Liquibase, as SQL. One of another tool has only a problem.
+type Migration struct {
+	Script
+	// Source differs between two migrations if what they were made from does.
+	Source string
+	// IsForeign is set if its tool is not supported.
+	IsForeign bool
+}
+
+// Migrations returns those among some files in the order in which they run, for the comparison with the files of
+// another revision. It reads those of a tool only if one of them has changed. used has the files that the result
+// stands for, which are not to be read as scripts or programs too.
+func Migrations(ctx context.Context, files, other map[string]string, o Options) (list []Migration, used map[string]bool) {
+	steps, used := translation.Read(ctx, files, other, o.Dialect)
+	for _, s := range steps {
+		script := Script{Path: s.Path, SQL: s.SQL, Dialect: s.Dialect, Lines: s.Lines}
+		script.Problem, script.ProblemLine = s.Problem, s.ProblemLine
+		list = append(list, Migration{script, s.Source, s.IsForeign})
+	}
+	return list, used
+}
+
+// MayBeMigration reports whether the path of a file allows that it is a migration in code or in a tool's own format.
+func MayBeMigration(file string) bool { return translation.MayBeForeign(file) }
