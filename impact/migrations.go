@@ -21,12 +21,20 @@ func (f *File) runsOnce() bool {
 		return false
 	}
 	isFlyway := strings.HasPrefix(base, "v") && strings.Contains(base, "__")
-	if series(f.Path) != "" && (isFlyway || containsAny(name, "migrat", ".up.sql", "/up.sql", "drizzle/")) {
+	if series(f.Path) != "" && (isFlyway || containsAny(name, "migrat", ".up.sql", "/up.sql", "drizzle/", ".do.")) {
 		return true
 	}
 	const head = 1000 // the marks are at the top, after some comments at most
 	start := strings.ToLower(f.SQL[:min(len(f.SQL), head)])
 	return containsAny(start, "+goose up", "+migrate up", "migrate:up")
+}
+
+// isRollback reports whether the path of a file is that of a script which takes a migration back.
+func (f *File) isRollback() bool {
+	name := "/" + strings.ToLower(f.Path)
+	return f.Step == 0 && slices.ContainsFunc([]string{"down", "rollback", "revert", "undo"}, func(word string) bool {
+		return containsAny(name, "/"+word+"/", "."+word+".", "/"+word+".sql")
+	})
 }
 
 // hasRun reports whether a file is a step that both revisions have.
@@ -45,7 +53,7 @@ func (c *comparison) newOperations() (list []*operation) {
 		}
 	}
 	for _, f := range c.new.sequence {
-		if !isEdited(f) {
+		if !isEdited(f) || f.isRollback() {
 			continue
 		}
 		isOld := map[*sql.Statement]bool{}
@@ -91,6 +99,9 @@ func (c *comparison) compareMigrations() {
 		}
 		for _, f := range c.old.sequence {
 			repeatsHistory = repeatsHistory || f.isMigration && !paths[f.Path] // as when migrations are squashed
+			if f.isRollback() {
+				continue
+			}
 			for _, o := range f.operations() {
 				p.apply(o)
 			}
@@ -123,36 +134,32 @@ func (c *comparison) existing(name string) *Table {
 // structural are the kinds of changes that DDL decides.
 var structural = []Kind{TableAdded, TableRemoved, TableRenamed, ColumnAdded, ColumnRemoved, ColumnRenamed, TypeChanged}
 
-// replaceInferred merges the result of a replay into the changes. Where both agree, the inferred change stays.
+// replaceInferred merges the result of a replay into the changes.
 func (c *comparison) replaceInferred(o *outcome) {
 	identity := func(x *Change) string { return string(x.Kind) + key(c.new.resolve(x.Table), x.Column+"\x00"+x.To) }
-	stated := map[string]bool{}
+	stated := map[string]*Change{}
 	for i := range o.changes {
-		stated[identity(&o.changes[i])] = true
+		x := &o.changes[i]
+		stated[identity(x)] = x
+		if x.removes() {
+			x.Broken = c.writersOf(x)
+		} else if x.Kind == ColumnRequired && !o.defaulted[key(x.Table, x.Column)] {
+			x.Broken = c.insertsWithout(x)
+		}
 	}
 	c.changes = slices.DeleteFunc(c.changes, func(x Change) bool {
-		if stated[identity(&x)] {
-			delete(stated, identity(&x))
-			return false
+		if same := stated[identity(&x)]; same != nil {
+			same.Inferred, same.Was, same.Now = x.Inferred, cmp.Or(x.Was, same.Was), cmp.Or(x.Now, same.Now)
+			return true
 		}
 		table := c.new.resolve(x.Table)
-		isDecided := o.decided[key(table, x.Column)] || x.Kind == ColumnRenamed && o.decided[key(table, x.To)]
 		if x.Kind == TableAdded && o.altered[table] {
 			return true
 		}
+		isDecided := o.decided[key(table, x.Column)] || x.Kind == ColumnRenamed && o.decided[key(table, x.To)]
 		return isDecided && slices.Contains(structural, x.Kind)
 	})
-	for _, x := range o.changes {
-		if !stated[identity(&x)] {
-			continue
-		}
-		if x.removes() {
-			x.Broken = c.writersOf(&x)
-		} else if x.Kind == ColumnRequired && !o.defaulted[key(x.Table, x.Column)] {
-			x.Broken = c.insertsWithout(&x)
-		}
-		c.changes = append(c.changes, x)
-	}
+	c.changes = append(c.changes, o.changes...)
 }
 
 // eachWrite calls visit for the statements that write a table at the new revision.

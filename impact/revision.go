@@ -24,6 +24,8 @@ type revision struct {
 	sequence []*analyzed
 	byPath   map[string][]*analyzed
 	edits    edits
+	// isOld is set for the revision before the change.
+	isOld bool
 	// rivals are the definitions of tables that have given way to those of other files.
 	rivals []Problem
 }
@@ -46,6 +48,7 @@ func analyze(rev *Revision, e edits, other *revision) *revision {
 	own.Options.Connectors = true
 	rev = &own
 	r := &revision{Revision: rev, edits: e, tables: make(map[string]*table), byLast: make(map[string][]string), foreign: map[string]bool{}}
+	r.isOld = other == nil
 	for i := range rev.Tables {
 		t := &rev.Tables[i]
 		r.addName(t.Name)
@@ -340,7 +343,12 @@ func (r *revision) add(f *analyzed) {
 		if creates && outranked[target.Table] || name == "" {
 			continue
 		}
-		if f.hasRun() && !creates { // it defines nothing
+		// A step that has run defines only what it has created, and no migration defines a table by a mere query.
+		isSpent := f.hasRun() || f.Step > 0 && r.isOld
+		if isSpent && !creates {
+			continue
+		}
+		if f.isMigration && target.Table.Kind == sql.QueryTable {
 			continue
 		}
 		if name == f.Table && target.Table.Kind == sql.QueryTable && !r.create(f, name, false) {

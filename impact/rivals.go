@@ -89,7 +89,7 @@ func (c *comparison) makesItsOwn(r Reader, change *Change) bool {
 	}
 	table := c.new.resolve(change.Table)
 	return slices.ContainsFunc(c.new.files, func(f *analyzed) bool {
-		return f.Path == r.Path && slices.ContainsFunc(f.Changes, func(x sql.Change) bool {
+		return f.Path == r.Path && !f.isMigration && slices.ContainsFunc(f.Changes, func(x sql.Change) bool {
 			has := func(s sql.SchemaColumn) bool { return strings.EqualFold(s.Name, change.Column) }
 			return x.Verb == "CREATE" && c.new.resolve(f.nameOf(x.Table)) == table && f.line(x.Span.Start) <= r.Line &&
 				!ifNotExists.MatchString(x.Statement.In(f.SQL)) && (len(x.Columns) == 0 || slices.ContainsFunc(x.Columns, has))

@@ -19,6 +19,8 @@ func TestTools(t *testing.T) { runEdits(t, "testdata/tools.txt") }
 
 func TestPrograms(t *testing.T) { runEdits(t, "testdata/programs.txt") }
 
+func TestMigrations(t *testing.T) { runEdits(t, "testdata/migrations.txt") }
+
 func runEdits(t *testing.T, file string) {
 	var before map[string]string
 	var dialect string

@@ -23,9 +23,9 @@ type revision struct {
 func (r *reader) readAlembic() {
 	var all []*revision
 	files, byFile := map[string][]string{}, map[string]*revision{} // the files by the IDs of their revisions
-	for _, file := range r.paths {
-		if !mayBeAlembic(file, r.files[file]) || r.ctx.Err() != nil {
-			continue
+	for _, file := range r.candidates(mayBeAlembic) {
+		if r.ctx.Err() != nil {
+			return
 		}
 		if source, err := r.parse(file); err == nil && assignments(source.Body)["down_revision"] == nil {
 			continue

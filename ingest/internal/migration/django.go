@@ -46,9 +46,9 @@ func (r *reader) readDjango() {
 	p := &project{reader: r, userModel: r.findUserModel()}
 	byFolder := map[string]*app{}
 	var all []*djangoMigration
-	for _, file := range r.paths {
-		if !mayBeDjango(file, r.files[file]) || r.ctx.Err() != nil {
-			continue
+	for _, file := range r.candidates(mayBeDjango) {
+		if r.ctx.Err() != nil {
+			return
 		}
 		m := p.readMigration(file)
 		if m == nil {

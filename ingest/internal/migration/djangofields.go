@@ -14,6 +14,8 @@ type field struct {
 	name string
 	// column is db_column, or empty. typ is empty for a relation, which has that of the field it refers to.
 	column, typ string
+	// foreignClass is the class if that is of another library than Django, and so may have any type.
+	foreignClass string
 	// isGuessed is set if typ is only named after a class that is not known.
 	isGuessed                           bool
 	kind                                fieldKind
@@ -109,6 +111,9 @@ func (p *project) readField(h *host, name string, v eval.Value, s *script) *fiel
 		f.kind = virtualField
 	default:
 		f.typ, f.isGuessed = h.fieldType(v, 0)
+		if library, _, _ := strings.Cut(o.path, "."); library != "django" {
+			f.foreignClass = strings.TrimPrefix(library+"."+o.class, ".")
+		}
 	}
 	return f
 }

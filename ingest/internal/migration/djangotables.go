@@ -18,7 +18,9 @@ type storedTable struct {
 type storedColumn struct {
 	id int
 	column
-	isGuessed bool
+	// isGuessed and foreignClass are those of its field.
+	isGuessed    bool
+	foreignClass string
 }
 
 // The IDs of the columns that Django adds by itself. Those of fields are positive.
@@ -38,7 +40,8 @@ func (s *state) layout(keys []modelKey) (tables []storedTable) {
 		}
 		own := storedTable{id: m.id, name: splitName(cmp.Or(m.table, s.truncated(key.app.label+"_"+key.name)))}
 		for _, f := range m.fields {
-			c := storedColumn{f.id, column{cmp.Or(f.column, f.name), f.typ, !f.isNull, f.hasDefault}, f.isGuessed}
+			c := storedColumn{id: f.id, isGuessed: f.isGuessed, foreignClass: f.foreignClass}
+			c.column = column{cmp.Or(f.column, f.name), f.typ, !f.isNull, f.hasDefault}
 			switch f.kind {
 			case foreignKey:
 				c.name, c.typ = cmp.Or(f.column, f.name+"_id"), s.keyType(f.target, f.toField)
@@ -168,9 +171,12 @@ func writeColumns(before []storedColumn, t storedTable, out *script) {
 		if was.name != c.name {
 			out.renameColumn(t.name, was.name, c.name)
 		}
-		if was.typ != c.typ && (was.isGuessed || c.isGuessed) {
-			out.doubt("whether the type of %s changes is not known: %s becomes %s", c.name, was.typ, c.typ)
-		} else if was.typ != c.typ {
+		isGuessed := was.isGuessed || c.isGuessed
+		if was.foreignClass != c.foreignClass || was.typ != c.typ && isGuessed {
+			from, to := cmp.Or(was.foreignClass, was.typ), cmp.Or(c.foreignClass, c.typ)
+			out.doubt("the type of %s may change: it is %s before, and %s after", c.name, from, to)
+		}
+		if was.typ != c.typ && !isGuessed {
 			out.setType(t.name, c.name, c.typ)
 		}
 		if was.hasDefault != c.hasDefault {

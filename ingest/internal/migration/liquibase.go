@@ -17,15 +17,17 @@ type changelogs struct {
 	// isRead has the files whose steps have been added.
 	isRead     map[string]bool
 	properties map[string]string
+	// expanded is the length of all values that have replaced properties.
+	expanded int
 }
 
 // readLiquibase adds a step for each changeset, in the order in which the changelogs include them.
 func (r *reader) readLiquibase() {
-	c := &changelogs{r, map[string]*element{}, map[string]bool{}, map[string]string{}}
+	c := &changelogs{reader: r, roots: map[string]*element{}, isRead: map[string]bool{}, properties: map[string]string{}}
 	var files []string
 	isIncluded := map[string]bool{}
-	for _, file := range r.paths {
-		if !isChangelog(file, r.files[file]) || strings.Contains("/"+file, "/src/test/") {
+	for _, file := range r.candidates(isChangelog) {
+		if strings.Contains("/"+file, "/src/test/") {
 			continue
 		}
 		if root := c.root(file); root != nil {
@@ -103,7 +105,7 @@ func withoutScheme(name string) string {
 
 // locate returns the file that an element names, or an empty string.
 func (c *changelogs) locate(name, from string, e *element) string {
-	name = withoutScheme(c.expand(name))
+	name = withoutScheme(name)
 	if e.attributes["relativeToChangelogFile"] != "true" {
 		// The search path has a folder above the changelog more often than any other.
 		for folder := path.Dir(path.Dir(from)); folder != "." && folder != "/"; folder = path.Dir(folder) {
@@ -126,6 +128,13 @@ func (c *changelogs) read(file string) {
 		return
 	}
 	c.used[file] = true
+	if err := c.readElements(file, root); err != nil {
+		c.addProblem(file, 1, c.files[file], err.Error())
+	}
+}
+
+func (c *changelogs) readElements(file string, root *element) (err error) {
+	defer budget.Catch(&err)
 	for _, e := range root.children {
 		switch e.name {
 		case "property":
@@ -141,9 +150,11 @@ func (c *changelogs) read(file string) {
 			c.addProblem(file, e.line, e.summary(), "the element "+e.name+" is not known")
 		}
 	}
+	return nil
 }
 
 func (c *changelogs) include(from string, e *element) {
+	e.attributes["file"], e.attributes["path"] = c.expand(e.attributes["file"]), c.expand(e.attributes["path"])
 	files := c.included(from, e)
 	if name := e.attributes["file"]; e.name == "include" && len(files) == 0 {
 		c.addProblem(from, e.line, e.summary(), "the included file "+name+" was not found")
@@ -167,10 +178,10 @@ func (c *changelogs) appliesHere(e *element) bool {
 	return !slices.ContainsFunc(names, isPositive) || slices.Contains(names, c.vendor()) || slices.Contains(names, "all")
 }
 
-// expand replaces the properties in a text that have values.
+// expand replaces the properties in a text that have values. It panics with a *budget.Error beyond a limit.
 func (c *changelogs) expand(text string) string {
 	var b strings.Builder
-	for b.Len() <= budget.TaskText.Max() {
+	for {
 		before, rest, hasStart := strings.Cut(text, "${")
 		name, after, hasEnd := strings.Cut(rest, "}")
 		if !hasStart || !hasEnd {
@@ -180,6 +191,8 @@ func (c *changelogs) expand(text string) string {
 		if !isSet {
 			value = "${" + name + "}"
 		}
+		c.expanded += len(value)
+		budget.Task.Output.Enforce(c.expanded)
 		b.WriteString(before + value)
 		text = after
 	}

@@ -97,7 +97,7 @@ func (c *change) translate() {
 // content returns the SQL within the element, in an attribute of it or in the file that it names. line is that at
 // which it begins in the changelog, or 0.
 func (c *change) content(attribute string) (text string, line int) {
-	name := c.attributes["path"]
+	name := c.attribute(c.element, "path")
 	if name == "" {
 		if text := c.attributes[attribute]; text != "" {
 			return c.expand(text), 0

@@ -35,28 +35,38 @@ type Step struct {
 
 // A reader translates the migrations of one revision.
 type reader struct {
-	ctx     context.Context
-	files   map[string]string
-	paths   []string // sorted
-	dialect *syntax.Dialect
-	modules *program.Repository
-	sources map[string]*eval.Source
-	steps   []Step
+	ctx      context.Context
+	files    map[string]string
+	paths    []string // sorted
+	excludes func(file string) bool
+	dialect  *syntax.Dialect
+	modules  *program.Repository
+	sources  map[string]*eval.Source
+	steps    []Step
 	// used has the files that the steps stand for.
 	used map[string]bool
 }
 
+// Options control how migrations are read.
+type Options struct {
+	// Dialect is that of the database. One that is not known counts as PostgreSQL.
+	Dialect string
+	// Excludes reports whether a file is not to be taken for a migration. Migrations may still import it.
+	Excludes func(file string) bool
+}
+
 // Read returns the migrations among some files in the order in which they run, and the files that they stand for.
 // other has the files of the revision that these are compared with. The migrations of a tool are read only if one of
-// them differs between the two. A dialect that is not known counts as PostgreSQL.
-func Read(ctx context.Context, files, other map[string]string, dialect string) (steps []Step, used map[string]bool) {
-	changed := changedFiles(files, other)
+// them differs between the two.
+func Read(ctx context.Context, files, other map[string]string, o Options) (steps []Step, used map[string]bool) {
+	changed := slices.DeleteFunc(changedFiles(files, other), o.Excludes)
 	has := func(is func(file, text string) bool) bool {
 		inEither := func(file string) bool { return is(file, files[file]) || is(file, other[file]) }
 		return slices.ContainsFunc(changed, inEither)
 	}
 	r := &reader{ctx: ctx, files: files, paths: slices.Sorted(maps.Keys(files)), used: map[string]bool{}}
-	r.dialect, r.sources = cmp.Or(syntax.Lookup(dialect), syntax.Lookup("postgres")), map[string]*eval.Source{}
+	r.dialect, r.sources = cmp.Or(syntax.Lookup(o.Dialect), syntax.Lookup("postgres")), map[string]*eval.Source{}
+	r.excludes = o.Excludes
 	if has(mayBeDjango) || has(mayBeAlembic) {
 		r.modules = program.NewRepository(r.paths, func(string) (string, error) { return "", fs.ErrNotExist })
 	}
@@ -94,6 +104,12 @@ func changedFiles(files, other map[string]string) (changed []string) {
 	}
 	slices.Sort(changed)
 	return changed
+}
+
+// candidates returns the sorted files that pass a test and are not excluded.
+func (r *reader) candidates(is func(file, text string) bool) []string {
+	isOther := func(file string) bool { return !is(file, r.files[file]) || r.excludes(file) }
+	return slices.DeleteFunc(slices.Clone(r.paths), isOther)
 }
 
 func extension(file string) string { return strings.ToLower(path.Ext(file)) }

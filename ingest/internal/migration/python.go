@@ -248,6 +248,9 @@ func (h *host) Call(callee *eval.Unknown, a eval.Args) (eval.Value, bool) {
 	if callee.Path != "" && isClassName(name) || isOfSQLAlchemy && isAmong(name, "text quoted_name") {
 		return &object{path: callee.Path, class: name, args: a, line: h.m.Line()}, true
 	}
+	if callee.Callee != nil && strings.HasSuffix(callee.Name, "Field") { // a class that a setting has chosen
+		return &object{class: callee.Name, args: a, line: h.m.Line()}, true
+	}
 	if receiver := objectOf(callee.Of); receiver != nil && isAmong(name, "bindparams columns execution_options") {
 		return receiver, true
 	}

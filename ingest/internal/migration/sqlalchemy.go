@@ -9,10 +9,14 @@ import (
 	"headwater/ingest/internal/program/eval"
 )
 
+// integerTypes are those that SQLAlchemy makes a serial if they are the primary key.
+const integerTypes = "integer bigint smallint"
+
 // createTable translates the arguments of create_table, or those of a Table.
 func (h *host) createTable(a eval.Args, ifNotExists bool) {
 	var columns []column
 	var keys []string
+	isManual := map[string]bool{} // the columns without autoincrement
 	for _, v := range a.From(1).List {
 		switch o := objectOf(v); {
 		case o != nil && o.class == "PrimaryKeyConstraint":
@@ -20,13 +24,15 @@ func (h *host) createTable(a eval.Args, ifNotExists bool) {
 		case o != nil && (strings.HasSuffix(o.class, "Constraint") || isAmong(o.class, "Index MetaData")):
 		default:
 			if c, ok := h.column(v); ok {
-				columns = append(columns, c)
+				columns, isManual[c.name] = append(columns, c), o.args.Get(-1, "autoincrement") == false
 			}
 		}
 	}
 	for i := range columns {
 		c := &columns[i]
 		c.notNull = c.notNull || slices.Contains(keys, c.name)
+		isSerial := slices.Equal(keys, []string{c.name}) && isAmong(c.typ, integerTypes) && !isManual[c.name]
+		c.hasDefault = c.hasDefault || isSerial
 	}
 	h.script().createTable(h.tableIn(a, 0, "table_name"), columns, ifNotExists)
 }
@@ -44,8 +50,7 @@ func (h *host) column(v eval.Value) (c column, ok bool) {
 	nullable, isStated := eval.Known(a.Get(-1, "nullable")).(bool)
 	isKey := a.Get(-1, "primary_key") == true
 	c.notNull = isStated && !nullable || !isStated && isKey
-	isInteger := isAmong(c.typ, "integer bigint smallint")
-	isSerial := isKey && isInteger && a.Get(-1, "autoincrement") != false
+	isSerial := isKey && isAmong(c.typ, integerTypes) && a.Get(-1, "autoincrement") != false
 	c.hasDefault = a.Get(-1, "server_default") != nil || isSerial
 	for _, item := range a.List {
 		if part := objectOf(item); part != nil && isAmong(part.class, "Identity Computed DefaultClause") {
