@@ -44,6 +44,10 @@ type comparison struct {
 	// tableWas maps names of the new revision to tables of the old one. A table that was added is missing.
 	tableWas map[string]*table
 	readers  readers
+	// isAdded has the statements of the new revision that their files did not have before.
+	isAdded map[*sql.Statement]bool
+	// vague has their DDL with names that are only known when it runs.
+	vague []*operation
 	// definers are those of the table that is being compared.
 	definers []*sql.Definer
 }

@@ -204,6 +204,7 @@ func (c *comparison) addContext(report *Report) {
 	}
 	report.Problems = append(report.Problems, c.changedVariables()...)
 	report.Problems = append(report.Problems, c.changedControl()...)
+	report.Problems = append(report.Problems, c.hiddenDDL()...)
 	for _, p := range c.new.rivals {
 		if p.Changed {
 			report.Problems = append(report.Problems, p)

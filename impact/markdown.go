@@ -173,7 +173,11 @@ func (m *markdown) readers(r *Report, c *Change) string {
 			list = append(list, fmt.Sprintf("and %d more", len(places)-i))
 			break
 		}
-		list = append(list, b.label(code)+" "+m.place(b.Path, b.Line))
+		label := b.label(code)
+		if c.Kind == ColumnRequired {
+			label = c.brokenBy() + " " + label
+		}
+		list = append(list, label+" "+m.place(b.Path, b.Line))
 	}
 	for _, u := range r.Uses {
 		if slices.Contains(c.Uses, u.Name) {

@@ -40,30 +40,41 @@ func (f *File) isRollback() bool {
 // hasRun reports whether a file is a step that both revisions have.
 func (f *analyzed) hasRun() bool { return f.Step > 0 && f.Same }
 
-// newOperations returns the DDL of the statements that the change adds.
+// isEdited reports whether a file may have statements that only its own revision runs.
+func (c *comparison) isEdited(f *analyzed) bool {
+	if f.Table != "" || f.hasRun() {
+		return false
+	}
+	return c.new.edits.files[f.Path] && !f.isRollback()
+}
+
+// newOperations sets isAdded and vague, and returns the DDL of the statements that the change adds.
 func (c *comparison) newOperations() (list []*operation) {
 	text := func(f *analyzed, s *sql.Statement) string {
-		return f.Path + "\x00" + syntax.Flat(f.SQL, f.Script.Dialect, s.Span, nil)
+		return f.Path + "\x00" + columnKey(syntax.Flat(f.SQL, f.Script.Dialect, s.Span, nil))
 	}
-	isEdited := func(f *analyzed) bool { return c.new.edits.files[f.Path] && !f.hasRun() && f.Table == "" }
 	old := map[string]int{}
 	for _, f := range c.old.files {
-		for i := 0; isEdited(f) && i < len(f.Statements); i++ {
-			old[columnKey(text(f, f.Statements[i]))]++
+		for i := 0; i < len(f.Statements) && c.isEdited(f); i++ {
+			old[text(f, f.Statements[i])]++
 		}
 	}
+	c.isAdded = map[*sql.Statement]bool{}
 	for _, f := range c.new.sequence {
-		if !isEdited(f) || f.isRollback() {
+		if !c.isEdited(f) {
 			continue
 		}
-		isOld := map[*sql.Statement]bool{}
 		for _, s := range f.Statements {
-			key := columnKey(text(f, s))
-			isOld[s] = old[key] > 0
+			key := text(f, s)
+			c.isAdded[s] = old[key] <= 0
 			old[key]--
 		}
 		for _, o := range f.operations() {
-			if !isOld[o.Statement] && (f.isMigration || c.isSchemaChange(o)) {
+			switch {
+			case !c.isAdded[o.Statement] || o.dropsNameless("CONSTRAINT"):
+			case o.isVague():
+				c.vague = append(c.vague, o)
+			case f.isMigration || c.isSchemaChange(o):
 				list = append(list, o)
 			}
 		}

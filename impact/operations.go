@@ -28,14 +28,9 @@ type operation struct {
 
 // operations returns the DDL that a file runs on lasting tables, in order. It leaves out the bodies of routines.
 func (f *analyzed) operations() (list []*operation) {
-	var routines []syntax.Span
+	routines := f.routineSpans()
 	for _, s := range f.Statements {
-		switch body := s.Tree.Body.(type) {
-		case *syntax.Block:
-			if len(body.Name.Parts) > 0 {
-				routines = append(routines, s.Span)
-			}
-		case *syntax.Alter:
+		if body, ok := s.Tree.Body.(*syntax.Alter); ok {
 			list = append(list, f.constraintOperations(s, body)...)
 		}
 	}
@@ -45,8 +40,7 @@ func (f *analyzed) operations() (list []*operation) {
 		}
 	}
 	list = slices.DeleteFunc(list, func(o *operation) bool {
-		contains := func(r syntax.Span) bool { return r.Start <= o.Span.Start && o.Span.Start < r.End }
-		return o.table == "" || strings.Contains(o.table, inFile) || slices.ContainsFunc(routines, contains)
+		return o.table == "" || strings.Contains(o.table, inFile) || isWithin(o.Span.Start, routines)
 	})
 	slices.SortStableFunc(list, func(a, b *operation) int { return cmp.Compare(a.Span.Start, b.Span.Start) })
 	for _, o := range list {
@@ -123,6 +117,20 @@ func keywordsAmong(tokens []string) string {
 
 func containsAny(text string, parts ...string) bool {
 	return slices.ContainsFunc(parts, func(part string) bool { return strings.Contains(text, part) })
+}
+
+// dropsNameless reports whether the operation is DROP and a keyword, without the name that should follow. Dynamic SQL
+// comes out so if a variable has no known value. The parser then takes the keyword for a column.
+func (o *operation) dropsNameless(keyword string) bool {
+	return o.Verb == "DROP COLUMN" && o.at.file.keywords(o.Span) == " DROP "+keyword+" " &&
+		len(o.at.file.tokens(o.Span)) == 2
+}
+
+// isVague reports whether the table or a column of the operation is only known when it runs.
+func (o *operation) isVague() bool {
+	isVariable := func(s sql.SchemaColumn) bool { return strings.Contains(s.Name, "${") }
+	hasVariable := strings.Contains(lastPart(o.table)+o.From, "${") || slices.ContainsFunc(o.Columns, isVariable)
+	return o.Verb != "CREATE" && hasVariable || o.dropsNameless("COLUMN")
 }
 
 // declaresAll reports whether the operation creates a table from a list of all its columns.

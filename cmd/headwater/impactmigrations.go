@@ -26,7 +26,8 @@ func readMigrations(names []string) (files []impact.File, err error) {
 		}
 		text := strings.ReplaceAll(decodeScript(name, b), "\r\n", "\n")
 		if strings.TrimSpace(text) != "" {
-			files = append(files, impact.File{Path: filepath.ToSlash(filepath.Clean(name)), SQL: text, Step: len(files) + 1})
+			path := filepath.ToSlash(filepath.Clean(name))
+			files = append(files, impact.File{Path: path, SQL: text, Step: len(files) + 1})
 		}
 	}
 	return files, nil

@@ -17,14 +17,15 @@ type Migration struct {
 }
 
 // Migrations returns those among some files in the order in which they run, for the comparison with the files of
-// another revision. It reads those of a tool only if one of them has changed. used has the files that the result
-// stands for, which are not to be read as scripts or programs too.
-func Migrations(ctx context.Context, files, other map[string]string, o Options) (list []Migration, used map[string]bool) {
+// another revision. It reads those of a tool only if one of them has changed. It also returns the files that these
+// stand for, which are not to be read as scripts or programs too.
+func Migrations(ctx context.Context, files, other map[string]string, o Options) ([]Migration, map[string]bool) {
 	options := translation.Options{Dialect: o.Dialect, Excludes: func(string) bool { return false }}
 	if s, err := parseSettings(files[SettingsFile]); err == nil { // Scripts reports the error
 		options.Dialect, options.Excludes = cmp.Or(o.Dialect, s.Dialect), s.excludes
 	}
 	steps, used := translation.Read(ctx, files, other, options)
+	var list []Migration
 	for _, s := range steps {
 		script := Script{Path: s.Path, SQL: s.SQL, Dialect: s.Dialect, Lines: s.Lines}
 		script.Problem, script.ProblemLine = s.Problem, s.ProblemLine

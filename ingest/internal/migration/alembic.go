@@ -170,7 +170,9 @@ func (op *operations) alterColumn(table tableName, a eval.Args) {
 	}
 	switch nullable := eval.Known(a.Get(1, "nullable")).(type) {
 	case bool:
-		s.setNotNull(table, name, !nullable)
+		if a.Get(-1, "existing_nullable") != nullable {
+			s.setNotNull(table, name, !nullable)
+		}
 	case *eval.Unknown:
 		s.doubt("whether %s accepts NULL is only known when the migration runs", name)
 	}

@@ -30,11 +30,11 @@ func (e *element) all(name string) []*element {
 
 // summary returns all that an element says, without its formatting.
 func (e *element) summary() string {
-	text := fmt.Sprint(e.name, e.attributes, strings.Fields(e.text))
+	var inner []string
 	for _, child := range e.children {
-		text += "(" + child.summary() + ")"
+		inner = append(inner, child.summary())
 	}
-	return text
+	return fmt.Sprint(e.name, e.attributes, strings.Fields(e.text), inner)
 }
 
 const changelogRoot = "databaseChangeLog"

@@ -53,7 +53,8 @@ func (s *state) layout(keys []modelKey) (tables []storedTable) {
 			}
 		}
 		if m.isOrdered {
-			own.columns = append(own.columns, storedColumn{id: orderColumn, column: column{"_order", "integer", true, false}})
+			order := column{name: "_order", typ: "integer", notNull: true}
+			own.columns = append(own.columns, storedColumn{id: orderColumn, column: order})
 		}
 		tables = append(tables, own)
 	}

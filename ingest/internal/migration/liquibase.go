@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"headwater/ingest/sql/syntax"
 	"headwater/internal/budget"
 )
 
@@ -23,7 +24,8 @@ type changelogs struct {
 
 // readLiquibase adds a step for each changeset, in the order in which the changelogs include them.
 func (r *reader) readLiquibase() {
-	c := &changelogs{reader: r, roots: map[string]*element{}, isRead: map[string]bool{}, properties: map[string]string{}}
+	c := &changelogs{reader: r, roots: map[string]*element{}, isRead: map[string]bool{}}
+	c.properties = map[string]string{}
 	var files []string
 	isIncluded := map[string]bool{}
 	for _, file := range r.candidates(isChangelog) {
@@ -127,10 +129,39 @@ func (c *changelogs) read(file string) {
 	if root == nil {
 		return
 	}
+	if extension(file) == ".sql" && slices.ContainsFunc(root.children, isRepeatable) {
+		return
+	}
 	c.used[file] = true
 	if err := c.readElements(file, root); err != nil {
 		c.addProblem(file, 1, c.files[file], err.Error())
 	}
+}
+
+// isRepeatable reports whether a changeset runs again when it is edited. Its file of SQL is then an ordinary script,
+// which defines what it has in it.
+func isRepeatable(set *element) bool {
+	return set.attributes["runOnChange"] == "true" || set.attributes["runAlways"] == "true"
+}
+
+// guessDialect returns that of the files of SQL around the changelogs of two revisions, or nil if they don't tell.
+func guessDialect(files, other map[string]string) *syntax.Dialect {
+	const enough = 256 << 10 // bytes
+	var sample []string
+	for _, revision := range []map[string]string{files, other} {
+		for file, text := range revision {
+			folders := strings.Split(path.Dir(file), "/")
+			if extension(file) == ".sql" && (isChangelog(file, text) || slices.ContainsFunc(folders, isFolderOfTool)) {
+				sample = append(sample, text)
+			}
+		}
+	}
+	slices.Sort(sample) // both revisions must get the same result
+	text := strings.Join(slices.Compact(sample), ";\n")
+	if d, _ := syntax.Guess(text[:min(len(text), enough)]); d.Name != "ansi" {
+		return d
+	}
+	return nil
 }
 
 func (c *changelogs) readElements(file string, root *element) (err error) {
@@ -156,8 +187,8 @@ func (c *changelogs) readElements(file string, root *element) (err error) {
 func (c *changelogs) include(from string, e *element) {
 	e.attributes["file"], e.attributes["path"] = c.expand(e.attributes["file"]), c.expand(e.attributes["path"])
 	files := c.included(from, e)
-	if name := e.attributes["file"]; e.name == "include" && len(files) == 0 {
-		c.addProblem(from, e.line, e.summary(), "the included file "+name+" was not found")
+	if e.name == "include" && len(files) == 0 {
+		c.addProblem(from, e.line, e.summary(), "the included file "+e.attributes["file"]+" was not found")
 	}
 	for _, file := range files {
 		if isAmong(extension(file), ".xml .yaml .yml .json .sql") {
@@ -175,7 +206,8 @@ func (c *changelogs) appliesHere(e *element) bool {
 	if slices.Contains(names, "!"+c.vendor()) {
 		return false
 	}
-	return !slices.ContainsFunc(names, isPositive) || slices.Contains(names, c.vendor()) || slices.Contains(names, "all")
+	isNamed := slices.Contains(names, c.vendor()) || slices.Contains(names, "all")
+	return isNamed || !slices.ContainsFunc(names, isPositive)
 }
 
 // expand replaces the properties in a text that have values. It panics with a *budget.Error beyond a limit.
@@ -208,6 +240,9 @@ func (c *changelogs) readChangeSet(file string, set *element) {
 		return
 	}
 	for _, e := range set.children {
+		if e.name == "sqlFile" && isRepeatable(set) {
+			continue
+		}
 		s.line = e.line
 		(&change{c, e, file, s}).translate()
 	}

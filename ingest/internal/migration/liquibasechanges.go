@@ -163,8 +163,10 @@ var postgresTypes = map[string]string{
 // sqlType returns the type in an attribute.
 func (c *change) sqlType(e *element, attribute string) string {
 	typ := strings.TrimPrefix(strings.ToLower(c.nameIn(e, attribute)), "java.sql.types.")
-	if name, size, hasSize := strings.Cut(typ, "("); c.dialect.Name == "postgres" && postgresTypes[name] != "" {
-		if typ = postgresTypes[name]; hasSize {
+	name, size, hasSize := strings.Cut(typ, "(")
+	if c.dialect.Name == "postgres" && postgresTypes[name] != "" {
+		typ = postgresTypes[name]
+		if hasSize {
 			typ += "(" + size
 		}
 	}

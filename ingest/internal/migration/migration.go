@@ -49,7 +49,7 @@ type reader struct {
 
 // Options control how migrations are read.
 type Options struct {
-	// Dialect is that of the database. One that is not known counts as PostgreSQL.
+	// Dialect is that of the database. Without one it is PostgreSQL, unless the SQL of Liquibase suggests another.
 	Dialect string
 	// Excludes reports whether a file is not to be taken for a migration. Migrations may still import it.
 	Excludes func(file string) bool
@@ -79,7 +79,11 @@ func Read(ctx context.Context, files, other map[string]string, o Options) (steps
 
 	// A changelog may include any file of SQL.
 	hasSQL := has(func(file, _ string) bool { return extension(file) == ".sql" })
-	if has(isChangelog) || hasSQL && (hasChangelog(files) || hasChangelog(other)) {
+	isIncludable := hasSQL && slices.ContainsFunc([]map[string]string{files, other}, hasChangelog)
+	if isIncludable || has(isChangelog) {
+		if syntax.Lookup(o.Dialect) == nil {
+			r.dialect = cmp.Or(guessDialect(files, other), r.dialect)
+		}
 		r.readLiquibase()
 	}
 	for _, file := range changed {

@@ -244,8 +244,8 @@ func (h *host) Call(callee *eval.Unknown, a eval.Args) (eval.Value, bool) {
 		return result, true
 	}
 	name := callee.Member
-	isOfSQLAlchemy := strings.HasPrefix(callee.Path, "sqlalchemy.")
-	if callee.Path != "" && isClassName(name) || isOfSQLAlchemy && isAmong(name, "text quoted_name") {
+	makesText := strings.HasPrefix(callee.Path, "sqlalchemy.") && isAmong(name, "text quoted_name")
+	if makesText || callee.Path != "" && isClassName(name) {
 		return &object{path: callee.Path, class: name, args: a, line: h.m.Line()}, true
 	}
 	if callee.Callee != nil && strings.HasSuffix(callee.Name, "Field") { // a class that a setting has chosen

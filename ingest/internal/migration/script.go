@@ -149,7 +149,8 @@ func (s *script) addSQL(text string, firstLine int) {
 		_, isQuery := one.Body.(*syntax.QueryStatement)
 		switch {
 		case len(words) == 0:
-		case isQuery && !slices.Contains(words, "into"), isAmong(words[0], "commit pragma show"):
+		case isQuery && slices.Contains(words, "from") && !slices.Contains(words, "into"): // others may call a routine
+		case isAmong(words[0], "commit pragma show"):
 		case !isVague || !strings.Contains(next.text, "${"):
 			s.statements = append(s.statements, next)
 		case !keepsColumns(words):
@@ -162,7 +163,8 @@ func (s *script) addSQL(text string, firstLine int) {
 func keepsColumns(words []string) bool {
 	const objects = "constraint index key foreign unique check trigger function procedure sequence type extension"
 	isObject := func(i int) bool { return i < len(words) && isAmong(words[i], objects) }
-	if isAmong(words[0], "select insert update delete with merge set lock analyze vacuum reindex comment grant revoke") {
+	const verbs = "select insert update delete with merge set lock analyze vacuum reindex comment grant revoke"
+	if isAmong(words[0], verbs) {
 		return true
 	}
 	if isAmong(words[0], "create drop alter") && isObject(1) {

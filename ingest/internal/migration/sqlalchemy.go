@@ -49,7 +49,10 @@ func (h *host) column(v eval.Value) (c column, ok bool) {
 	c.typ, _ = h.sqlType(a.Get(1, "type_"), 0)
 	nullable, isStated := eval.Known(a.Get(-1, "nullable")).(bool)
 	isKey := a.Get(-1, "primary_key") == true
-	c.notNull = isStated && !nullable || !isStated && isKey
+	c.notNull = isKey
+	if isStated {
+		c.notNull = !nullable
+	}
 	isSerial := isKey && isAmong(c.typ, integerTypes) && a.Get(-1, "autoincrement") != false
 	c.hasDefault = a.Get(-1, "server_default") != nil || isSerial
 	for _, item := range a.List {
