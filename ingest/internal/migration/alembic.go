@@ -30,7 +30,8 @@ func (r *reader) readAlembic() {
 		if source, err := r.parse(file); err == nil && assignments(source.Body)["down_revision"] == nil {
 			continue
 		}
-		one := r.readRevision(file)
+		var one *revision
+		r.untilComplete(file, func() { one = r.readRevision(file) })
 		all, files[one.id], byFile[file] = append(all, one), append(files[one.id], file), one
 	}
 	parents := func(child *revision) (list []*revision) {

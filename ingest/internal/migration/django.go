@@ -50,7 +50,8 @@ func (r *reader) readDjango() {
 		if r.ctx.Err() != nil {
 			return
 		}
-		m := p.readMigration(file)
+		var m *djangoMigration
+		r.untilComplete(file, func() { m = p.readMigration(file) })
 		if m == nil {
 			continue
 		}

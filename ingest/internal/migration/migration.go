@@ -43,6 +43,9 @@ type reader struct {
 	modules  *program.Repository
 	sources  map[string]*eval.Source
 	steps    []Step
+	// definitions caches those of modules. pruning is that for the current migration.
+	definitions map[string][]definition
+	pruning     *pruning
 	// used has the files that the steps stand for.
 	used map[string]bool
 }
@@ -66,7 +69,7 @@ func Read(ctx context.Context, files, other map[string]string, o Options) (steps
 	}
 	r := &reader{ctx: ctx, files: files, paths: slices.Sorted(maps.Keys(files)), used: map[string]bool{}}
 	r.dialect, r.sources = cmp.Or(syntax.Lookup(o.Dialect), syntax.Lookup("postgres")), map[string]*eval.Source{}
-	r.excludes = o.Excludes
+	r.excludes, r.definitions = o.Excludes, map[string][]definition{}
 	if has(mayBeDjango) || has(mayBeAlembic) {
 		r.modules = program.NewRepository(r.paths, func(string) (string, error) { return "", fs.ErrNotExist })
 	}

@@ -177,8 +177,11 @@ func (h *host) Source(file string) *eval.Source {
 	if _, exists := h.files[file]; !exists {
 		return nil
 	}
-	source, _ := h.parse(file) // what it would define stays unknown
-	return source
+	source, err := h.parse(file)
+	if err != nil { // what it would define stays unknown
+		return nil
+	}
+	return h.pruned(source)
 }
 
 // Open implements eval.Files. It finds files of SQL, which then count as a part of the migration.
