@@ -24,7 +24,7 @@ func readMigrations(names []string) (files []impact.File, err error) {
 		if name == "-" {
 			name = "stdin"
 		}
-		text := strings.ReplaceAll(decodeScript(name, b), "\r\n", "\n")
+		text := strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(decodeScript(name, b))
 		if strings.TrimSpace(text) != "" {
 			path := filepath.ToSlash(filepath.Clean(name))
 			files = append(files, impact.File{Path: path, SQL: text, Step: len(files) + 1})

@@ -9,7 +9,16 @@ import (
 )
 
 func mayBeAlembic(file, text string) bool {
-	return extension(file) == ".py" && strings.Contains(text, "down_revision") && !isInTests(file)
+	if extension(file) != ".py" {
+		return false
+	}
+	return (strings.Contains(text, "down_revision") || isAmongVersions(file, text)) && !isInTests(file)
+}
+
+// isAmongVersions reports whether a file has an upgrade in Alembic's folder, even if it lacks its place in the history.
+func isAmongVersions(file, text string) bool {
+	return strings.Contains("/"+file, "/versions/") && strings.Contains(text, "alembic") &&
+		strings.Contains(text, "def upgrade(")
 }
 
 // A revision is a migration of Alembic.
@@ -27,7 +36,8 @@ func (r *reader) readAlembic() {
 		if r.ctx.Err() != nil {
 			return
 		}
-		if source, err := r.parse(file); err == nil && assignments(source.Body)["down_revision"] == nil {
+		source, err := r.parse(file)
+		if err == nil && assignments(source.Body)["down_revision"] == nil && !isAmongVersions(file, source.Text) {
 			continue
 		}
 		var one *revision

@@ -50,7 +50,7 @@ func (c connections) Item(*eval.Machine, eval.Value) eval.Value { return c.h.con
 const (
 	// knownLibraries change the schema only through the calls that a host knows.
 	knownLibraries = "sqlalchemy django pandas logging warnings os sys time json re gc shutil pickle random " +
-		"contextlib functools itertools collections traceback pathlib uuid"
+		"contextlib functools itertools collections traceback pathlib uuid asyncio"
 	// harmlessEdits are the methods of Django's schema editor that leave tables and columns as they are.
 	harmlessEdits = "add_index remove_index rename_index add_constraint remove_constraint alter_unique_together " +
 		"alter_index_together alter_db_table_comment alter_db_tablespace quote_value"
