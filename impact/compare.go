@@ -22,6 +22,7 @@ func Compare(before, after *Revision) *Report {
 		r.files = slices.DeleteFunc(r.files, func(f *analyzed) bool { return f.Check })
 	}
 	c.compareTables()
+	c.compareMigrations()
 	c.compareSettings()
 	for i := range c.changes {
 		c.follow(&c.changes[i])
@@ -43,6 +44,10 @@ type comparison struct {
 	// tableWas maps names of the new revision to tables of the old one. A table that was added is missing.
 	tableWas map[string]*table
 	readers  readers
+	// isAdded has the statements of the new revision that their files did not have before.
+	isAdded map[*sql.Statement]bool
+	// vague has their DDL with names that are only known when it runs.
+	vague []*operation
 	// definers are those of the table that is being compared.
 	definers []*sql.Definer
 }

@@ -20,7 +20,12 @@ type revision struct {
 	// foreign has the names that only end like that of a model.
 	foreign map[string]bool
 	files   []*analyzed
-	edits   edits
+	// sequence has the files in the order in which they run, and byPath by their paths.
+	sequence []*analyzed
+	byPath   map[string][]*analyzed
+	edits    edits
+	// isOld is set for the revision before the change.
+	isOld bool
 	// rivals are the definitions of tables that have given way to those of other files.
 	rivals []Problem
 }
@@ -33,6 +38,8 @@ type analyzed struct {
 	inputs, outputs, created, altered []string
 	// schemas are those that the analysis has used, or nil.
 	schemas *usedSchemas
+	// isMigration is set for a file that runs only once.
+	isMigration bool
 }
 
 // analyze analyzes the SQL of a revision. other, unless nil, is one whose results count for the same SQL over the same columns.
@@ -41,6 +48,7 @@ func analyze(rev *Revision, e edits, other *revision) *revision {
 	own.Options.Connectors = true
 	rev = &own
 	r := &revision{Revision: rev, edits: e, tables: make(map[string]*table), byLast: make(map[string][]string), foreign: map[string]bool{}}
+	r.isOld = other == nil
 	for i := range rev.Tables {
 		t := &rev.Tables[i]
 		r.addName(t.Name)
@@ -62,7 +70,7 @@ func analyze(rev *Revision, e edits, other *revision) *revision {
 	for worker := range runtime.GOMAXPROCS(0) {
 		wait.Go(func() {
 			for i := worker; i < len(rev.Files); i += runtime.GOMAXPROCS(0) {
-				f := &analyzed{File: &rev.Files[i]}
+				f := &analyzed{File: &rev.Files[i], isMigration: rev.Files[i].runsOnce()}
 				if same := known[[2]string{f.File.Dialect, f.SQL}]; same != nil && f.Table != "" {
 					f.Analysis, f.schemas = same.Analysis, same.schemas
 				} else {
@@ -73,7 +81,9 @@ func analyze(rev *Revision, e edits, other *revision) *revision {
 		})
 	}
 	wait.Wait()
+	r.byPath = make(map[string][]*analyzed, len(r.files))
 	for _, f := range r.files {
+		r.byPath[f.Path] = append(r.byPath[f.Path], f)
 		for _, o := range f.Outputs {
 			f.outputs = append(f.outputs, f.nameOf(o))
 		}
@@ -115,6 +125,11 @@ func analyze(rev *Revision, e edits, other *revision) *revision {
 			r.addName(o)
 		}
 	}
+	for _, f := range r.files { // a migration may be the only file that names a table in its DDL
+		for i := 0; f.isMigration && i < len(f.Changes); i++ {
+			r.addName(r.resolve(f.nameOf(f.Changes[i].Table)))
+		}
+	}
 	for _, f := range r.files {
 		for _, in := range f.Inputs {
 			f.inputs = append(f.inputs, f.nameOf(in))
@@ -125,7 +140,8 @@ func analyze(rev *Revision, e edits, other *revision) *revision {
 		r.resolveAll(f.inputs, f.outputs, f.created, f.altered)
 	}
 	options.Catalog = r
-	for _, f := range inOrder(r.files) {
+	r.sequence = inOrder(r.files)
+	for _, f := range r.sequence {
 		// Values go to the columns of a table by their position.
 		if f.schemas != nil {
 			if !f.schemas.areIn(r) {
@@ -325,6 +341,14 @@ func (r *revision) add(f *analyzed) {
 		creates := slices.Contains([]string{"CREATE", "VIEW", "MATERIALIZED VIEW"}, target.Mode)
 		name := f.targetName(target)
 		if creates && outranked[target.Table] || name == "" {
+			continue
+		}
+		// A step that has run defines only what it has created, and no migration defines a table by a mere query.
+		isSpent := f.hasRun() || f.Step > 0 && r.isOld
+		if isSpent && !creates {
+			continue
+		}
+		if f.isMigration && target.Table.Kind == sql.QueryTable {
 			continue
 		}
 		if name == f.Table && target.Table.Kind == sql.QueryTable && !r.create(f, name, false) {
