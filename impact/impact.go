@@ -184,6 +184,8 @@ type Outside struct {
 	Column    string   `json:"column,omitempty"`
 	Region    string   `json:"region,omitempty"`
 	Owners    []string `json:"owners,omitempty"`
+	// Breaks is why it fails. It is empty if only its data may change, or if that is not known.
+	Breaks string `json:"breaks,omitempty"`
 }
 
 // A Report is the difference between two revisions and what it affects.
@@ -233,11 +235,7 @@ func (r *Report) Keep(paths []string) {
 
 // AddOutside adds what is downstream outside of the repository. It breaks if the change removes what it reads.
 func (c *Change) AddOutside(list []Outside) {
-	for _, o := range list {
-		if !slices.ContainsFunc(c.Outside, func(have Outside) bool { return have.String() == o.String() }) {
-			c.Outside = append(c.Outside, o)
-		}
-	}
+	c.AddDownstream(list)
 	if c.removes() && len(list) > 0 {
 		c.Level = Breaking
 	}

@@ -102,7 +102,7 @@ func (r *Report) WriteSARIF(w io.Writer) error {
 			message += " Affects " + affectedText(further, plain, 10) + "."
 		}
 		for _, o := range c.Outside[:min(len(c.Outside), 10)] {
-			message += " Affects " + o.String() + "."
+			message += " " + strings.ToUpper(o.verb()[:1]) + o.verb()[1:] + " " + o.String() + "."
 		}
 		result := sarifResult{RuleID: rule.id, Level: rule.level, Message: sarifMessage{message}, Locations: []sarifLocation{location(c.Path, c.Line)}}
 		for n, b := range places {

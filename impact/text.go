@@ -213,7 +213,7 @@ func (r *Report) WriteText(w io.Writer) error {
 			fmt.Fprintf(&b, "    may affect %s\n", strings.Join(c.Uses, ", "))
 		}
 		for _, o := range c.Outside {
-			fmt.Fprintf(&b, "    affects %s\n", o)
+			fmt.Fprintf(&b, "    %s %s\n", o.verb(), strings.TrimSuffix(o.String()+": "+o.Breaks, ": "))
 		}
 	}
 	for _, p := range r.Problems {

@@ -61,7 +61,8 @@ func (g *serverGraph) addOutside(ctx context.Context, r *impact.Report) error {
 		if r.Changes[i].Level == impact.Harmless {
 			continue
 		}
-		for _, q := range questionsOf(&r.Changes[i]) {
+		list := questionsOf(&r.Changes[i])
+		for _, q := range append(list, question{list[0].table, ""}) {
 			if !seen[q] {
 				seen[q] = true
 				all = append(all, q)
@@ -76,6 +77,10 @@ func (g *serverGraph) addOutside(ctx context.Context, r *impact.Report) error {
 	if err != nil {
 		return err
 	}
+	isChecked, err := g.addBroken(ctx, r, ids)
+	if err != nil {
+		return err
+	}
 	asked := make(map[*impact.Change][]question)
 	answers := make(map[question]*downstreamAnswer)
 	var known []question
@@ -86,6 +91,9 @@ func (g *serverGraph) addOutside(ctx context.Context, r *impact.Report) error {
 			continue
 		}
 		list := questionsOf(c)
+		if c.Kind == impact.ColumnRequired && ids[question{c.Table, ""}] != "" {
+			continue // it concerns only writers
+		}
 		if ids[list[0]] != "" {
 			list = list[:1]
 		}
@@ -111,21 +119,16 @@ func (g *serverGraph) addOutside(ctx context.Context, r *impact.Report) error {
 		}
 		for i, q := range batch {
 			answers[q] = list[i]
-			for _, d := range list[i].Doubts {
-				if !g.baseline.isNew(d) && !slices.Contains(r.KnownDoubts, d.Message) {
-					r.KnownDoubts = append(r.KnownDoubts, d.Message)
-				}
-			}
-			for _, gap := range list[i].gaps(q) {
-				if !slices.Contains(r.Gaps, gap) && !slices.Contains(r.KnownDoubts, gap) {
-					r.Gaps = append(r.Gaps, gap)
-				}
-			}
+			g.addGaps(r, q.String(), list[i].Truncated, list[i].Gaps, list[i].Doubts)
 		}
 	}
 	for c, list := range asked {
 		for _, q := range list {
-			c.AddOutside(g.outside(answers[q], c, r))
+			if isChecked[c] {
+				c.AddDownstream(g.outside(answers[q], c, r))
+			} else {
+				c.AddOutside(g.outside(answers[q], c, r))
+			}
 		}
 	}
 	r.Sort()
@@ -222,20 +225,26 @@ func isStoredAs(name, stored string) bool {
 // A downstreamAnswer is what the data of a node flow into.
 type downstreamAnswer apiclient.DownstreamAnswer
 
-// gaps returns what is missing in the answer.
-func (a *downstreamAnswer) gaps(q question) (list []string) {
-	if a.Truncated.Reason != "" {
-		list = append(list, fmt.Sprintf("the server truncated the downstream lineage of %s (%s)", q, a.Truncated.Reason))
-	}
-	for _, g := range a.Gaps {
-		list = append(list, fmt.Sprintf("region %s did not answer: %s", g.Region, g.Reason))
-	}
-	for _, d := range a.Doubts {
-		if !d.IsIncomplete() {
-			list = append(list, d.Message)
+// addGaps adds to a report what is missing in the answer about a table or a column.
+func (g *serverGraph) addGaps(
+	r *impact.Report, about string, truncated apiclient.Truncation, gaps []apiclient.Gap, doubts []apiclient.Doubt,
+) {
+	for _, d := range doubts {
+		if !g.baseline.isNew(d) && !slices.Contains(r.KnownDoubts, d.Message) {
+			r.KnownDoubts = append(r.KnownDoubts, d.Message)
 		}
 	}
-	return list
+	if truncated.Reason != "" {
+		r.AddGap(fmt.Sprintf("the server truncated the downstream lineage of %s (%s)", about, truncated.Reason))
+	}
+	for _, gap := range gaps {
+		r.AddGap(fmt.Sprintf("region %s did not answer: %s", gap.Region, gap.Reason))
+	}
+	for _, d := range doubts {
+		if !d.IsIncomplete() {
+			r.AddGap(d.Message)
+		}
+	}
 }
 
 // downstream returns the impact of several nodes. It asks where their data flow, even for those that are removed: the server has

@@ -49,7 +49,7 @@ var layout = map[string][]string{
 	"ingest/redact":      {"graph"},
 	"ingest/dbt":         {"internal/identity/dbttarget", "internal/sqlshape", "graph", "ingest/internal/jinja", "ingest/internal/models", "ingest/sql/syntax", "ingest/openlineage", "ingest/dashboard", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/task/parser/config", "internal/usertext", "internal/budget"},
 	"ingest/source":      {"ingest/internal/offsets", "ingest/internal/packed", "internal/accept", "internal/cluster/undo", "ingest/internal/otlp", "access", "broker", "graph", "ingest", "ingest/querylog", "ingest/redact", "internal/usertext", "internal/retry", "internal/budget", "ingest/internal/footprint"},
-	"ingest/trace":       {"ingest/internal/offsets", "internal/arrival", "internal/cluster/undo", "ingest/internal/pgsession", "ingest/internal/scanned", "internal/mention", "internal/fieldpath", "internal/cluster/remote", "internal/cluster/tracelink", "internal/cluster/call", "ingest/internal/otlp", "broker", "graph", "graph/view", "ingest", "ingest/application", "ingest/derive", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "internal/retry", "internal/budget"},
+	"ingest/trace":       {"internal/traced", "ingest/internal/offsets", "internal/arrival", "internal/cluster/undo", "ingest/internal/pgsession", "ingest/internal/scanned", "internal/mention", "internal/fieldpath", "internal/cluster/remote", "internal/cluster/tracelink", "internal/cluster/call", "ingest/internal/otlp", "broker", "graph", "graph/view", "ingest", "ingest/application", "ingest/derive", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "internal/retry", "internal/budget"},
 	"ingest/sql/syntax":  {"internal/budget"},
 	"ingest/sql":         {"internal/identity/lake", "ingest/internal/namescope", "ingest/internal/pgsession", "ingest/internal/jump", "internal/fieldpath", "ingest/internal/connector", "ingest/naming", "ingest/sql/syntax", "internal/usertext", "internal/budget", "internal/columntype"},
 	"ingest/derive":      {"ingest/internal/scanned", "internal/fieldpath", "internal/identity/dated", "graph", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "internal/mention", "internal/jobs/runuse"},
@@ -122,9 +122,16 @@ var layout = map[string][]string{
 
 	// What a change affects, and what must run again.
 	"analysis/script":   {"internal/mention", "internal/columntype", "graph", "graph/plan", "graph/view", "ingest/derive", "ingest/sql", "ingest/sql/syntax", "ingest/task"},
-	"analysis/affected": {"internal/phrase", "internal/fieldpath", "internal/jobs/jobstate", "analysis/script", "graph", "graph/view", "graph/walk", "ingest/derive", "ingest/sql", "ingest/sql/syntax", "ingest/metadata"},
+	"analysis/affected": {"internal/need", "ingest/task", "internal/phrase", "internal/fieldpath", "internal/jobs/jobstate", "analysis/script", "graph", "graph/view", "graph/walk", "ingest/derive", "ingest/sql", "ingest/sql/syntax", "ingest/metadata"},
 	"analysis/rewrite":  {"ingest/redact", "ingest/sql", "ingest/sql/syntax"},
 	"analysis/backfill": {"internal/jobs/jobstate", "internal/jobs/runuse", "analysis/affected", "analysis/script", "graph", "graph/view", "ingest/derive", "ingest/sql", "ingest/sql/syntax"},
+
+	// What needs a table or a column.
+	"internal/traced": {},
+	"internal/need": {
+		"analysis/script", "graph", "graph/plan", "graph/view", "ingest/application", "ingest/metadata", "ingest/sql",
+		"ingest/sql/syntax", "ingest/task", "internal/phrase", "internal/traced",
+	},
 
 	// Reports on the whole graph.
 	"analysis/quality":           {"internal/keysort", "analysis/report", "graph/snapshot"},
@@ -138,7 +145,7 @@ var layout = map[string][]string{
 	"analysis/heat":              {"internal/keysort", "analysis/report", "graph", "graph/snapshot", "graph/view"},
 	"analysis/cost":              {"internal/parallel", "internal/keysort", "internal/phrase", "analysis/dag", "analysis/report", "graph/snapshot", "internal/doubt"},
 	"analysis/layers":            {"internal/parallel", "internal/keysort", "analysis/dag", "analysis/report", "graph", "graph/snapshot", "ingest/sql", "internal/identity/wildcard"},
-	"gateway/reports":            {"analysis/cost", "analysis/health", "analysis/heat", "analysis/layers", "analysis/quality", "analysis/report", "analysis/script", "analysis/tags", "gateway/border", "gateway/catalog", "gateway/core", "gateway/feed", "gateway/internal/derived", "gateway/internal/drift", "gateway/tagging", "graph", "graph/plan", "graph/snapshot", "graph/view", "ingest/application", "ingest/derive", "ingest/runs", "ingest/task", "ingest/usage", "internal/cachefile", "internal/cluster/touched", "internal/doubt", "internal/jobs/jobstate", "internal/keysort", "internal/noderows", "internal/parallel", "internal/problem", "region", "region/cdc"},
+	"gateway/reports":            {"internal/need", "analysis/cost", "analysis/health", "analysis/heat", "analysis/layers", "analysis/quality", "analysis/report", "analysis/script", "analysis/tags", "gateway/border", "gateway/catalog", "gateway/core", "gateway/feed", "gateway/internal/derived", "gateway/internal/drift", "gateway/tagging", "graph", "graph/plan", "graph/snapshot", "graph/view", "ingest/application", "ingest/derive", "ingest/runs", "ingest/task", "ingest/usage", "internal/cachefile", "internal/cluster/touched", "internal/doubt", "internal/jobs/jobstate", "internal/keysort", "internal/noderows", "internal/parallel", "internal/problem", "region", "region/cdc"},
 	"gateway/internal/drift":     {"internal/identity/sametable", "analysis/script", "ingest/sql", "analysis/report", "graph", "graph/plan", "graph/snapshot", "ingest/naming", "internal/columntype", "internal/sqlshape"},
 	// The budget for caches, which any package may import.
 	"internal/memory": {},
@@ -256,7 +263,7 @@ var layout = map[string][]string{
 	"gateway/policy":       {"internal/identity/earlier", "internal/identity/reported", "internal/identity/dated", "ingest/naming", "internal/identity/nametext", "internal/mention", "internal/fieldpath", "access", "analysis/health", "analysis/report", "analysis/tags", "gateway/border", "gateway/catalog", "graph", "graph/plan", "graph/view", "graph/walk", "ingest/runs", "ingest/usage", "internal/columntype", "ingest/metadata"},
 	"gateway/federation":   {"internal/fieldpath", "gateway/border", "graph", "graph/plan", "graph/view", "graph/walk", "internal/cluster/call"},
 	"gateway/api":          {"access", "analysis/affected", "gateway/catalog", "gateway/internal/api", "graph", "ingest/derive", "ingest/sql"},
-	"gateway/internal/api": {"internal/identity/sametable", "internal/identity/reported", "internal/service/catalogfile", "internal/service/inventory", "internal/cluster/call", "internal/accept", "internal/phrase", "internal/fieldpath", "internal/cluster/undo", "internal/jobs/jobstate", "gateway/internal/transport", "graph/snapshot", "analysis/change", "gateway/search", "gateway/policy", "analysis/tags", "gateway/tagging", "access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage", "gateway/internal/pattern", "internal/doubt", "internal/mention", "internal/identity/dated", "gateway/internal/runlineage", "internal/jobs/runuse", "internal/columntype"},
+	"gateway/internal/api": {"internal/need", "analysis/script", "internal/identity/sametable", "internal/identity/reported", "internal/service/catalogfile", "internal/service/inventory", "internal/cluster/call", "internal/accept", "internal/phrase", "internal/fieldpath", "internal/cluster/undo", "internal/jobs/jobstate", "gateway/internal/transport", "graph/snapshot", "analysis/change", "gateway/search", "gateway/policy", "analysis/tags", "gateway/tagging", "access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage", "gateway/internal/pattern", "internal/doubt", "internal/mention", "internal/identity/dated", "gateway/internal/runlineage", "internal/jobs/runuse", "internal/columntype"},
 	// It writes the files of exports.
 	"gateway/internal/parquetfile": {},
 	// GraphQL without a knowledge of the schema.

@@ -11949,13 +11949,18 @@ query Fixes ($of: NodeRef!, $change: ImpactChange!, $to: String, $limit: Int!) {
 			}
 			reason
 			doubt
+			doubtPhrase
 			owners
 			active
 			needs {
 				kind
 				name
 				file
-				uses
+				dataStore {
+					id
+					namespace
+					name
+				}
 			}
 		}
 		truncated {

@@ -2,6 +2,7 @@ package apiclient
 
 import (
 	"cmp"
+	"encoding/json"
 	"fmt"
 	"regexp"
 	"slices"
@@ -13,6 +14,7 @@ import (
 // A Fix is something that has to be edited for a change.
 type Fix struct {
 	Stage, Reason, Doubt string
+	DoubtPhrase          json.RawMessage
 	Node                 Node
 	Process              *Node
 	Owners               []string
@@ -20,6 +22,9 @@ type Fix struct {
 	// Needs has at least one.
 	Needs []Need
 }
+
+// IsRetiring reports whether only versions of a service that seem to have stopped need the fix.
+func (f Fix) IsRetiring() bool { return strings.Contains(string(f.DoubtPhrase), `"kind":"SUPERSEDED"`) }
 
 // A Need is what one statement needs of one data store.
 type Need struct {

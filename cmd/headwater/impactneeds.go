@@ -1,0 +1,154 @@
+package main
+
+// What breaks outside of a repository is what needs a column or a table there, as headwater affected has it.
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"headwater/impact"
+	"headwater/internal/apiclient"
+)
+
+// impactChanges are the values of the GraphQL type ImpactChange for the kinds of changes that can break a statement.
+var impactChanges = map[impact.Kind]string{
+	impact.TableRemoved: "DROP", impact.ColumnRemoved: "DROP", impact.TableRenamed: "RENAME",
+	impact.ColumnRenamed: "RENAME", impact.TypeChanged: "RETYPE",
+}
+
+// A needCheck collects what the server says about one change.
+type needCheck struct {
+	change *impact.Change
+	report *impact.Report
+	// namespace is that of the repository's tables, and table the ID of the one that changes.
+	namespace, table string
+	fixes            *apiclient.FixesResponse
+	needs            *apiclient.NeedsResponse
+}
+
+// addBroken adds to changes what they break outside of the repository. It returns the changes for which the server has
+// told that. One of an earlier release tells it for none.
+func (g *serverGraph) addBroken(ctx context.Context, r *impact.Report, ids map[question]string) (map[*impact.Change]bool, error) {
+	var checks []*needCheck
+	for i := range r.Changes {
+		c := &r.Changes[i]
+		q := questionsOf(c)[0]
+		if c.Kind == impact.ColumnRequired || impactChanges[c.Kind] != "" && ids[q] != "" {
+			checks = append(checks, &needCheck{change: c, report: r, namespace: g.namespace, table: ids[question{q.table, ""}]})
+		}
+	}
+	checks = slices.DeleteFunc(checks, func(k *needCheck) bool { return k.table == "" })
+
+	isKnown := map[*impact.Change]bool{}
+	for batch := range slices.Chunk(checks, batchSize) {
+		var b apiclient.Batch
+		for _, k := range batch {
+			if err := k.ask(ctx, &b, ids); err != nil {
+				return nil, err
+			}
+		}
+		if err := b.Send(ctx, g.api()); err != nil && strings.Contains(err.Error(), "Cannot query field") {
+			r.AddGap("the server is too old to tell which statements need a column; upgrade it")
+			return isKnown, nil
+		} else if err != nil {
+			return nil, err
+		}
+		for _, k := range batch {
+			if k.needs != nil {
+				k.addInserts()
+				a := &k.needs.Needs
+				g.addGaps(r, k.change.Table, a.Truncated, a.Gaps, a.Doubts)
+				continue
+			}
+			k.addFixes()
+			a := &k.fixes.Impact
+			g.addGaps(r, questionsOf(k.change)[0].String(), a.Truncated, a.Gaps, a.Doubts)
+			isKnown[k.change] = a.Fixes != nil
+		}
+	}
+	return isKnown, nil
+}
+
+func (k *needCheck) ask(ctx context.Context, b *apiclient.Batch, ids map[question]string) (err error) {
+	c, to := k.change, ""
+	switch c.Kind {
+	case impact.ColumnRequired:
+		k.needs, err = apiclient.Needs(ctx, b, apiclient.NodeRef{ID: k.table}, "DOWNSTREAM", maxDownstream)
+		return err
+	case impact.TypeChanged:
+		to = c.Now
+	}
+	of := apiclient.NodeRef{ID: ids[questionsOf(c)[0]]}
+	k.fixes, err = apiclient.Fixes(ctx, b, of, impactChanges[c.Kind], to, maxDownstream)
+	return err
+}
+
+// addFixes adds the fixes that the repository can't have made. The server has its old SQL, so what breaks there, or only
+// behind it, may be mended by the same change.
+func (k *needCheck) addFixes() {
+	for _, f := range k.fixes.Impact.Fixes {
+		n := f.Needs[0]
+		isDirect := slices.ContainsFunc(f.Needs, func(n apiclient.Need) bool { return n.DataStore.ID == k.table })
+		isReached := isDirect || f.Stage == "FIRST" && !k.isBuiltHere(n.DataStore)
+		if !f.Active || !isReached {
+			continue
+		}
+		switch isOfUnit := slices.Contains([]string{"JOB", "ENDPOINT", "TASK"}, n.Kind); {
+		case n.Kind == "TEST" && k.isBuiltHere(f.Node):
+		case n.Kind == "JOB" && (k.isBuiltHere(f.Node) || f.Process != nil && k.report.Builds(f.Process.Name)):
+		case !isOfUnit && n.Kind != "TEST": // the same migration may drop it first
+			if !k.report.Mentions(n.Name) {
+				k.report.AddGap(fmt.Sprintf("the %s %s %s", n.KindWords(), n.Name, f.Reason))
+			}
+		case f.Doubt != "" && (f.Stage != "FIRST" || f.IsRetiring()):
+			k.report.AddGap(fmt.Sprintf("%s may need %s: %s", f.Title(), questionsOf(k.change)[0], f.Doubt))
+		default:
+			k.addBroken(f.Node, n, f.Owners, f.Reason)
+		}
+	}
+}
+
+// addInserts adds the statements that add rows without the column that now requires a value.
+func (k *needCheck) addInserts() {
+	column := k.change.Column
+	for _, n := range k.needs.Needs.Needs {
+		writes := func(name string) bool {
+			return slices.ContainsFunc(n.Columns, func(c apiclient.NeededColumn) bool {
+				isWritten := slices.Contains(c.Uses, "WRITES") || slices.Contains(c.Uses, "POSITION")
+				return strings.EqualFold(c.Name, name) && (isWritten || name == "*")
+			})
+		}
+		if n.Node == nil || writes(column) {
+			continue
+		}
+		isUnknown := n.Statement == "" && len(n.Columns) == 0 && slices.Contains(n.Uses, "WRITES")
+		inserts := slices.Contains(n.Uses, "INSERTS")
+		switch {
+		case !inserts && !isUnknown:
+		case n.Kind == "JOB" && (k.report.Builds(n.Node.Name) || k.isBuiltHere(n.DataStore)):
+		case isUnknown || writes("*") || n.Doubt != "":
+			why := cmp.Or(n.Doubt, "it is not known which columns it writes")
+			k.report.AddGap(fmt.Sprintf("%s may add rows to %s without %s: %s", n.Who(), k.change.Table, column, why))
+		default:
+			k.addBroken(*n.Node, n, n.Node.Owners, "inserts rows without "+column)
+		}
+	}
+}
+
+func (k *needCheck) addBroken(node apiclient.Node, n apiclient.Need, owners []string, reason string) {
+	if n.Name != "" {
+		reason = n.KindWords() + " " + n.Name + " " + reason
+	}
+	k.change.AddBroken(impact.Outside{
+		Kind: cmp.Or(node.Kind, n.Kind), Namespace: node.Namespace, Name: node.Name, Region: node.Region, Owners: owners,
+		Breaks: reason,
+	})
+}
+
+// isBuiltHere reports whether the repository has the job of a data store, or had it before the change.
+func (k *needCheck) isBuiltHere(n apiclient.Node) bool {
+	return n.Namespace == k.namespace && k.report.Builds(n.Name)
+}
