@@ -134,6 +134,8 @@ func TestAnalyze(t *testing.T) {
 		want       string
 	}{
 		{"same name in another table", "t#c", drop, "CREATE VIEW v AS SELECT t.id, o.c FROM t JOIN o ON o.id = t.id", ""},
+		{"named although nothing flows", "t#c", drop,
+			"CREATE VIEW v AS WITH x AS (SELECT id, c FROM t) SELECT id FROM x", "v NAMES_COLUMN"},
 		{"the only column", "one#c", drop, "CREATE TABLE one (c int)|CREATE VIEW v AS SELECT c FROM one", "v NAMES_COLUMN"},
 		{"a migration breaks only at its view", "t#country", drop, "CREATE TABLE z (k int); CREATE VIEW v AS SELECT country FROM t; " +
 			"CREATE VIEW same AS SELECT id FROM t; CREATE VIEW apart AS SELECT id FROM o; CREATE VIEW w AS SELECT * FROM v", "v NAMES_COLUMN, w INPUT_BREAKS"},

@@ -130,6 +130,8 @@ func traceQueries(t *testing.T, url string) []string {
 			fmt.Sprintf(`{ impact(of: %s) { affected { cause node { %s } } } }`, ref, node))
 		roots := []string{ref}
 		for _, c := range store.Columns.Nodes {
+			queries = append(queries, fmt.Sprintf(`{ impact(of: %s, change: DROP) {
+				fixes { stage node { %s } needs { uses statement } } } }`, refTo(store.Namespace, store.Name+"#"+c.Path), node))
 			roots = append(roots, refTo(store.Namespace, store.Name+"#"+c.Path)+", granularity: COLUMN")
 		}
 		for _, root := range roots {
