@@ -51,7 +51,9 @@ func (r *revision) create(f *analyzed, name string, keepsExisting bool) bool {
 	loses := r.edits.outranks(rival, f.Path)
 	// A dump of the schema often accompanies the migrations of a tool, and these may be in several folders.
 	isStep := f.Step > 0 || slices.ContainsFunc(r.byPath[rival], func(other *analyzed) bool { return other.Step > 0 })
-	if !isStep && path.Dir(rival) != path.Dir(f.Path) && (r.edits.files[rival] || r.edits.files[f.Path]) {
+	isSuccessor := f.isMigration && series(f.Path) != "" && series(f.Path) == series(rival)
+	isEdited := r.edits.files[rival] || r.edits.files[f.Path]
+	if !isStep && !isSuccessor && path.Dir(rival) != path.Dir(f.Path) && isEdited {
 		winner, loser := f.Path, rival
 		if loses {
 			winner, loser = loser, winner

@@ -108,15 +108,24 @@ func (p *project) readMigration(file string) *djangoMigration {
 			return nil
 		}
 		class = classes[i]
+		if hasCode(class) {
+			p.sources[file] = withClassAsModule(source, class)
+			defer func() { p.sources[file] = source }()
+		}
 	}
 
 	// Each path through the file must find the same operations. Only the code in them may take other branches.
 	m := &djangoMigration{file: file, name: strings.TrimSuffix(path.Base(file), path.Ext(file))}
 	problems, isFirst := &script{dialect: p.dialect, line: class.Line()}, true
 	m.script = p.evaluate(file, func(h *host, module eval.Value) {
-		attribute := func(name string) eval.Value { return h.m.Attribute(h.m.Attribute(module, "Migration"), name) }
+		holder := module
+		if !hasCode(class) {
+			holder = h.m.Attribute(module, "Migration")
+		}
+		attribute := func(name string) eval.Value { return h.m.Attribute(holder, name) }
 		var operations []*operation
-		if list := attribute("operations"); !eval.IsUnknown(list) || assignments(class.Body)["operations"] != nil {
+		isSet := hasCode(class) || assignments(class.Body)["operations"] != nil
+		if list := attribute("operations"); isSet || !eval.IsUnknown(list) {
 			operations = p.readOperations(h, list, class.Line(), 0)
 		}
 		if isFirst {
@@ -144,42 +153,33 @@ func isOfDjango(class *syntax.Class) bool {
 	})
 }
 
-// checkClass records a problem if the class of a migration has code that may change what it does.
+// checkClass records a problem if the class of a migration has a method that may change what it does.
 func checkClass(class *syntax.Class, s *script) {
 	for _, n := range class.Body.List {
-		s.line = n.Line()
-		switch x := n.(type) {
-		case *syntax.Func:
-			if isAmong(x.Name, "__init__ apply") {
-				s.doubt("the method %s may change what the migration does", x.Name)
-			}
-		case *syntax.If, *syntax.For, *syntax.While, *syntax.Try, *syntax.With, *syntax.Call:
-			if mentionsOperations(n) {
-				s.doubt("code in the class may change its operations")
-			}
+		if method, ok := n.(*syntax.Func); ok && isAmong(method.Name, "__init__ apply") {
+			s.line = n.Line()
+			s.doubt("the method %s may change what the migration does", method.Name)
 		}
 	}
 }
 
-// mentionsOperations reports whether a statement may change the variable operations.
-func mentionsOperations(n syntax.Node) bool {
-	switch x := n.(type) {
-	case nil, *syntax.String, *syntax.Import:
+// hasCode reports whether the body of a class has branches, loops or calls, which the evaluator skips there.
+func hasCode(class *syntax.Class) bool {
+	return slices.ContainsFunc(class.Body.List, func(n syntax.Node) bool {
+		switch n.(type) {
+		case *syntax.If, *syntax.For, *syntax.While, *syntax.Try, *syntax.With, *syntax.Call:
+			return true
+		}
 		return false
-	case *syntax.Name:
-		return x.ID == "operations"
-	case *syntax.Attribute:
-		return mentionsOperations(x.X)
-	case *syntax.Call:
-		return mentionsOperations(x.Callee)
-	case *syntax.Assign:
-		return slices.ContainsFunc(x.Targets, mentionsOperations)
-	case *syntax.Block:
-		return slices.ContainsFunc(x.List, mentionsOperations)
-	case *syntax.If:
-		return mentionsOperations(x.Then) || mentionsOperations(x.Else)
-	}
-	return true
+	})
+}
+
+// withClassAsModule returns a file that goes on with the body of one of its classes, so that the attributes of that
+// become variables of the module.
+func withClassAsModule(source *eval.Source, class *syntax.Class) *eval.Source {
+	body := &syntax.Block{At: source.Body.At, List: slices.Concat(source.Body.List, class.Body.List)}
+	tree := &syntax.File{Language: syntax.Python, Body: body, Bad: source.Bad}
+	return &eval.Source{Path: source.Path, Text: source.Text, File: tree}
 }
 
 // references returns the pairs in a list such as dependencies.
