@@ -322,7 +322,8 @@ func (s *search) inspectFlows(inputs []reader, own []alteration, stored []link, 
 				next.reason, next.doubt = mayRead(a), need.UnknownColumns
 			case l.from != store.Column(a.column):
 				continue
-			case l.kinds&^graph.Identity == 0 && l.to.ColumnHash() == l.from.ColumnHash() && !namesAll:
+			case namesAll || l.stated:
+			case l.kinds&^graph.Identity == 0 && l.to.ColumnHash() == l.from.ColumnHash():
 				next.doubt = phrase.New("STAR_POSSIBLE",
 					"the job's SQL is unavailable, so Headwater assumes that the job copies the column with SELECT *")
 			}

@@ -72,6 +72,9 @@ func ByStage(fixes []Fix) []FixList {
 func (f Fix) Title() string {
 	n := f.Needs[0]
 	name, facts := cmp.Or(n.Name, f.Node.Name), []string{n.KindWords()}
+	if n.Kind == "ENDPOINT" && f.Node.Kind == "PAGE" {
+		facts[0] = "page"
+	}
 	switch {
 	case f.Process == nil:
 	case n.Kind != "JOB":
@@ -192,7 +195,8 @@ func (f Fix) Details(statements int) (lines []string) {
 	}
 	add("", f.Reason)
 	for _, n := range f.Needs[:min(len(f.Needs), statements)] {
-		if n.Kind != "JOB" || len(n.Statement) <= shortScript { // the reason quotes the line of a longer one
+		// The reason quotes a line, which is enough of a long script and may be all of a short one.
+		if (n.Kind != "JOB" || len(n.Statement) <= shortScript) && !strings.Contains(f.Reason, n.Excerpt()) {
 			add("statement: ", n.Excerpt())
 		}
 		add("", n.Usage())
