@@ -1,28 +1,37 @@
 package impact
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 )
 
-// AddBroken adds something outside of the repository that fails, which makes the change a breaking one. Call it before
-// AddDownstream.
-func (c *Change) AddBroken(o Outside) {
-	c.AddDownstream([]Outside{o})
-	c.Level = Breaking
-}
-
 // AddDownstream is AddOutside for what is not known to fail. It leaves the level as it is.
 func (c *Change) AddDownstream(list []Outside) {
 	for _, o := range list {
-		isKnown := func(have Outside) bool {
-			isSameNode := have.Namespace == o.Namespace && have.Name == o.Name && have.Region == o.Region
-			return isSameNode && (have.Breaks != "" && o.Breaks == "" || have.String() == o.String() && have.Breaks == o.Breaks)
-		}
-		if !slices.ContainsFunc(c.Outside, isKnown) {
+		if !slices.ContainsFunc(c.Outside, func(have Outside) bool { return have.String() == o.String() }) {
 			c.Outside = append(c.Outside, o)
 		}
 	}
+}
+
+// AddBroken records that something outside of the repository fails, which makes the change a breaking one. Call it
+// after AddDownstream, whose entries have the columns. What fails comes first.
+func (c *Change) AddBroken(o Outside) {
+	isListed := false
+	for i := range c.Outside {
+		have := &c.Outside[i]
+		if have.Namespace == o.Namespace && have.Name == o.Name && have.Region == o.Region {
+			have.Breaks, isListed = cmp.Or(have.Breaks, o.Breaks), true
+		}
+	}
+	if !isListed {
+		c.Outside = append(c.Outside, o)
+	}
+	slices.SortStableFunc(c.Outside, func(a, b Outside) int {
+		return cmp.Compare(min(len(b.Breaks), 1), min(len(a.Breaks), 1))
+	})
+	c.Level = Breaking
 }
 
 // AddGap adds one to Gaps, unless the report has it already.
@@ -37,8 +46,9 @@ func (r *Report) AddGap(gap string) {
 func (r *Report) Builds(stored string) bool {
 	t := r.revision.tables[r.revision.resolve(stored)]
 	if t == nil {
+		name := "." + strings.ToLower(stored)
 		return slices.ContainsFunc(r.Changes, func(c Change) bool {
-			return c.Kind == TableRemoved && strings.HasSuffix("."+strings.ToLower(stored), "."+strings.ToLower(c.Table))
+			return c.Kind == TableRemoved && strings.HasSuffix(name, "."+strings.ToLower(c.Table))
 		})
 	}
 	return t.unknown || slices.ContainsFunc(t.writes, func(w write) bool { return !w.file.isMigration || !t.declared })

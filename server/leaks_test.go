@@ -213,6 +213,22 @@ func TestNothingLeaks(t *testing.T) {
 		endangered := `{ incidents { nodes { deadlines { name reason node { id name } blame { error process { id name } } } } } }`
 		s.check(endangered, c.ask("reader", endangered))
 
+		// The nodes of fixes and needs would be too many as well.
+		for _, field := range []string{"Fix.node", "Fix.process", "Need.node", "Need.dataStore"} {
+			g.Without[field] = true
+		}
+		for _, name := range []string{"crm.users", "mart.contacts", "mart.totals#n"} {
+			const node = "{ id namespace name description owners }"
+			query := fmt.Sprintf(`{ needs(of: %[1]s) { needs { node %[2]s dataStore %[2]s } }
+				impact(of: %[1]s, change: DROP) { fixes { node %[2]s process %[2]s needs { node %[2]s } } } }`,
+				dbRef(name), node)
+			answer := c.ask("reader", query)
+			s.check(query, answer)
+			if strings.Contains(answer, `"errors"`) {
+				t.Errorf("%s: %s", query, answer)
+			}
+		}
+
 		seen := c.searchFields(s, g, "query", g.Schema.Query, "reader") + c.ask("admin", `{ tagSettings { rules { column } } }`)
 		if hits := c.answerCount("cached_total"); hits < 50 {
 			t.Errorf("only %d answers have come from the cache", hits)

@@ -43,7 +43,9 @@ func (s *search) withNeeds(ctx context.Context, f finding, source *need.Source, 
 func (s *search) addFix(f *failure, at *step) {
 	u := f.unit()
 	if at.cause == InputBreaks {
-		s.waiting[u] = s.waiting[u] || !u.IsOperation() && at.doubt == "" && at.prev.task != u.Task
+		if !u.IsOperation() && at.doubt == "" && at.prev.task != u.Task {
+			s.waiting[u] = true
+		}
 		return
 	}
 	if !s.Fixes {

@@ -19,8 +19,8 @@ import (
 // listsColumns matches the macros of dbt that write out whatever columns a relation has when a model is compiled.
 var listsColumns = regexp.MustCompile(`\b(get_(filtered_)?columns_in_relation|dbt_utils\.(star|union_relations))\s*\(`)
 
-// throughMacro returns what altered columns do to a model of dbt whose compiled SQL only names them because such a macro
-// has listed them. The next run lists others, so the macro acts as a star does. ok is false for any other model.
+// throughMacro returns what altered columns do to a model of dbt whose compiled SQL only names them because such a
+// macro has listed them. The next run lists others, so the macro acts as a star does. ok is false for any other model.
 func (s *search) throughMacro(
 	ctx context.Context, job graph.ID, source *need.Source, own []alteration,
 ) (f finding, ok bool, _ error) {
@@ -28,7 +28,8 @@ func (s *search) throughMacro(
 	var model metadata.Model
 	gaps, err := s.view.Nodes(ctx, []graph.ID{job}, view.WantObserved, func(n view.Node) error {
 		// A facet that is missing or withheld has no template.
-		_, _ = json.Unmarshal(n.Observed[task.Member], &settings), json.Unmarshal(n.Observed[metadata.ModelFacet], &model)
+		_ = json.Unmarshal(n.Observed[task.Member], &settings)
+		_ = json.Unmarshal(n.Observed[metadata.ModelFacet], &model)
 		return nil
 	})
 	s.result.Gaps = append(s.result.Gaps, gaps...)

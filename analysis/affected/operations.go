@@ -145,7 +145,11 @@ func (s *search) failOperations(ctx context.Context, failures []failure) error {
 	}
 	for _, f := range failures {
 		o, at := outputs[f.unit()], f.step.prev
-		if f.step.task = f.task; o.Answer != f.store {
+		if o.Answer == f.store && f.step.cause == InputBreaks {
+			continue // it reads the requests to its own endpoint, and has failed already
+		}
+		f.step.task = f.task
+		if o.Answer != f.store {
 			at = s.reach(cmp.Or(o.Answer, f.task), Breaks, f.step)
 			if at == nil {
 				continue
@@ -206,8 +210,8 @@ func (s *search) changeAnswers(ctx context.Context, list []failure) error {
 	return err
 }
 
-// explainGone adds to the failures of units whose table is gone what their statements tell: where they have it, and whether
-// current versions still run them.
+// explainGone adds to the failures of units whose table is gone what their statements tell: where they have it, and
+// whether current versions still run them.
 func (s *search) explainGone(ctx context.Context, failures []failure) error {
 	var units []need.Unit
 	isWanted := func(f *failure) bool { return f.step.cause == InputGone && (s.Fixes || f.unit().IsTraced()) }

@@ -46,11 +46,12 @@ func (r *affectedReport) printShort(out io.Writer) error {
 	}
 	broken = slices.DeleteFunc(broken, func(e apiclient.Affected) bool { return isFix[e.Node.ID] })
 	tests := r.otherTests()
-	if heading := "Breaks"; len(broken)+len(tests) > 0 {
-		if len(r.Fixes) > 0 {
-			heading = "Fails until these are fixed"
-		}
-		w.line("%s", heading)
+	switch {
+	case len(broken)+len(tests) == 0:
+	case len(r.Fixes) > 0:
+		w.line("Fails until these are fixed")
+	default:
+		w.line("Breaks")
 	}
 	for _, e := range broken {
 		facts := slices.Concat([]string{strings.ToLower(e.Node.Kind)}, strings.Fields(e.Priority), e.Owners)

@@ -108,7 +108,8 @@ func disagreement(t *testing.T, url string, a agent, answer *affectedReport, tab
 
 	table = sqlproject.Schema + "." + table
 	text := a.ask(fmt.Sprintf(`impact "name": "%s#%s"`, table, column))
-	if !strings.Contains(text, "that breaks "+plural(breaks, "node")) || strings.Contains(text, "Fix first") != failsAtOnce {
+	hasCount := strings.Contains(text, "that breaks "+plural(breaks, "node"))
+	if !hasCount || strings.Contains(text, "Fix first") != failsAtOnce {
 		return "the agent is told " + text
 	}
 

@@ -27,22 +27,26 @@ type needCheck struct {
 	namespace, table string
 	fixes            *apiclient.FixesResponse
 	needs            *apiclient.NeedsResponse
+	broken           []impact.Outside
 }
 
-// addBroken adds to changes what they break outside of the repository. It returns the changes for which the server has
-// told that. One of an earlier release tells it for none.
-func (g *serverGraph) addBroken(ctx context.Context, r *impact.Report, ids map[question]string) (map[*impact.Change]bool, error) {
+// findBroken returns what changes break outside of the repository. It has an entry for each change for which the server
+// has told that. One of an earlier release tells it for none.
+func (g *serverGraph) findBroken(
+	ctx context.Context, r *impact.Report, ids map[question]string,
+) (map[*impact.Change][]impact.Outside, error) {
 	var checks []*needCheck
 	for i := range r.Changes {
 		c := &r.Changes[i]
 		q := questionsOf(c)[0]
-		if c.Kind == impact.ColumnRequired || impactChanges[c.Kind] != "" && ids[q] != "" {
-			checks = append(checks, &needCheck{change: c, report: r, namespace: g.namespace, table: ids[question{q.table, ""}]})
+		mayBreak := c.Kind == impact.ColumnRequired || impactChanges[c.Kind] != "" && ids[q] != ""
+		if table := ids[question{q.table, ""}]; mayBreak && table != "" {
+			checks = append(checks, &needCheck{change: c, report: r, namespace: g.namespace, table: table})
 		}
 	}
-	checks = slices.DeleteFunc(checks, func(k *needCheck) bool { return k.table == "" })
 
-	isKnown := map[*impact.Change]bool{}
+	// Ask about many changes in each request.
+	broken := map[*impact.Change][]impact.Outside{}
 	for batch := range slices.Chunk(checks, batchSize) {
 		var b apiclient.Batch
 		for _, k := range batch {
@@ -52,7 +56,7 @@ func (g *serverGraph) addBroken(ctx context.Context, r *impact.Report, ids map[q
 		}
 		if err := b.Send(ctx, g.api()); err != nil && strings.Contains(err.Error(), "Cannot query field") {
 			r.AddGap("the server is too old to tell which statements need a column; upgrade it")
-			return isKnown, nil
+			return broken, nil
 		} else if err != nil {
 			return nil, err
 		}
@@ -61,15 +65,18 @@ func (g *serverGraph) addBroken(ctx context.Context, r *impact.Report, ids map[q
 				k.addInserts()
 				a := &k.needs.Needs
 				g.addGaps(r, k.change.Table, a.Truncated, a.Gaps, a.Doubts)
+				broken[k.change] = k.broken
 				continue
 			}
 			k.addFixes()
 			a := &k.fixes.Impact
 			g.addGaps(r, questionsOf(k.change)[0].String(), a.Truncated, a.Gaps, a.Doubts)
-			isKnown[k.change] = a.Fixes != nil
+			if a.Fixes != nil {
+				broken[k.change] = k.broken
+			}
 		}
 	}
-	return isKnown, nil
+	return broken, nil
 }
 
 func (k *needCheck) ask(ctx context.Context, b *apiclient.Batch, ids map[question]string) (err error) {
@@ -86,8 +93,8 @@ func (k *needCheck) ask(ctx context.Context, b *apiclient.Batch, ids map[questio
 	return err
 }
 
-// addFixes adds the fixes that the repository can't have made. The server has its old SQL, so what breaks there, or only
-// behind it, may be mended by the same change.
+// addFixes adds the fixes that the repository can't have made. The server has its old SQL, so what breaks there, or
+// only behind it, may be mended by the same change.
 func (k *needCheck) addFixes() {
 	for _, f := range k.fixes.Impact.Fixes {
 		n := f.Needs[0]
@@ -96,9 +103,10 @@ func (k *needCheck) addFixes() {
 		if !f.Active || !isReached {
 			continue
 		}
+		isOwnJob := k.isBuiltHere(f.Node) || f.Process != nil && k.report.Builds(f.Process.Name)
 		switch isOfUnit := slices.Contains([]string{"JOB", "ENDPOINT", "TASK"}, n.Kind); {
 		case n.Kind == "TEST" && k.isBuiltHere(f.Node):
-		case n.Kind == "JOB" && (k.isBuiltHere(f.Node) || f.Process != nil && k.report.Builds(f.Process.Name)):
+		case n.Kind == "JOB" && isOwnJob:
 		case !isOfUnit && n.Kind != "TEST": // the same migration may drop it first
 			if !k.report.Mentions(n.Name) {
 				k.report.AddGap(fmt.Sprintf("the %s %s %s", n.KindWords(), n.Name, f.Reason))
@@ -142,9 +150,9 @@ func (k *needCheck) addBroken(node apiclient.Node, n apiclient.Need, owners []st
 	if n.Name != "" {
 		reason = n.KindWords() + " " + n.Name + " " + reason
 	}
-	k.change.AddBroken(impact.Outside{
-		Kind: cmp.Or(node.Kind, n.Kind), Namespace: node.Namespace, Name: node.Name, Region: node.Region, Owners: owners,
-		Breaks: reason,
+	k.broken = append(k.broken, impact.Outside{
+		Kind: cmp.Or(node.Kind, n.Kind), Namespace: node.Namespace, Name: node.Name, Region: node.Region,
+		Owners: owners, Breaks: reason,
 	})
 }
 

@@ -77,7 +77,7 @@ func (g *serverGraph) addOutside(ctx context.Context, r *impact.Report) error {
 	if err != nil {
 		return err
 	}
-	isChecked, err := g.addBroken(ctx, r, ids)
+	broken, err := g.findBroken(ctx, r, ids)
 	if err != nil {
 		return err
 	}
@@ -124,11 +124,16 @@ func (g *serverGraph) addOutside(ctx context.Context, r *impact.Report) error {
 	}
 	for c, list := range asked {
 		for _, q := range list {
-			if isChecked[c] {
+			if _, isChecked := broken[c]; isChecked {
 				c.AddDownstream(g.outside(answers[q], c, r))
 			} else {
 				c.AddOutside(g.outside(answers[q], c, r))
 			}
+		}
+	}
+	for c, list := range broken {
+		for _, o := range list {
+			c.AddBroken(o)
 		}
 	}
 	r.Sort()

@@ -77,7 +77,7 @@ func impact(ctx context.Context, c *call, in impactArguments) error {
 		c.note("Evidence: %s.", line)
 	}
 
-	// The fixes come first. An endpoint that is among them is not listed again.
+	// The fixes come first. An endpoint that fails at once is not listed again.
 	doubt := doubtsOnce()
 	isFix := map[string]bool{}
 	for _, list := range apiclient.ByStage(listed.Fixes) {
@@ -85,8 +85,11 @@ func impact(ctx context.Context, c *call, in impactArguments) error {
 			if f.Needs[0].Kind == "TEST" && f.Stage == "FIRST" { // a note below has these
 				continue
 			}
-			c.add(list.Heading, f.Title(), sentences(append(f.Details(1), doubt(f.Doubt))...))
-			isFix[f.Node.ID] = isFix[f.Node.ID] || f.Needs[0].Kind == "ENDPOINT"
+			title := f.Title()
+			if f.Stage == "FIRST" && f.Needs[0].Kind == "ENDPOINT" {
+				title, isFix[f.Node.ID] = f.Node.Namespace+" "+title, true
+			}
+			c.add(list.Heading, title, sentences(append(f.Details(1), doubt(f.Doubt))...))
 		}
 	}
 	for _, a := range listed.Affected {

@@ -70,7 +70,8 @@ func addTriggerNeeds(t *task.Task, analyzed analyzedTask, tables map[graph.ID]*m
 		// The first analysis has completed the name with the database and the schema.
 		for _, table := range analyzed.analysis.Tables {
 			extra := len(table.Parts) - len(n.Table.Parts)
-			if name, ok := analyzed.names.Table(table); ok && extra >= 0 && slices.Equal(table.Parts[extra:], n.Table.Parts) {
+			isSame := extra >= 0 && slices.Equal(table.Parts[extra:], n.Table.Parts)
+			if name, ok := analyzed.names.Table(table); ok && isSame {
 				addDependent(tables[name.ID()], metadata.Dependent{Kind: triggerKind, Name: t.ID, Own: true}, n.Column)
 			}
 		}

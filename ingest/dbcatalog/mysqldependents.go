@@ -20,7 +20,8 @@ func (s *mysqlServer) readDependents(ctx context.Context, database string, table
 		if row[1] == database {
 			addDependent(tables[row[2]], key, row[3])
 		}
-		if key.Own = from == to; row[4] == database {
+		if row[4] == database {
+			key.Own = from == to
 			addDependent(tables[row[5]], key, row[6])
 		}
 	}

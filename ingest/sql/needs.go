@@ -78,7 +78,8 @@ func (r *resolver) needUnnamed(at syntax.Node, cols []int32, use Use) {
 			continue
 		}
 		for _, d := range col.deps {
-			if b := r.baseColumns[d.base]; d.kinds&Identity != 0 {
+			if d.kinds&Identity != 0 {
+				b := r.baseColumns[d.base]
 				r.addNeed(at.Range(), b.table, b.path, use)
 			}
 		}
@@ -226,7 +227,8 @@ func (r *resolver) finishNeeds() {
 		isRepeated := seen[n]
 		seen[n] = true
 		isStored := n.Table == nil || n.Table.Kind != QueryTable
-		return isRepeated || !isStored || n.Use == UseStar && named[key{n.Table, lower(n.Column)}]
+		isImplied := n.Use == UseStar && named[key{n.Table, lower(n.Column)}]
+		return isRepeated || !isStored || isImplied
 	})
 	slices.SortStableFunc(a.Needs, func(x, y Need) int { return cmp.Compare(x.Start, y.Start) })
 }

@@ -1,6 +1,6 @@
 package trace
 
-// Exporters cut attributes at a configured length, and leave no mark. What remains of a statement may even be valid SQL.
+// Exporters cut attributes at a configured length, and leave no mark. What remains of a statement may be valid SQL.
 
 import (
 	"math/bits"
@@ -61,7 +61,8 @@ func isUnclosed(template string) bool {
 
 // withoutLastWord returns a statement that is cut off without its last word, which may be a part of a name.
 func withoutLastWord(text string) string {
-	return strings.TrimRightFunc(text, func(r rune) bool { return r == '_' || unicode.IsLetter(r) || unicode.IsDigit(r) })
+	isOfName := func(r rune) bool { return r == '_' || unicode.IsLetter(r) || unicode.IsDigit(r) }
+	return strings.TrimRightFunc(text, isOfName)
 }
 
 // insertsValues reports whether a statement is an INSERT that has got to its VALUES, and so uses no other table.
@@ -86,7 +87,9 @@ func (s *serviceFlows) markCut() {
 			if w.length > longest {
 				longest, isLimit = w.length, isUsualLimit(w.length)
 			}
-			isLimit = isLimit || w.length == longest && w.uses != nil && w.uses.endsEarly
+			if w.length == longest && w.uses != nil && w.uses.endsEarly {
+				isLimit = true
+			}
 		}
 	}
 	for _, o := range s.operations {
@@ -102,5 +105,6 @@ func (s *serviceFlows) markCut() {
 // isUsualLimit reports whether a length is one that people configure: 255, a power of two, or a multiple of 500.
 func isUsualLimit(length int) bool {
 	const shortest = 255
-	return length >= shortest && (length == shortest || length%500 == 0 || bits.OnesCount(uint(length)) == 1)
+	isRound := length%500 == 0 || bits.OnesCount(uint(length)) == 1
+	return length == shortest || length > shortest && isRound
 }

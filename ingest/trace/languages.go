@@ -60,7 +60,8 @@ func isTranslated(o application.Operation) bool { return strings.Contains(o.Name
 func (s *serviceFlows) inAnyLanguage(o application.Operation) application.Operation {
 	route, ok := translatedRouteOf(o)
 	joined := application.Operation{Kind: o.Kind, Name: route.name}
-	if ok && (s.operations[joined] != nil || s.hasLanguages && route.isClear) {
+	isJoined := s.operations[joined] != nil || s.hasLanguages && route.isClear
+	if ok && isJoined {
 		return joined
 	}
 	s.mayHaveLanguages = s.mayHaveLanguages || ok

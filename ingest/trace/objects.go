@@ -36,7 +36,7 @@ func (a *attributes) objectAccesses() (list []access) {
 	return list
 }
 
-// folderAccess returns the access to the folder of an object, up to the first part that is a partition or an identifier.
+// folderAccess returns the access to the folder of an object, up to the first part that is a partition or an ID.
 func folderAccess(bucket, key string) access {
 	folder := key[:max(0, strings.LastIndexByte(key, '/'))]
 	folder, _, _ = strings.Cut(application.FoldPath(clean(folder)), "/{id}")

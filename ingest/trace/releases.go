@@ -153,7 +153,8 @@ func chanceOfMissing(with, all, further int64) float64 {
 		x, _ := math.Lgamma(float64(n + 1))
 		return x
 	}
-	return math.Exp(logFactorial(all) - logFactorial(all-with) - logFactorial(all+further) + logFactorial(all+further-with))
+	logWays := func(among int64) float64 { return logFactorial(among) - logFactorial(among-with) }
+	return math.Exp(logWays(all) - logWays(all+further))
 }
 
 // mayBePausing reports whether an access has paused before for as many of its operation's days as have passed since its

@@ -84,7 +84,7 @@ func (f Fix) Title() string {
 	default:
 		name = f.Process.Name
 	}
-	if n.Kind == "JOB" && f.Process != nil && f.Node.ID != f.Process.ID && f.Node.Name != f.Process.Name {
+	if n.Kind == "JOB" && f.Process != nil && f.Node.Name != f.Process.Name {
 		facts = append(facts, "writes "+f.Node.Name)
 	}
 	if len(f.Owners) > 0 {
@@ -133,7 +133,7 @@ func (n Need) How() string {
 func (n Need) Usage() string {
 	var parts []string
 	if n.CallsPerDay != nil && n.ObservedDays > 0 {
-		parts = append(parts, fmt.Sprintf("calls a day: %s (observed for %s)", rate(*n.CallsPerDay), Days(n.ObservedDays)))
+		parts = append(parts, "calls a day: "+rate(*n.CallsPerDay)+" (observed for "+Days(n.ObservedDays)+")")
 	} else if n.CallsPerDay != nil {
 		parts = append(parts, "runs a day: "+rate(*n.CallsPerDay))
 	}
@@ -229,7 +229,8 @@ func withoutField(query, field string) string {
 	name := regexp.MustCompile(`\b` + field + `\b\s*`)
 	for at := name.FindStringIndex(query); at != nil; at = name.FindStringIndex(query) {
 		end := at[1]
-		for depth := 0; end < len(query) && (depth > 0 || end == at[1] && query[end] == '{'); end++ {
+		hasSelection := strings.HasPrefix(query[end:], "{")
+		for depth := 0; depth > 0 || hasSelection && end == at[1]; end++ {
 			switch query[end] {
 			case '{':
 				depth++

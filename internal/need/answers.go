@@ -36,9 +36,10 @@ func (f *Finder) Outputs(ctx context.Context, units []Unit) (map[Unit]*Outputs, 
 	for _, u := range units {
 		outputs[u] = &Outputs{}
 		for _, id := range graph.SortedSet(written[u]) {
-			// An operation reads its own answer, for what is posted to it. Any other that it reads is one that it calls.
+			// An operation reads its own answer, for what is posted to it. Any other that it reads, it calls.
 			origin, isAnswer := origins[id]
-			isCalled := slices.Contains(read[u], id) && origin != u.Operation && origin != ""
+			isOther := u.IsTraced() && origin != u.Operation && origin != ""
+			isCalled := isOther && slices.Contains(read[u], id)
 			if isAnswer && !isCalled {
 				candidates[u] = append(candidates[u], id)
 			} else {
@@ -131,7 +132,8 @@ func (f *Finder) storesOf(ctx context.Context, units []Unit) (written, read map[
 	if err := f.eachFlow(ctx, pages, view.FlowQuery{Layer: graph.TableLayer}, addTo(written)); err != nil {
 		return nil, nil, err
 	}
-	return written, read, f.eachFlow(ctx, services, view.FlowQuery{Layer: graph.UseLayer, Dir: graph.Upstream}, addTo(read))
+	reads := view.FlowQuery{Layer: graph.UseLayer, Dir: graph.Upstream}
+	return written, read, f.eachFlow(ctx, services, reads, addTo(read))
 }
 
 // unitsBehind returns the operations that answer with a data store.

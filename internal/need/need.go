@@ -4,7 +4,7 @@
 // such a fact about one statement of a [Unit]: a job, or one endpoint or task of a service. Needs are not stored. A
 // [Finder] derives them from what is:
 //
-//   - the SQL of jobs, charts and API definitions, and the statements that traces have shown (statement.go, traffic.go);
+//   - the SQL of jobs, charts and API definitions, and the statements in traces (statement.go, traffic.go);
 //   - the flows of a unit whose SQL is unknown (flows.go);
 //   - the tests, foreign keys, generated columns and policies that are reported with a table (held.go).
 //

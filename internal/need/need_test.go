@@ -74,7 +74,9 @@ func TestHeld(t *testing.T) {
 
 func TestCallsAreAveragedOverTheDaysObserved(t *testing.T) {
 	today := time.Date(2026, 3, 10, 9, 0, 0, 0, time.UTC)
-	days := []application.Day{{Date: "2026-01-01", Calls: 900}, {Date: "2026-03-07", Calls: 50}, {Date: "2026-03-10", Calls: 10}}
+	days := []application.Day{
+		{Date: "2026-01-01", Calls: 900}, {Date: "2026-03-07", Calls: 50}, {Date: "2026-03-10", Calls: 10},
+	}
 	for _, c := range []struct {
 		usage Usage
 		want  string

@@ -151,8 +151,8 @@ func (s *Source) unknown(store graph.ID, doubt phrase.Phrase) Need {
 	return n
 }
 
-// mayBeOf reports whether a column whose table is not known may belong to a data store. isKnown is set if the data store
-// is known to have it, whatever its schema says.
+// mayBeOf reports whether a column whose table is not known may belong to a data store. isKnown is set if the data
+// store is known to have it, whatever its schema says.
 func (s *Source) mayBeOf(n sql.Need, store graph.ID, isKnown bool) bool {
 	if !isKnown && len(s.Code.Schema(store)) > 0 {
 		return false

@@ -32,6 +32,7 @@ func (f *Finder) KeepUnneeded(ctx context.Context, columns map[graph.ID][]string
 		return err
 	}
 
+	// Of the jobs and endpoints, those with SQL come first, and the flows of the others tell the rest.
 	var withoutSQL []Use
 	for _, u := range uses {
 		if len(columns[u.Store]) == 0 {
@@ -63,5 +64,7 @@ func (f *Finder) KeepUnneeded(ctx context.Context, columns map[graph.ID][]string
 
 // has reports whether a need includes a column, or may.
 func (n *Need) has(column string) bool {
-	return slices.ContainsFunc(n.Columns, func(c Column) bool { return c.Name == "*" || strings.EqualFold(c.Name, column) })
+	return slices.ContainsFunc(n.Columns, func(c Column) bool {
+		return c.Name == "*" || strings.EqualFold(c.Name, column)
+	})
 }

@@ -24,17 +24,17 @@ const (
 
 // An impact implements the GraphQL type Impact.
 type impact struct {
-	Root      node
-	Fixes     []*fix
-	RootUsage *AffectedUsage
+	Root       node
+	Fixes      []*fix
+	RootUsage  *AffectedUsage
 	TracedDays *int
-	Tests     []*brokenTest
-	Excluded  []*excludedFlow
-	Complete  bool
-	Doubts    []*Doubt
-	Certain   bool
-	Truncated *Truncation
-	Gaps      []view.Gap
+	Tests      []*brokenTest
+	Excluded   []*excludedFlow
+	Complete   bool
+	Doubts     []*Doubt
+	Certain    bool
+	Truncated  *Truncation
+	Gaps       []view.Gap
 
 	result                    *affected.Result
 	asOf                      string

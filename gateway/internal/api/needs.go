@@ -82,6 +82,7 @@ func (q *query) Needs(ctx context.Context, of NodeRef, direction graph.Direction
 		return nil, badInput("of: nothing needs a job; use the direction UPSTREAM to see what it needs")
 	}
 
+	// Find the needs, and then what may be missing from them.
 	readCtx, cancel := s.readContext(ctx)
 	defer cancel()
 	l := newNeedLoader(s, v, q.options.SQL)
@@ -103,7 +104,8 @@ func (q *query) Needs(ctx context.Context, of NodeRef, direction graph.Direction
 		if direction == graph.Downstream {
 			scope.Readers = []graph.ID{root.ID}
 		}
-		m.Doubts, m.Certain, err = s.doubts(ctx, v, basis{Scope: scope, complete: m.Complete, truncated: m.Truncated, gaps: m.Gaps})
+		b := basis{Scope: scope, complete: m.Complete, truncated: m.Truncated, gaps: m.Gaps}
+		m.Doubts, m.Certain, err = s.doubts(ctx, v, b)
 	}
 	return m, err
 }
@@ -120,7 +122,9 @@ func newNeedLoader(s *session, v *sharedView, deriver *derive.Deriver) *needLoad
 	return &needLoader{listLoader{session: s, view: v}, need.NewFinder(v.View, loader), loader}
 }
 
-func (l *needLoader) allGaps() []view.Gap { return slices.Concat(l.gaps, l.finder.Gaps, l.scripts.Gaps) }
+func (l *needLoader) allGaps() []view.Gap {
+	return slices.Concat(l.gaps, l.finder.Gaps, l.scripts.Gaps)
+}
 
 // find returns what needs a data store or a column, or upstream what a job or an endpoint needs.
 func (l *needLoader) find(
@@ -158,7 +162,8 @@ func (l *needLoader) describe(ctx context.Context, sel selection, list []need.Ne
 		ids = append(ids, n.node, n.store)
 	}
 	names := map[graph.ID]string{}
-	gaps, err := l.view.Nodes(ctx, slices.DeleteFunc(graph.SortedSet(ids), graph.ID.IsZero), view.WantBrief, func(n view.Node) error {
+	ids = slices.DeleteFunc(graph.SortedSet(ids), graph.ID.IsZero)
+	gaps, err := l.view.Nodes(ctx, ids, view.WantBrief, func(n view.Node) error {
 		names[n.ID] = n.Name.Name
 		return nil
 	})
@@ -194,6 +199,7 @@ func (l *needLoader) describeInOrder(ctx context.Context, sel selection, list []
 		return nil, err
 	}
 
+	// An operation is shown as the endpoint that it answers with, or else as its service.
 	described := make([]*neededBy, len(list))
 	var nodes, stores []graph.ID
 	for i := range list {

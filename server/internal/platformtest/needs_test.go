@@ -47,7 +47,8 @@ func TestEndpointsBreakForTheColumnsThatTheyName(t *testing.T) {
 	for _, f := range impact.Fixes {
 		fixes = append(fixes, fmt.Sprint(f.Stage, " ", f.Node.Name, " ", f.Needs[0].Uses))
 	}
-	const want = "FIRST POST /loans [WRITES], FIRST POST /notes [READS], FIRST POST /purge [FILTERS], LATER GET /all [STAR]"
+	const want = "FIRST POST /loans [WRITES], FIRST POST /notes [READS], " +
+		"FIRST POST /purge [FILTERS], LATER GET /all [STAR]"
 	if got := strings.Join(fixes, ", "); got != want || impact.TracedDays != 1 {
 		t.Errorf("got %s after %d days, want %s after one", got, impact.TracedDays, want)
 	}

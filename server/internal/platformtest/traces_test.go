@@ -130,9 +130,10 @@ func traceQueries(t *testing.T, url string) []string {
 			fmt.Sprintf(`{ impact(of: %s) { affected { cause node { %s } } } }`, ref, node))
 		roots := []string{ref}
 		for _, c := range store.Columns.Nodes {
+			column := refTo(store.Namespace, store.Name+"#"+c.Path)
 			queries = append(queries, fmt.Sprintf(`{ impact(of: %s, change: DROP) {
-				fixes { stage node { %s } needs { uses statement } } } }`, refTo(store.Namespace, store.Name+"#"+c.Path), node))
-			roots = append(roots, refTo(store.Namespace, store.Name+"#"+c.Path)+", granularity: COLUMN")
+				fixes { stage node { %s } needs { uses statement } } } }`, column, node))
+			roots = append(roots, column+", granularity: COLUMN")
 		}
 		for _, root := range roots {
 			queries = append(queries, fmt.Sprintf(`{ lineage(of: %s, direction: BOTH, depth: 20) { certain
