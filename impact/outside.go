@@ -2,6 +2,7 @@ package impact
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -44,22 +45,26 @@ func (r *Report) AddGap(gap string) {
 // Builds reports whether the repository has a query that fills a table of the database, or removes the table. It does
 // not build one that its migrations only define.
 func (r *Report) Builds(stored string) bool {
+	name := "." + strings.ToLower(stored)
+	isRemoved := slices.ContainsFunc(r.Changes, func(c Change) bool {
+		return c.Kind == TableRemoved && strings.HasSuffix(name, "."+strings.ToLower(c.Table))
+	})
 	t := r.revision.tables[r.revision.resolve(stored)]
-	if t == nil {
-		name := "." + strings.ToLower(stored)
-		return slices.ContainsFunc(r.Changes, func(c Change) bool {
-			return c.Kind == TableRemoved && strings.HasSuffix(name, "."+strings.ToLower(c.Table))
-		})
+	if isRemoved || t == nil {
+		return isRemoved
 	}
 	return t.unknown || slices.ContainsFunc(t.writes, func(w write) bool { return !w.file.isMigration || !t.declared })
 }
 
-// Mentions reports whether a file with a change has the first word of an object's name, as one does that drops it.
-func (r *Report) Mentions(object string) bool {
-	word, _, _ := strings.Cut(strings.ToLower(object), " ")
+// Redefines reports whether a file with a change drops, creates or alters an object of a database, such as a view, a
+// routine or a constraint. name is the last part of its name.
+func (r *Report) Redefines(name string) bool {
+	statement := regexp.MustCompile(`(?is)\b(drop|create|alter)\s+(or\s+replace\s+|materialized\s+)*` +
+		`(view|function|procedure|trigger|policy|rule|constraint|foreign\s+key|column)\s+(if\s+exists\s+)?` +
+		`([^\s;(]+\s*,\s*)*([^\s;(]*\W)?` + regexp.QuoteMeta(name) + `\b`)
 	return slices.ContainsFunc(r.revision.files, func(f *analyzed) bool {
 		isChanged := slices.ContainsFunc(r.Changes, func(c Change) bool { return c.Path == f.Path })
-		return isChanged && strings.Contains(strings.ToLower(f.SQL), word)
+		return isChanged && statement.MatchString(f.SQL)
 	})
 }
 

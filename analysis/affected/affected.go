@@ -82,6 +82,8 @@ type Options struct {
 	Fixes bool
 	// Past must be set for a view of the past.
 	Past bool
+	// OneDate is set if only one table of a dated series changes, although the root is the series.
+	OneDate bool
 }
 
 // A Result is what a change affects.

@@ -291,6 +291,9 @@ func (s *search) inspect(ctx context.Context, root *view.Node, inputs []reader, 
 		return f, nil
 	case s.Change == Retype:
 		s.noteUnchecked(root, nil, ofOtherVersions(code, own, stored))
+		if err := s.fixBlockingView(ctx, root, inputs); err != nil {
+			return finding{}, err
+		}
 		return s.withNeeds(ctx, inspectTypes(ctx, code, own, root.Column, s.To), s.needs.JobSource(task, code), own), nil
 	}
 	source := s.needs.JobSource(task, code)

@@ -177,11 +177,12 @@ func (s *search) breaksHeld(n need.Need, store *view.Node, a alteration) bool {
 		return s.Change != Retype
 	case a.column == "":
 		return s.Change == Drop && !n.IsOwn
-	case s.Change == Rename: // only the body of a trigger is kept as text, and MySQL refuses to rename some columns
+	case s.Change == Rename: // only the body of a routine is kept as text, and MySQL refuses to rename some columns
 		isMySQL := view.DefaultPlatform(store.Name.Namespace) == "mysql"
-		return n.Kind == need.Trigger || isMySQL && n.Kind == need.GeneratedColumn
+		isText := n.Kind == need.Trigger || n.Doubt == need.OnlyNamed
+		return isText || isMySQL && n.Kind == need.GeneratedColumn
 	}
-	return s.Change == Drop || n.Kind != need.Trigger
+	return s.Change == Drop || n.Kind != need.Trigger && n.Doubt != need.OnlyNamed
 }
 
 func heldFix(n need.Need, a alteration) *Fix {

@@ -107,7 +107,11 @@ func (l link) unit() need.Unit { return need.Unit{Task: l.task, Operation: l.ope
 
 func (s *search) run(ctx context.Context) error {
 	for _, root := range s.Roots {
-		s.addRoot(root.ID.Base())
+		at := s.addRoot(root.ID.Base()).step
+		if s.OneDate && s.Change != Data {
+			at.doubted = at.node
+			at.doubt = phrase.New("ONE_DATE", "only one date of the table changes, which may not be among those in use")
+		}
 	}
 	if err := s.checkColumns(ctx); err != nil {
 		return err

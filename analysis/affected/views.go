@@ -10,6 +10,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/ingest/sql"
+	"headwater/internal/need"
 	"headwater/internal/phrase"
 )
 
@@ -73,5 +74,30 @@ func (s *search) spareViews(ctx context.Context, failures []failure, written map
 				"PostgreSQL updates views after a rename, so this breaks only if its definition is run again"))
 		}
 	}
+	return nil
+}
+
+// fixBlockingView adds a fix for a job with views on a column of PostgreSQL, which refuses to change its type. Nothing
+// breaks, since the change itself fails. dbt drops and creates its views as needed.
+func (s *search) fixBlockingView(ctx context.Context, root *view.Node, inputs []reader) error {
+	at := slices.IndexFunc(inputs, func(r reader) bool { return r.store == root.ID.Base() })
+	if !s.Fixes || at < 0 || view.DefaultPlatform(root.Name.Namespace) != "postgres" {
+		return nil
+	}
+	r := inputs[at]
+	code, err := s.viewsOf(ctx, r.task)
+	if code == nil || code.Compiled || script.IsVirtual(root.Facts.Kind) {
+		return err
+	}
+	needs := s.needs.JobSource(r.task, code).Needs(ctx, r.store, root.Name.Column, need.AnyUse)
+	if len(needs) == 0 {
+		return nil
+	}
+	fix := step{prev: s.result.nodes[r.store].step, task: r.task, cause: WrongType, doubt: needs[0].Doubt}
+	fix.reason = phrase.New("BLOCKS_RETYPE",
+		"has a view that uses {0}, so PostgreSQL refuses to change its type", inputColumn(root.Name.Column))
+	fix.node = &state{Entry: Entry{ID: r.task}}
+	fix.doubted = fix.node
+	s.addFix(&failure{reader: r, step: fix, needs: needs}, &fix)
 	return nil
 }

@@ -78,15 +78,15 @@ func affectedCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []
 		at := timeFlag(f, "at", "query the lineage graph as it was at this `time`")
 		region := f.String("region", "", "`region` of the node, if the name exists in several regions")
 		asJSON, check := f.Bool("json", false, "print JSON"), doubtCheckFlags(f)
-		return func(ctx context.Context, args []string) error {
-			args, err := connect().expand(ctx, args, nodePlace{count: 2, region: *region, asOf: *at})
+		return func(ctx context.Context, typed []string) error {
+			args, err := connect().expand(ctx, typed, nodePlace{count: 2, region: *region, asOf: *at})
 			if err != nil {
 				return err
 			}
 			if len(args) != 2 {
 				return errUsage
 			}
-			of := columnArgument(args[0], args[1], *region)
+			of := columnArgument(args[0], withDate(args[1], typed[len(typed)-1]), *region)
 			change, to := "DATA", ""
 			switch {
 			case *drop && *rename+*retype != "" || *rename != "" && *retype != "",
@@ -141,8 +141,11 @@ func (r *affectedReport) print(out io.Writer) error {
 		}
 	}
 	cut := ""
+	if breaks == 0 && len(r.Fixes) > 0 {
+		cut = fmt.Sprintf(", to fix: %d", len(r.Fixes))
+	}
 	if !r.Complete {
-		cut = " (or more: the answer is incomplete)"
+		cut += " (or more: the answer is incomplete)"
 	}
 	w.line("breaks: %d, changes: %d, in doubt: %d%s", breaks, len(entries)-breaks, doubts, cut)
 	if len(r.Tests) > 0 {

@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -25,9 +26,11 @@ type needCheck struct {
 	report *impact.Report
 	// namespace is that of the repository's tables, and table the ID of the one that changes.
 	namespace, table string
-	fixes            *apiclient.FixesResponse
-	needs            *apiclient.NeedsResponse
-	broken           []impact.Outside
+	// isOneDate is set if that is a dated series, of which one table changes.
+	isOneDate bool
+	fixes     *apiclient.FixesResponse
+	needs     *apiclient.NeedsResponse
+	broken    []impact.Outside
 }
 
 // findBroken returns what changes break outside of the repository. It has an entry for each change for which the server
@@ -36,17 +39,20 @@ func (g *serverGraph) findBroken(
 	ctx context.Context, r *impact.Report, ids map[question]string,
 ) (map[*impact.Change][]impact.Outside, error) {
 	var checks []*needCheck
+	broken := map[*impact.Change][]impact.Outside{}
 	for i := range r.Changes {
 		c := &r.Changes[i]
 		q := questionsOf(c)[0]
 		mayBreak := c.Kind == impact.ColumnRequired || impactChanges[c.Kind] != "" && ids[q] != ""
-		if table := ids[question{q.table, ""}]; mayBreak && table != "" {
-			checks = append(checks, &needCheck{change: c, report: r, namespace: g.namespace, table: table})
+		if _, isReplaced := r.Defines(q.table); isReplaced && c.Kind == impact.TableRenamed {
+			broken[c] = nil // a view has taken over the name
+		} else if table := ids[question{q.table, ""}]; mayBreak && table != "" {
+			k := &needCheck{change: c, report: r, namespace: g.namespace, table: table, isOneDate: g.isDate[q.table]}
+			checks = append(checks, k)
 		}
 	}
 
 	// Ask about many changes in each request.
-	broken := map[*impact.Change][]impact.Outside{}
 	for batch := range slices.Chunk(checks, batchSize) {
 		var b apiclient.Batch
 		for _, k := range batch {
@@ -96,27 +102,63 @@ func (k *needCheck) ask(ctx context.Context, b *apiclient.Batch, ids map[questio
 // addFixes adds the fixes that the repository can't have made. The server has its old SQL, so what breaks there, or
 // only behind it, may be mended by the same change.
 func (k *needCheck) addFixes() {
+	k.namespace = k.fixes.Impact.Root.Namespace
+	isTable := k.change.Column == ""
 	for _, f := range k.fixes.Impact.Fixes {
 		n := f.Needs[0]
 		isDirect := slices.ContainsFunc(f.Needs, func(n apiclient.Need) bool { return n.DataStore.ID == k.table })
 		isReached := isDirect || f.Stage == "FIRST" && !k.isBuiltHere(n.DataStore)
-		if !f.Active || !isReached {
+		if !f.Active || !isReached || k.isMadeHere(f) {
 			continue
 		}
-		isOwnJob := k.isBuiltHere(f.Node) || f.Process != nil && k.report.Builds(f.Process.Name)
-		switch isOfUnit := slices.Contains([]string{"JOB", "ENDPOINT", "TASK"}, n.Kind); {
-		case n.Kind == "TEST" && k.isBuiltHere(f.Node):
-		case n.Kind == "JOB" && isOwnJob:
-		case !isOfUnit && n.Kind != "TEST": // the same migration may drop it first
-			if !k.report.Mentions(n.Name) {
-				k.report.AddGap(fmt.Sprintf("the %s %s %s", n.KindWords(), n.Name, f.Reason))
-			}
-		case f.Doubt != "" && (f.Stage != "FIRST" || f.IsRetiring()):
-			k.report.AddGap(fmt.Sprintf("%s may need %s: %s", f.Title(), questionsOf(k.change)[0], f.Doubt))
+
+		// The database itself refuses a change for most of its objects, or drops them along with it.
+		isGuarded := slices.Contains([]string{"FOREIGN_KEY", "GENERATED_COLUMN", "POLICY", "DATABASE_OBJECT"}, n.Kind)
+		isUnlikely := f.Stage != "FIRST" || slices.ContainsFunc(unlikelyDoubts, f.HasDoubt)
+		switch about := questionsOf(k.change)[0].String(); {
+		case isTable && k.isOneDate:
+			k.report.AddGap(about + " is one date of a series, and may still be in use")
+		case f.Doubt != "" && isUnlikely:
+			k.report.AddGap(fmt.Sprintf("%s may need %s: %s", f.Title(), about, f.Doubt))
+		case isGuarded:
+			k.report.AddGap(f.Title() + " " + f.Reason)
 		default:
 			k.addBroken(f.Node, n, f.Owners, f.Reason)
 		}
 	}
+}
+
+// unlikelyDoubts are the kinds of doubts with which a fix probably is none.
+var unlikelyDoubts = []string{"SUPERSEDED", "VIEW_FOLLOWS", "ONLY_NAMED"}
+
+// objectName matches the last part of the name of a view, a routine, a trigger or a constraint.
+var objectName = regexp.MustCompile(`^(?:(?:function|trigger|rule) )?(?:[^\s(]*\.)?([^\s(.]+)`)
+
+// isMadeHere reports whether the repository has what a fix would edit, or the change drops or replaces it.
+func (k *needCheck) isMadeHere(f apiclient.Fix) bool {
+	isRedefined := func(name string) bool {
+		m := objectName.FindStringSubmatch(name)
+		return m != nil && k.report.Redefines(m[1])
+	}
+	switch n := f.Needs[0]; {
+	case n.Kind == "TEST":
+		return k.isBuiltHere(f.Node)
+	case n.Kind == "ENDPOINT" || n.Kind == "TASK":
+		return false
+	case f.Process == nil:
+		_, table, _ := strings.Cut(n.Name, " on table ")
+		return isRedefined(n.Name) || n.Kind == "FOREIGN_KEY" && k.losesColumns(table)
+	}
+	isInDatabase := f.Process.Namespace == k.namespace && isRedefined(f.Process.Name)
+	return isInDatabase || k.isBuiltHere(f.Node) || k.report.Builds(f.Process.Name)
+}
+
+// losesColumns reports whether another change removes a table or columns of it, and with them probably its key.
+func (k *needCheck) losesColumns(stored string) bool {
+	return slices.ContainsFunc(k.report.Changes, func(c impact.Change) bool {
+		isOther := c.Table != k.change.Table && (stored == c.Table || isStoredAs(c.Table, stored))
+		return isOther && impactChanges[c.Kind] == "DROP"
+	})
 }
 
 // addInserts adds the statements that add rows without the column that now requires a value.

@@ -9,6 +9,7 @@ import (
 
 	"headwater/impact"
 	"headwater/internal/apiclient"
+	"headwater/internal/identity/dated"
 )
 
 const (
@@ -28,6 +29,8 @@ type serverGraph struct {
 	// stored are the names that tables have in the database. They are complete if they come from artifacts of dbt.
 	stored   map[string]string
 	complete bool
+	// isDate has the tables that the server knows as one date of a series.
+	isDate map[string]bool
 }
 
 // A question is about a column, or a table if column is "".
@@ -119,16 +122,18 @@ func (g *serverGraph) addOutside(ctx context.Context, r *impact.Report) error {
 		}
 		for i, q := range batch {
 			answers[q] = list[i]
-			g.addGaps(r, q.String(), list[i].Truncated, list[i].Gaps, list[i].Doubts)
 		}
 	}
-	for c, list := range asked {
-		for _, q := range list {
+	for i := range r.Changes {
+		c := &r.Changes[i]
+		for _, q := range asked[c] {
+			// The answer about what breaks has had the doubts that matter to it.
+			a, add, doubts := answers[q], c.AddOutside, answers[q].Doubts
 			if _, isChecked := broken[c]; isChecked {
-				c.AddDownstream(g.outside(answers[q], c, r))
-			} else {
-				c.AddOutside(g.outside(answers[q], c, r))
+				add, doubts = c.AddDownstream, nil
 			}
+			g.addGaps(r, q.String(), a.Truncated, a.Gaps, doubts)
+			add(g.outside(a, c, r))
 		}
 	}
 	for c, list := range broken {
@@ -192,6 +197,9 @@ func (g *serverGraph) findTables(ctx context.Context, tables []string, names map
 		if !g.complete {
 			name = name[strings.LastIndexByte(name, '.')+1:]
 		}
+		if pattern, _, ok := dated.Replace(name); ok { // this finds the table and its series
+			name = pattern[:max(strings.IndexByte(pattern, '{'), 0)]
+		}
 		answer, err := apiclient.FindTables(ctx, &b, name, g.namespace)
 		if err != nil {
 			return nil, err
@@ -203,21 +211,32 @@ func (g *serverGraph) findTables(ctx context.Context, tables []string, names map
 	}
 	found := make([]string, len(tables))
 	for i, table := range tables {
-		var candidates []string
-		for _, n := range answers[i].Search.Nodes {
-			if strings.EqualFold(n.Name, names[table]) {
-				candidates = []string{n.Name}
-				break
+		found[i] = g.match(names[table], answers[i].Search.Nodes)
+		if series, _, ok := dated.Replace(names[table]); ok && found[i] == "" {
+			if g.isDate == nil {
+				g.isDate = map[string]bool{}
 			}
-			if !g.complete && isStoredAs(names[table], n.Name) {
-				candidates = append(candidates, n.Name)
-			}
-		}
-		if len(candidates) == 1 {
-			found[i] = candidates[0]
+			found[i], g.isDate[table] = g.match(series, answers[i].Search.Nodes), true
 		}
 	}
 	return found, nil
+}
+
+// match returns the name of the one node that a table can be, or "".
+func (g *serverGraph) match(name string, nodes []apiclient.Node) string {
+	var candidates []string
+	for _, n := range nodes {
+		if strings.EqualFold(n.Name, name) {
+			return n.Name
+		}
+		if !g.complete && isStoredAs(name, n.Name) {
+			candidates = append(candidates, n.Name)
+		}
+	}
+	if len(candidates) != 1 {
+		return ""
+	}
+	return candidates[0]
 }
 
 // isStoredAs reports whether a table whose name is known in part can have a name in the database. dbt puts the schema of its

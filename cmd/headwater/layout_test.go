@@ -263,7 +263,7 @@ var layout = map[string][]string{
 	"gateway/policy":       {"internal/identity/earlier", "internal/identity/reported", "internal/identity/dated", "ingest/naming", "internal/identity/nametext", "internal/mention", "internal/fieldpath", "access", "analysis/health", "analysis/report", "analysis/tags", "gateway/border", "gateway/catalog", "graph", "graph/plan", "graph/view", "graph/walk", "ingest/runs", "ingest/usage", "internal/columntype", "ingest/metadata"},
 	"gateway/federation":   {"internal/fieldpath", "gateway/border", "graph", "graph/plan", "graph/view", "graph/walk", "internal/cluster/call"},
 	"gateway/api":          {"access", "analysis/affected", "gateway/catalog", "gateway/internal/api", "graph", "ingest/derive", "ingest/sql"},
-	"gateway/internal/api": {"internal/need", "analysis/script", "internal/identity/sametable", "internal/identity/reported", "internal/service/catalogfile", "internal/service/inventory", "internal/cluster/call", "internal/accept", "internal/phrase", "internal/fieldpath", "internal/cluster/undo", "internal/jobs/jobstate", "gateway/internal/transport", "graph/snapshot", "analysis/change", "gateway/search", "gateway/policy", "analysis/tags", "gateway/tagging", "access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage", "gateway/internal/pattern", "internal/doubt", "internal/mention", "internal/identity/dated", "gateway/internal/runlineage", "internal/jobs/runuse", "internal/columntype"},
+	"gateway/internal/api": {"internal/problem", "internal/need", "analysis/script", "internal/identity/sametable", "internal/identity/reported", "internal/service/catalogfile", "internal/service/inventory", "internal/cluster/call", "internal/accept", "internal/phrase", "internal/fieldpath", "internal/cluster/undo", "internal/jobs/jobstate", "gateway/internal/transport", "graph/snapshot", "analysis/change", "gateway/search", "gateway/policy", "analysis/tags", "gateway/tagging", "access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage", "gateway/internal/pattern", "internal/doubt", "internal/mention", "internal/identity/dated", "gateway/internal/runlineage", "internal/jobs/runuse", "internal/columntype"},
 	// It writes the files of exports.
 	"gateway/internal/parquetfile": {},
 	// GraphQL without a knowledge of the schema.
@@ -313,7 +313,7 @@ var layout = map[string][]string{
 	"demo":                          {"*"},
 	"demo/shop":                     {"ingest/sql", "ingest/sql/syntax", "internal/spantext"},
 	"cmd/headwater/internal/screen": {},
-	"cmd/headwater":                 {"*"},
+	"cmd/headwater":                 {"internal/identity/dated", "*"},
 	// The deprecated headwater sql score needs it.
 	"internal/score": {"ingest/sql"},
 

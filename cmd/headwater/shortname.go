@@ -4,12 +4,14 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"strconv"
 	"time"
 
 	"mvdan.cc/sh/v3/syntax"
 
 	"headwater/internal/apiclient"
+	"headwater/internal/identity/dated"
 )
 
 // arguments returns NAMESPACE and NAME[#COLUMN].
@@ -70,6 +72,19 @@ func (c client) expand(ctx context.Context, args []string, p nodePlace) ([]strin
 		return nil, err
 	}
 	return slices.Concat(args[:p.at], arguments(apiclient.Candidate{Namespace: n.Namespace, Name: n.Name, Column: n.Path}), args[p.at+1:]), nil
+}
+
+// withDate returns the full name that a short one has been expanded to. If that is the name of a dated series, it gets
+// back the date of the short name.
+func withDate(full, short string) string {
+	table, _, _ := strings.Cut(full, "#")
+	last := table[strings.LastIndexByte(table, '.')+1:]
+	pattern, _, hasDate := dated.Replace(short)
+	before, after, isSeries := strings.Cut(pattern, last)
+	if !hasDate || !isSeries || !strings.HasPrefix(short, before) {
+		return full
+	}
+	return strings.TrimSuffix(table, last) + strings.TrimSuffix(short[len(before):], after) + full[len(table):]
 }
 
 func nodeArgument(namespace, name, region string) apiclient.NodeRef {

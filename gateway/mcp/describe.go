@@ -71,10 +71,15 @@ func describe(ctx context.Context, c *call, in describeArguments) error {
 			return err
 		}
 	}
-	if root.Type == "DataStore" && (root.Kind == "API" || root.Kind == "ENDPOINT") {
-		if err := addTables(ctx, c, of); err != nil {
-			return err
-		}
+	isService := func(job node) bool { return job.Kind == "SERVICE" }
+	switch {
+	case root.Type == "DataStore" && (root.Kind == "API" || root.Kind == "ENDPOINT"):
+		err = addTables(ctx, c, of)
+	case slices.ContainsFunc(slices.Concat(d.Producers, d.Consumers), isService):
+		err = addEndpoints(ctx, c, of)
+	}
+	if err != nil {
+		return err
 	}
 	d.addLists(c, results)
 	for _, v := range d.Variants {
@@ -99,6 +104,21 @@ func addTables(ctx context.Context, c *call, of apiclient.NodeRef) error {
 	c.cover(data.Needs.Complete, data.Needs.Gaps, data.Needs.Truncated)
 	for _, n := range data.Needs.Needs {
 		c.add("Tables that it needs", n.DataStore.Name, sentences(n.How(), n.Usage(), labelled("in doubt", n.Doubt)))
+	}
+	return nil
+}
+
+// addEndpoints adds the endpoints and tasks of services that need a table or a column.
+func addEndpoints(ctx context.Context, c *call, of apiclient.NodeRef) error {
+	data, err := apiclient.Needs(ctx, c.api, of, "DOWNSTREAM", maxPage)
+	if err != nil {
+		return err
+	}
+	c.cover(data.Needs.Complete, data.Needs.Gaps, data.Needs.Truncated)
+	for _, n := range data.Needs.Needs {
+		if n.Kind == "ENDPOINT" || n.Kind == "TASK" {
+			c.add("Needed by services", n.Who(), sentences(n.How(), n.Usage(), labelled("in doubt", n.Doubt)))
+		}
 	}
 	return nil
 }

@@ -79,6 +79,9 @@ var unusedReport = Definition{
 		if err != nil {
 			return nil, err
 		}
+		if err := in.addNeededTables(ctx, s, wanted); err != nil {
+			return nil, err
+		}
 		r, err := m.Unused(cost.UnusedQuery{
 			Inactive: inactive, Demand: demand, Core: wanted, Gaps: len(in.gaps) > 0,
 			FewReads: in.Number(fewReads), MinDays: min(in.Number(minDays), in.Number(Days)),

@@ -133,7 +133,8 @@ func describe(t *testing.T, l ingest.Listing) string {
 			line("  ", column.Name, column.Type, column.Description)
 		}
 		for _, d := range table.Dependents {
-			line("  needed by ", d.Kind, d.Name, fmt.Sprint(d.Columns, " own=", d.Own), d.Definition)
+			facts := fmt.Sprint(d.Columns, " own=", d.Own, " possible=", d.Possible)
+			line("  needed by ", d.Kind, d.Name, facts, d.Definition)
 		}
 		if len(table.Partitions) > 0 {
 			line("  partitions ", table.Partitions...)

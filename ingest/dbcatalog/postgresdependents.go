@@ -125,3 +125,37 @@ func (d *postgresDatabase) readForeignKeys(ctx context.Context) error {
 			addDependent(d.relations[table], key, column)
 		})
 }
+
+// rowUsersQuery lists the routines that get rows of a table in a way that no lineage shows, with a text that has the
+// columns: triggers with arguments, as tsvector_update_trigger has, or with transition tables, and functions with a
+// parameter of the table's type.
+const rowUsersQuery = `
+	SELECT t.tgrelid, t.tgname::text, true, t.tgnargs > 0,
+		CASE WHEN t.tgnargs > 0 THEN replace(encode(t.tgargs, 'escape'), '\000', ' ') ELSE p.prosrc END
+	FROM pg_trigger t JOIN pg_proc p ON p.oid = t.tgfoid
+	WHERE NOT t.tgisinternal AND t.tgenabled <> 'D' AND (t.tgnargs > 0 OR coalesce(t.tgnewtable, t.tgoldtable) <> '')
+	UNION ALL
+	SELECT c.oid, p.oid::regprocedure::text, false, false, p.prosrc
+	FROM pg_proc p JOIN pg_namespace n ON n.oid = p.pronamespace JOIN pg_class c ON c.reltype = ANY(p.proargtypes)
+	WHERE n.nspname = ANY($1)`
+
+// readRowUsers adds these as dependents of the columns that their texts name.
+func (d *postgresDatabase) readRowUsers(ctx context.Context) error {
+	var table uint32
+	var name, text string
+	var isTrigger, isArguments bool
+	return d.each(ctx, rowUsersQuery, d.schemas, []any{&table, &name, &isTrigger, &isArguments, &text}, func() {
+		t := d.relations[table]
+		if t == nil {
+			return
+		}
+		user := metadata.Dependent{Kind: "FUNCTION", Name: "function " + name, Possible: !isArguments}
+		if isTrigger {
+			user.Kind, user.Name, user.Own = triggerKind, t.Name+"."+d.name(name), true
+		}
+		addDependent(t, user, "")
+		for _, word := range identifier.FindAllString(text, -1) {
+			addDependent(t, user, word)
+		}
+	})
+}

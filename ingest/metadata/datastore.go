@@ -112,7 +112,9 @@ type Dependent struct {
 	Name    string   `json:"name"`
 	Columns []string `json:"columns,omitempty"`
 	// Own is set if it is a part of the data store, and so is dropped with it.
-	Own        bool   `json:"own,omitzero"`
+	Own bool `json:"own,omitzero"`
+	// Possible is set if its text has the names of Columns, but has not been analyzed.
+	Possible   bool   `json:"possible,omitzero"`
 	Definition string `json:"definition,omitempty"`
 }
 

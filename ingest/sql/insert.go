@@ -305,6 +305,8 @@ func (r *resolver) resolveReturning(items []syntax.SelectItem, into *syntax.Tabl
 		if in, ok := w.tree.(*syntax.Insert); ok && in.Target.Alias.Name.Text != "" {
 			alias := in.Target.Alias.Name.Text
 			inner.tables = append(inner.tables, binding{alias: alias, rel: rows, qualifiedOnly: true})
+		} else if ok {
+			inner.tables[0] = binding{name: &in.Target.Name, rel: rows}
 		}
 	}
 	inner.tables = append(inner.tables, w.scopeTables...)

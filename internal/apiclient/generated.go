@@ -2105,6 +2105,8 @@ func (v *FindTablesSearchNodeConnection) GetNodes() []Node { return v.Nodes }
 //
 // The nodes that a change would break or otherwise affect.
 type FixesAnswer struct {
+	// The node that changes.
+	Root Node `json:"root"`
 	// What has to be edited for a drop, a rename or a new type, beginning with what fails at once. The other nodes in
 	// `affected` need no edit: they fail or go stale only until these are fixed. Empty for a change of data.
 	Fixes []Fix `json:"fixes"`
@@ -2117,6 +2119,9 @@ type FixesAnswer struct {
 	// Warnings that the answer may be incomplete or wrong. See Doubt.
 	Doubts []Doubt `json:"doubts"`
 }
+
+// GetRoot returns FixesAnswer.Root, and is useful for accessing the field via an interface.
+func (v *FixesAnswer) GetRoot() Node { return v.Root }
 
 // GetFixes returns FixesAnswer.Fixes, and is useful for accessing the field via an interface.
 func (v *FixesAnswer) GetFixes() []Fix { return v.Fixes }
@@ -11929,6 +11934,10 @@ func FindTables(
 const Fixes_Operation = `
 query Fixes ($of: NodeRef!, $change: ImpactChange!, $to: String, $limit: Int!) {
 	impact(of: $of, change: $change, to: $to, limit: $limit) {
+		root {
+			__typename
+			namespace
+		}
 		fixes {
 			stage
 			node {

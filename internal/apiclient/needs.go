@@ -23,8 +23,10 @@ type Fix struct {
 	Needs []Need
 }
 
-// IsRetiring reports whether only versions of a service that seem to have stopped need the fix.
-func (f Fix) IsRetiring() bool { return strings.Contains(string(f.DoubtPhrase), `"kind":"SUPERSEDED"`) }
+// HasDoubt reports whether the doubt of the fix is of a kind, such as SUPERSEDED.
+func (f Fix) HasDoubt(kind string) bool {
+	return strings.Contains(string(f.DoubtPhrase), `"kind":"`+kind+`"`)
+}
 
 // A Need is what one statement needs of one data store.
 type Need struct {
@@ -84,7 +86,7 @@ func (f Fix) Title() string {
 	default:
 		name = f.Process.Name
 	}
-	if n.Kind == "JOB" && f.Process != nil && f.Node.Name != f.Process.Name {
+	if n.Kind == "JOB" && f.Process != nil && !strings.HasPrefix(f.Process.Name+" ", f.Node.Name+" ") {
 		facts = append(facts, "writes "+f.Node.Name)
 	}
 	if len(f.Owners) > 0 {

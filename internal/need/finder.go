@@ -34,6 +34,7 @@ type Finder struct {
 type restrictedView interface {
 	Unrestricted(ids ...graph.ID) (view.View, []graph.ID)
 	Secrets(ctx context.Context, subject graph.ID) (inSQL, inProse func(text string) bool, err error)
+	Text(text string) string
 }
 
 // NewFinder returns a finder over a view, with the loader of that view.

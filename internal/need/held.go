@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"maps"
 	"slices"
 	"strings"
 
@@ -25,7 +26,45 @@ func Held(n *view.Node, path string) []Need {
 
 // EachStore calls each with some data stores, as Held takes them.
 func (f *Finder) EachStore(ctx context.Context, stores []graph.ID, each func(store *view.Node)) error {
-	return f.eachNode(ctx, stores, view.WantObserved, each)
+	var withDependents []*view.Node
+	err := f.eachNode(ctx, stores, view.WantObserved, func(n *view.Node) {
+		if f.policy != nil && n.Observed[metadata.DependentsFacet] != nil {
+			withDependents = append(withDependents, n)
+		} else {
+			each(n)
+		}
+	})
+
+	// One hidden name withholds a whole facet, although the other objects tell what visible columns are needed for.
+	for i := 0; err == nil && i < len(withDependents); i++ {
+		n := withDependents[i]
+		whole, inner := f.policy.Unrestricted(n.ID)
+		err = f.eachNodeOf(ctx, whole, inner, view.WantObserved, func(all *view.Node) {
+			n.Observed = maps.Clone(n.Observed)
+			n.Observed[metadata.DependentsFacet] = f.withoutHiddenNames(all.Observed[metadata.DependentsFacet])
+		})
+		each(n)
+	}
+	return err
+}
+
+// withoutHiddenNames returns a facet of dependents without the texts that the reader may not see. Finder.Shown removes
+// the hidden columns.
+func (f *Finder) withoutHiddenNames(text []byte) []byte {
+	var facet struct{ Objects []metadata.Dependent }
+	_ = json.Unmarshal(text, &facet) // a producer may have its own of that name
+	for i := range facet.Objects {
+		d := &facet.Objects[i]
+		d.Definition = ""
+
+		// Databases name a key after its table and columns, which a search for whole words would not find.
+		if _, table, ok := strings.Cut(d.Name, " on table "); ok {
+			d.Name = "on table " + table
+		}
+		d.Name = f.policy.Text(d.Name)
+	}
+	text, _ = json.Marshal(facet) // it has just been decoded
+	return text
 }
 
 func isWithheld(facet []byte) bool { return strings.Trim(string(facet), `"`) == graph.Withheld }
@@ -82,6 +121,9 @@ func hasParts(name, path string) bool {
 	return strings.Contains("."+strings.ToLower(name)+".", "."+strings.ToLower(path)+".")
 }
 
+// OnlyNamed is the doubt of an object whose text has the name of a column.
+var OnlyNamed = phrase.New("ONLY_NAMED", "its text has the column's name, which may mean something else")
+
 func ofDependents(store *view.Node, path string) (needs []Need) {
 	text := store.Observed[metadata.DependentsFacet]
 	if isWithheld(text) {
@@ -96,6 +138,9 @@ func ofDependents(store *view.Node, path string) (needs []Need) {
 		n := Need{Kind: Kind(d.Kind), Name: d.Name, Store: store.ID, Statement: d.Definition}
 		if !slices.Contains([]Kind{ForeignKey, GeneratedColumn, Policy, Trigger}, n.Kind) {
 			n.Kind = OtherObject
+		}
+		if d.Possible {
+			n.Doubt = OnlyNamed
 		}
 		use := sql.UseFilter
 		if n.Kind == GeneratedColumn || n.Kind == Trigger {

@@ -16,6 +16,8 @@ import (
 
 // A basis is what an answer rests on, and what it knows to lack.
 type basis struct {
+	// isAnswered, unless nil, selects the doubts about lineage that do not concern the answer.
+	isAnswered func(doubt.Doubt) bool
 	doubt.Scope
 	// complete, truncated and gaps are its fields. cut says what is missing if it is not complete for another reason.
 	complete  bool
@@ -59,6 +61,9 @@ func (s *session) doubts(ctx context.Context, v *sharedView, b basis) (list []*D
 	}
 	if err != nil {
 		return nil, false, fmt.Errorf("doubts: %w", err)
+	}
+	if b.isAnswered != nil {
+		found = slices.DeleteFunc(doubt.Sorted(found), b.isAnswered)
 	}
 	found = doubt.Sorted(slices.Concat(found, b.own, b.incompleteness(), s.doubtOfStaleTags(ctx, v, &b)))
 	list, err = convertDoubts(readCtx, v, selected(ctx).at("doubts"), found)

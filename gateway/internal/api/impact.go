@@ -6,12 +6,14 @@ import (
 	"iter"
 	"slices"
 	"strconv"
+	"strings"
 
 	"headwater/analysis/affected"
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/graph/walk"
 	"headwater/internal/doubt"
+	"headwater/internal/identity/dated"
 	"headwater/internal/jobs/jobstate"
 )
 
@@ -91,6 +93,9 @@ func (q *query) Impact(ctx context.Context, of NodeRef, change affected.Change, 
 		return nil, err
 	}
 	o.Roots, o.Past = []view.Node{*root}, v.asOf != ""
+	asked := root.Name.DataStore()
+	asked.Name, _, _ = strings.Cut(deref(of.Name), "#")
+	o.OneDate = dated.IsPart(asked, root.Name)
 	analysisCtx, cancel := s.readContextFor(ctx, walkShare)
 	defer cancel()
 	result, err := affected.Analyze(analysisCtx, analyzed, o)
@@ -111,6 +116,9 @@ func (q *query) Impact(ctx context.Context, of NodeRef, change affected.Change, 
 			scope.Writers = []graph.ID{root.ID}
 		}
 		b := basis{Scope: scope, complete: m.Complete, truncated: m.Truncated, gaps: m.Gaps}
+		if change != affected.Data && !o.Past {
+			b.isAnswered = answeredByNeeds(ctx, result.Needs, root.ID.Base())
+		}
 		if len(result.Entries) == 0 {
 			b.own = s.doubtOfAbsence(ctx, v, root)
 		}

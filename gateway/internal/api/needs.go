@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"sync"
 	"time"
 
 	scripts "headwater/analysis/script"
@@ -12,9 +13,11 @@ import (
 	"headwater/graph/view"
 	"headwater/graph/walk"
 	"headwater/ingest/derive"
+	"headwater/ingest/metadata"
 	"headwater/ingest/sql"
 	"headwater/internal/doubt"
 	"headwater/internal/need"
+	"headwater/internal/problem"
 )
 
 // A needs implements the GraphQL type Needs.
@@ -105,9 +108,26 @@ func (q *query) Needs(ctx context.Context, of NodeRef, direction graph.Direction
 			scope.Readers = []graph.ID{root.ID}
 		}
 		b := basis{Scope: scope, complete: m.Complete, truncated: m.Truncated, gaps: m.Gaps}
+		b.isAnswered = answeredByNeeds(ctx, l.finder, root.ID.Base())
 		m.Doubts, m.Certain, err = s.doubts(ctx, v, b)
 	}
 	return m, err
+}
+
+// answeredByNeeds returns a test for the doubts that say where the values of a table go in its policies and generated
+// columns. What these need is known, if the scan of the table has listed them.
+func answeredByNeeds(ctx context.Context, finder *need.Finder, table graph.ID) func(doubt.Doubt) bool {
+	isListed := sync.OnceValue(func() (listed bool) {
+		err := finder.EachStore(ctx, []graph.ID{table}, func(n *view.Node) {
+			listed = n.Observed[metadata.DependentsFacet] != nil
+		})
+		return listed && err == nil
+	})
+	return func(d doubt.Doubt) bool {
+		isOfObject := d.Origin.Detail.HasCode(problem.DependentSkipped, problem.GeneratedColumn)
+		isElsewhere := slices.ContainsFunc(d.Nodes, func(id graph.ID) bool { return id.Base() != table })
+		return isOfObject && !isElsewhere && isListed()
+	}
 }
 
 // A needLoader finds needs, and loads what a query selects of them.

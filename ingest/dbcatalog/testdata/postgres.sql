@@ -102,3 +102,9 @@ CREATE TABLE charges (card int REFERENCES cards, amount int);
 CREATE POLICY own_cards ON cards USING (holder = current_user);
 CREATE FUNCTION touch() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN NEW.touched := current_date; RETURN NEW; END $$;
 CREATE TRIGGER touching BEFORE UPDATE ON cards FOR EACH ROW EXECUTE FUNCTION touch();
+
+CREATE TABLE articles (title text, words tsvector, state text, pages int);
+CREATE TRIGGER indexing BEFORE INSERT ON articles FOR EACH ROW EXECUTE FUNCTION tsvector_update_trigger(words, 'pg_catalog.english', title);
+CREATE FUNCTION check_states() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN PERFORM 1 FROM fresh WHERE state = 'bad'; RETURN NULL; END $$;
+CREATE TRIGGER checking AFTER INSERT ON articles REFERENCING NEW TABLE AS fresh EXECUTE FUNCTION check_states();
+CREATE FUNCTION sheets(a articles) RETURNS int LANGUAGE sql AS $$ SELECT a.pages / 2 $$;

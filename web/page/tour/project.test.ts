@@ -84,13 +84,13 @@ test('a column that only a test needs is not called unused', async () => {
   await expectAccessibleInBothThemes('tests')
 })
 
-test('impact begins with what breaks and links its line, also on a phone', async () => {
+test('impact begins with what to fix and links its line, also on a phone', async () => {
   await open('of=loans.closed&table=down&change=DROP')
-  expect(await page.locator('.outcome h2').first().innerText()).toMatch(/^Breaks/)
+  expect(await page.locator('.affected h2').first().innerText()).toMatch(/^Fix first/)
   await expectAccessibleInBothThemes('impact')
   await page.setViewportSize({width: 390, height: 844})
   onTestFinished(() => page.setViewportSize({width: 1440, height: 900}))
-  await page.getByRole('link', {name: 'compiled line 6'}).click()
+  await page.getByRole('region', {name: 'Fix first'}).getByRole('link', {name: 'compiled line 6'}).click()
   expect(await page.locator('.code [aria-current]').innerText()).toContain('l.closed is null')
 })
 

@@ -54,7 +54,7 @@ test.each([
   const page = await open(`${server.url}/?of=people.email&table=down&change=DROP`, locale)
   await expectText(page, reason)
   await expectText(page, doubt)
-  expect((await page.locator('tbody').innerText()).match(/as recipient/g)).toHaveLength(1)
+  expect((await page.locator('.outcome tbody').innerText()).match(/as recipient/g)).toHaveLength(1)
 })
 
 test(
