@@ -184,7 +184,13 @@ func TestNothingLeaks(t *testing.T) {
 	t.Parallel()
 	forEachDeployment(t, func(t *testing.T, c *policyCluster) {
 		c.plant()
+		c.as("admin").send(c.regions["eu"], `{"dataStore": {"namespace": "db", "name": "crm.users", "dependents": [
+			{"kind": "FOREIGN_KEY", "name": "zqxvault_id_fkey on table zqxschema.zqxvault", "columns": ["id"]},
+			{"kind": "POLICY", "name": "by_zqxemail on table crm.users", "columns": ["id", "zqxemail"], "own": true,
+				"definition": "zqxemail = current_user"}]}}`)
 		c.restrict()
+		c.as("reader").await(`{ needs(of: `+dbRef("crm.users#id")+`) { needs { kind doubt } } }`,
+			`{"kind":"FOREIGN_KEY","doubt":null},{"kind":"POLICY","doubt":null}`)
 		s := &leakSearch{t: t, secrets: markedWords()}
 		for _, ref := range []string{vaultRef, loadRef, dbRef("crm.users#zqxemail"), dbRef("mart.contacts#zqxcontact")} {
 			s.secrets = append(s.secrets, submatches(idIs, c.ask("admin", `{ node(of: `+ref+`) { id } }`))...)

@@ -478,6 +478,7 @@ const messages = {
   'stage LATER': ['Then fix', '次に修正', '再修改'],
   'need JOB': ['Job', 'ジョブ', '作业'],
   'need ENDPOINT': ['Endpoint', 'エンドポイント', '接口'],
+  'need PAGE': ['Page', 'ページ', '页面'],
   'need TASK': ['Task', 'タスク', '任务'],
   'need TEST': ['Test', 'テスト', '测试'],
   'need FOREIGN_KEY': ['Foreign key', '外部キー', '外键'],

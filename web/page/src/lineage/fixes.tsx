@@ -6,6 +6,7 @@ import {LineLink, Link} from '../link'
 import {t} from '../messages'
 import {shownName} from '../names'
 import {Paged} from '../state'
+import {kindOf} from './graph'
 import {NeedUsage, Statement} from './needs'
 
 type Impact = AffectedQuery['impact']
@@ -63,12 +64,13 @@ function Subject({fix: {node, process, needs}}: {fix: Fix}): ReactNode {
   const isJob = need.kind === 'JOB' && process
   const name = isJob ? (need.file ?? process.name) : (need.name ?? shownName(node))
   const context = isJob || !process ? shownName(node) : process.name
+  const kind = kindOf(node) === 'PAGE' && !isJob ? t('need PAGE') : t(`need ${need.kind}`)
   return (
     <>
       <Link className="subject" to={{about: isJob ? process.id : node.id}}>
         <Breakable text={name} />
       </Link>
-      <div className="quiet">{[t(`need ${need.kind}`), ...(context === name ? [] : [context])].join(' · ')}</div>
+      <div className="quiet">{[kind, ...(context === name ? [] : [context])].join(' · ')}</div>
     </>
   )
 }

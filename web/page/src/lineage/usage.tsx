@@ -28,7 +28,7 @@ function StoreUsage({id, kind}: {id: string; kind: string}) {
       {usage?.complete && !usage.logged && <p className="quiet">{t('notLogged')}</p>}
       {usage && usage.traced.length > 0 && (
         <>
-          <h3>{t('tracedUse')}</h3>
+          <h2>{t('tracedUse')}</h2>
           <NeedList list={usage.traced} />
         </>
       )}
