@@ -2,6 +2,7 @@ package impact
 
 import (
 	"cmp"
+	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -67,6 +68,18 @@ func (r *Report) Redefines(name string) bool {
 		return isChanged && statement.MatchString(f.SQL)
 	})
 }
+
+// Cascades reports whether the file of a change may drop the objects that depend on what it removes. Django always
+// does.
+func (r *Report) Cascades(c *Change) bool {
+	isDjango := path.Ext(c.Path) == ".py" && path.Base(path.Dir(c.Path)) == "migrations"
+	return isDjango || slices.ContainsFunc(r.revision.files, func(f *analyzed) bool {
+		return f.Path == c.Path && cascade.MatchString(f.SQL)
+	})
+}
+
+// cascade matches a DROP with that keyword.
+var cascade = regexp.MustCompile(`(?i)\bdrop\b[^;]*\bcascade\b`)
 
 // verb says what a change does to something outside of the repository.
 func (o Outside) verb() string {

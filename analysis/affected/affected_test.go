@@ -136,6 +136,10 @@ func TestAnalyze(t *testing.T) {
 		{"same name in another table", "t#c", drop, "CREATE VIEW v AS SELECT t.id, o.c FROM t JOIN o ON o.id = t.id", ""},
 		{"named although nothing flows", "t#c", drop,
 			"CREATE VIEW v AS WITH x AS (SELECT id, c FROM t) SELECT id FROM x", "v NAMES_COLUMN"},
+		{"a constraint may have it", "t#c", drop,
+			"INSERT INTO t (id) VALUES (1) ON CONFLICT ON CONSTRAINT k DO NOTHING", "1 NAMES_COLUMN?"},
+		{"a constraint follows a new name", "t#c", rename,
+			"INSERT INTO t (id) VALUES (1) ON CONFLICT ON CONSTRAINT k DO NOTHING", ""},
 		{"the only column", "one#c", drop, "CREATE TABLE one (c int)|CREATE VIEW v AS SELECT c FROM one", "v NAMES_COLUMN"},
 		{"a migration breaks only at its view", "t#country", drop, "CREATE TABLE z (k int); CREATE VIEW v AS SELECT country FROM t; " +
 			"CREATE VIEW same AS SELECT id FROM t; CREATE VIEW apart AS SELECT id FROM o; CREATE VIEW w AS SELECT * FROM v", "v NAMES_COLUMN, w INPUT_BREAKS"},

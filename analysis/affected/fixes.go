@@ -162,7 +162,7 @@ func (s *search) heldFixes(ctx context.Context, others []*Fix) (fixes []*Fix, er
 		for _, a := range altered[store.ID] {
 			for _, n := range need.Held(store, a.column) {
 				if s.breaksHeld(n, store, a) && (n.Kind != need.Trigger || !isJob[n.Name]) {
-					fixes = append(fixes, heldFix(n, a))
+					fixes = append(fixes, s.heldFix(n, a))
 				}
 			}
 		}
@@ -185,8 +185,11 @@ func (s *search) breaksHeld(n need.Need, store *view.Node, a alteration) bool {
 	return s.Change == Drop || n.Kind != need.Trigger && n.Doubt != need.OnlyNamed
 }
 
-func heldFix(n need.Need, a alteration) *Fix {
+func (s *search) heldFix(n need.Need, a alteration) *Fix {
 	store := a.step.node
+	if s.Change == Retype && n.Kind == need.ForeignKey {
+		n.Doubt = phrase.New("KEY_MAY_FIT", "the database may accept a type that still matches the other side")
+	}
 	at := &step{node: store, prev: a.step, cause: NamesColumn, reason: heldReason(n, input, inputColumn(a.column), a)}
 	at.doubt, at.doubted = cmp.Or(n.Doubt, a.step.doubt), store
 	entry := Entry{ID: store.ID, Name: store.Name, Effect: Breaks, Owners: store.Owners, step: at}

@@ -91,7 +91,8 @@ func (s *search) inspectNames(ctx context.Context, source *need.Source, altered 
 	for _, a := range altered {
 		store := a.step.node.ID
 		for _, n := range source.Needs(ctx, store, a.column, sql.UseRead|sql.UseFilter) {
-			if f := namedIn(source, a, &n); f.outranks(&named) {
+			isHarmless := s.Change == Rename && n.Doubt == need.ByConstraint
+			if f := namedIn(source, a, &n); !isHarmless && f.outranks(&named) {
 				named = f
 			}
 		}

@@ -189,6 +189,7 @@ func (s *search) inspectWrites(ctx context.Context, source *need.Source, altered
 		for _, n := range source.Needs(ctx, store, a.column, sql.UseByName|sql.UseCount) {
 			var f finding
 			switch {
+			case s.Change == Rename && n.Doubt == need.ByConstraint:
 			case n.Use&sql.UseWrite != 0:
 				f = fails(a, NamesColumn, writesColumn(a), n.Doubt)
 			case n.Use&sql.UseByName != 0 && slices.ContainsFunc(writes, choosesRows):

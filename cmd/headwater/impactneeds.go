@@ -20,6 +20,10 @@ var impactChanges = map[impact.Kind]string{
 	impact.ColumnRenamed: "RENAME", impact.TypeChanged: "RETYPE",
 }
 
+// maxFixes is the maximum number of nodes in the answer about one change, and checksAtOnce the number of these in a
+// request.
+const maxFixes, checksAtOnce = 10_000, 5
+
 // A needCheck collects what the server says about one change.
 type needCheck struct {
 	change *impact.Change
@@ -28,9 +32,11 @@ type needCheck struct {
 	namespace, table string
 	// isOneDate is set if that is a dated series, of which one table changes.
 	isOneDate bool
-	fixes     *apiclient.FixesResponse
-	needs     *apiclient.NeedsResponse
-	broken    []impact.Outside
+	// isColumnKnown is set if the column is new, or the server shows it.
+	isColumnKnown bool
+	fixes         *apiclient.FixesResponse
+	needs         *apiclient.NeedsResponse
+	broken        []impact.Outside
 }
 
 // findBroken returns what changes break outside of the repository. It has an entry for each change for which the server
@@ -48,12 +54,15 @@ func (g *serverGraph) findBroken(
 			broken[c] = nil // a view has taken over the name
 		} else if table := ids[question{q.table, ""}]; mayBreak && table != "" {
 			k := &needCheck{change: c, report: r, namespace: g.namespace, table: table, isOneDate: g.isDate[q.table]}
+			k.isColumnKnown = ids[q] != "" || slices.ContainsFunc(r.Changes, func(other impact.Change) bool {
+				return other.Kind == impact.ColumnAdded && other.Table == c.Table && other.Column == c.Column
+			})
 			checks = append(checks, k)
 		}
 	}
 
 	// Ask about many changes in each request.
-	for batch := range slices.Chunk(checks, batchSize) {
+	for batch := range slices.Chunk(checks, checksAtOnce) {
 		var b apiclient.Batch
 		for _, k := range batch {
 			if err := k.ask(ctx, &b, ids); err != nil {
@@ -89,13 +98,13 @@ func (k *needCheck) ask(ctx context.Context, b *apiclient.Batch, ids map[questio
 	c, to := k.change, ""
 	switch c.Kind {
 	case impact.ColumnRequired:
-		k.needs, err = apiclient.Needs(ctx, b, apiclient.NodeRef{ID: k.table}, "DOWNSTREAM", maxDownstream)
+		k.needs, err = apiclient.Needs(ctx, b, apiclient.NodeRef{ID: k.table}, "DOWNSTREAM", maxFixes)
 		return err
 	case impact.TypeChanged:
 		to = c.Now
 	}
 	of := apiclient.NodeRef{ID: ids[questionsOf(c)[0]]}
-	k.fixes, err = apiclient.Fixes(ctx, b, of, impactChanges[c.Kind], to, maxDownstream)
+	k.fixes, err = apiclient.Fixes(ctx, b, of, impactChanges[c.Kind], to, maxFixes)
 	return err
 }
 
@@ -112,7 +121,7 @@ func (k *needCheck) addFixes() {
 			continue
 		}
 
-		// The database itself refuses a change for most of its objects, or drops them along with it.
+		// The database refuses a change that these are in the way of, unless it is told to drop them too.
 		isGuarded := slices.Contains([]string{"FOREIGN_KEY", "GENERATED_COLUMN", "POLICY", "DATABASE_OBJECT"}, n.Kind)
 		isUnlikely := f.Stage != "FIRST" || slices.ContainsFunc(unlikelyDoubts, f.HasDoubt)
 		switch about := questionsOf(k.change)[0].String(); {
@@ -120,16 +129,24 @@ func (k *needCheck) addFixes() {
 			k.report.AddGap(about + " is one date of a series, and may still be in use")
 		case f.Doubt != "" && isUnlikely:
 			k.report.AddGap(fmt.Sprintf("%s may need %s: %s", f.Title(), about, f.Doubt))
-		case isGuarded:
+		case isGuarded && k.report.Cascades(k.change):
 			k.report.AddGap(f.Title() + " " + f.Reason)
 		default:
-			k.addBroken(f.Node, n, f.Owners, f.Reason)
+			k.addBroken(f.Node, n, f.Owners, k.reasonOf(f))
 		}
 	}
 }
 
+// reasonOf returns the reason for a fix, with its doubt.
+func (k *needCheck) reasonOf(f apiclient.Fix) string {
+	if f.Doubt == "" && k.isOneDate {
+		f.Doubt = "only one date of the table changes"
+	}
+	return strings.TrimSuffix(f.Reason+"; in doubt: "+f.Doubt, "; in doubt: ")
+}
+
 // unlikelyDoubts are the kinds of doubts with which a fix probably is none.
-var unlikelyDoubts = []string{"SUPERSEDED", "VIEW_FOLLOWS", "ONLY_NAMED"}
+var unlikelyDoubts = []string{"SUPERSEDED", "VIEW_FOLLOWS", "ONLY_NAMED", "KEY_MAY_FIT", "BY_CONSTRAINT"}
 
 // objectName matches the last part of the name of a view, a routine, a trigger or a constraint.
 var objectName = regexp.MustCompile(`^(?:(?:function|trigger|rule) )?(?:[^\s(]*\.)?([^\s(.]+)`)
@@ -174,12 +191,15 @@ func (k *needCheck) addInserts() {
 		if n.Node == nil || writes(column) {
 			continue
 		}
-		isUnknown := n.Statement == "" && len(n.Columns) == 0 && slices.Contains(n.Uses, "WRITES")
+
+		// A withheld statement may write a column that is hidden, but not one that is new.
 		inserts := slices.Contains(n.Uses, "INSERTS")
+		isUnknown := n.Statement == "" && len(n.Columns) == 0 && slices.Contains(n.Uses, "WRITES")
+		mayWrite := writes("*") || n.Statement == "" && !k.isColumnKnown
 		switch {
 		case !inserts && !isUnknown:
 		case n.Kind == "JOB" && (k.report.Builds(n.Node.Name) || k.isBuiltHere(n.DataStore)):
-		case isUnknown || writes("*") || n.Doubt != "":
+		case isUnknown || mayWrite || n.Doubt != "":
 			why := cmp.Or(n.Doubt, "it is not known which columns it writes")
 			k.report.AddGap(fmt.Sprintf("%s may add rows to %s without %s: %s", n.Who(), k.change.Table, column, why))
 		default:

@@ -149,7 +149,8 @@ func (r *reportAnswer) print(out io.Writer, narrow bool) error {
 		func(row *reportRow) string { return cmp.Or(row.Namespace, "-") })
 	add("name", true, func(row *reportRow) string { return row.Name })
 	for i, c := range r.Columns {
-		add(c.Title, some(func(row reportRow) bool { return row.Cells[i] != reportValue{} }),
+		isLong := c.Key == "column_names" // the reason has the first of them
+		add(c.Title, !isLong && some(func(row reportRow) bool { return row.Cells[i] != reportValue{} }),
 			func(row *reportRow) string { return row.Cells[i].rounded(c.Type) })
 	}
 	add("reason", !narrow, func(row *reportRow) string { return row.Reason })

@@ -126,6 +126,24 @@ func (d *postgresDatabase) readForeignKeys(ctx context.Context) error {
 		})
 }
 
+// readPartitionKeys adds the keys of each partitioned table and of its partitions, whose columns can't be dropped.
+func (d *postgresDatabase) readPartitionKeys(ctx context.Context) error {
+	var table uint32
+	var column string
+	return d.each(ctx, `
+		WITH RECURSIVE tree(oid, ancestor) AS (
+			SELECT partrelid, partrelid FROM pg_partitioned_table
+			UNION SELECT tree.oid, i.inhparent FROM tree JOIN pg_inherits i ON i.inhrelid = tree.ancestor)
+		SELECT tree.ancestor, a.attname FROM tree
+			JOIN pg_depend e ON e.classid = 'pg_class'::regclass AND e.objid = tree.oid AND e.refobjid = tree.oid
+			JOIN pg_attribute a ON a.attrelid = e.objid AND a.attnum = e.objsubid
+		WHERE e.refclassid = e.classid AND e.refobjsubid = 0 AND e.deptype::text = $1`,
+		"i", []any{&table, &column}, func() {
+			key := metadata.Dependent{Kind: "PARTITION_KEY", Name: "the partition key", Own: true}
+			addDependent(d.relations[table], key, column)
+		})
+}
+
 // rowUsersQuery lists the routines that get rows of a table in a way that no lineage shows, with a text that has the
 // columns: triggers with arguments, as tsvector_update_trigger has, or with transition tables, and functions with a
 // parameter of the table's type.

@@ -189,3 +189,20 @@ func later(a, b time.Time) time.Time {
 	}
 	return a
 }
+
+// forgetReleases removes the evidence that accesses are gone, after a retraction. It is not known which of the counted
+// requests were retracted, so the versions that lack these accesses start to count again.
+func (o *operationFlows) forgetReleases() {
+	forgotten := map[string]bool{}
+	for _, w := range o.accesses {
+		for _, v := range o.Versions {
+			if w.superseded != nil && indexOfVersion(w.Versions, v.Version) < 0 {
+				forgotten[v.Version] = true
+			}
+		}
+		w.superseded = nil
+	}
+	for _, u := range o.usages() {
+		u.Versions = slices.DeleteFunc(u.Versions, func(v application.VersionUse) bool { return forgotten[v.Version] })
+	}
+}

@@ -91,6 +91,7 @@ func (o *operationFlows) retract(q *undo.Retraction, service graph.Name) (remove
 			removed++
 		}
 	}
+	o.forgetReleases()
 	return removed
 }
 

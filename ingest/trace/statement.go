@@ -163,9 +163,13 @@ func (t *translator) translate() *uses {
 			continue
 		}
 		w := graph.Dataset{Name: name, Lineage: &graph.Lineage{Complete: true, Inputs: t.sources(f.Dependencies, f)}}
+		isUnnamed := fillsUnknownColumns(f)
+		if isUnnamed {
+			t.open = append(t.open, name)
+		}
 		for i := range f.Outputs {
 			out := &f.Outputs[i]
-			if inputs := t.sources(out.Sources, f); out.Star || out.Name == "" {
+			if inputs := t.sources(out.Sources, f); out.Star || out.Name == "" || isUnnamed {
 				w.Lineage.Inputs = append(w.Lineage.Inputs, inputs...)
 			} else {
 				w.Lineage.Columns = append(w.Lineage.Columns, graph.ColumnLineage{Column: t.column(out.Name), Inputs: inputs})
@@ -180,6 +184,16 @@ func (t *translator) translate() *uses {
 		}
 	}
 	return t.uses
+}
+
+// fillsUnknownColumns reports whether a write has VALUES without a list of columns, for a table without a schema.
+func fillsUnknownColumns(f *sql.Target) bool {
+	insert, ok := f.Statement.Tree.Body.(*syntax.Insert)
+	if !ok || insert.Query == nil || len(insert.Columns) > 0 {
+		return false
+	}
+	_, isValues := insert.Query.Body.(*syntax.Values)
+	return isValues && !f.Table.Known
 }
 
 // table returns the name of a table, or false if it is no data store of the application.

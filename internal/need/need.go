@@ -175,6 +175,7 @@ var (
 	IncompleteSQL  = phrase.New("SQL_INCOMPLETE", "the job's SQL was only partly analyzed")
 	OfUnknownTable = phrase.New("OTHER_UNKNOWN_TABLE",
 		"the name may refer to a column of another table, whose schema is not known")
+	ByConstraint = phrase.New("BY_CONSTRAINT", "the statement names a constraint, which may include the column")
 
 	notParsed = phrase.New("NAME_NOT_UNDERSTOOD", "the name appears in SQL that could not be parsed")
 	cutSQL    = phrase.New("SQL_CUT", "the traces show only a part of the statement")

@@ -100,6 +100,8 @@ func (s *Source) Needs(ctx context.Context, store graph.ID, column string, uses 
 		doubted = append(doubted, s.unknown(store, s.resolved.variable))
 	case column != "" && s.skips(column):
 		doubted = append(doubted, s.unknown(store, notParsed))
+	case len(certain) == 0 && s.namesConstraintOf(store):
+		doubted = append(doubted, s.unknown(store, ByConstraint))
 	}
 	return append(certain, doubted...)
 }
@@ -176,6 +178,15 @@ func (s *Source) skips(column string) bool {
 		}
 	}
 	return false
+}
+
+// namesConstraintOf reports whether an upsert names a constraint of a data store, which is dropped with any of its
+// columns.
+func (s *Source) namesConstraintOf(store graph.ID) bool {
+	return slices.ContainsFunc(s.Code.Writes(store), func(t *sql.Target) bool {
+		insert, ok := t.Statement.Tree.Body.(*syntax.Insert)
+		return ok && insert.OnConstraint
+	})
 }
 
 // mentions reports whether the source has a table that is a data store.

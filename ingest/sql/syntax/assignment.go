@@ -24,6 +24,7 @@ func (p *parser) onConflict(in *Insert) {
 			addNames(p.expr())
 		}
 	} else if p.take("ON", "CONSTRAINT") {
+		in.OnConstraint = true
 		p.name()
 	}
 	p.take("DO")

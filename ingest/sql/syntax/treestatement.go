@@ -34,12 +34,13 @@ type (
 		Set       []Assignment
 		// Update has the assignments of ON CONFLICT DO UPDATE or ON DUPLICATE
 		// KEY UPDATE, UpdateWhere their condition.
-		Update      []Assignment
-		UpdateWhere Expr
-		Conflict    []Name // the names in the target of ON CONFLICT and in its condition; Inspect does not visit them
-		Returning   []SelectItem
-		OutputInto  *Table // T-SQL's OUTPUT … INTO t (columns), with the columns in its Alias; Inspect does not visit it
-		When        Expr   // condition in a MultiInsert, or nil
+		Update       []Assignment
+		UpdateWhere  Expr
+		Conflict     []Name // the names in the target of ON CONFLICT and in its condition; Inspect does not visit them
+		OnConstraint bool   // ON CONFLICT names a constraint instead
+		Returning    []SelectItem
+		OutputInto   *Table // T-SQL's OUTPUT … INTO t (columns), with the columns in its Alias; Inspect does not visit it
+		When         Expr   // condition in a MultiInsert, or nil
 	}
 
 	// A MultiInsert is several inserts from one source: Hive's FROM … INSERT …

@@ -79,7 +79,7 @@ test('personal data is followed from the first page to its source', {timeout: pa
 test('a report is filtered and sorted, and a link restores it', {timeout: patience}, async () => {
   await page.goto(demo.url)
   await click('What is no longer used?')
-  await page.getByRole('button', {name: 'report.category_revenue'}).waitFor()
+  await page.getByRole('button', {name: 'report.product_sales'}).waitFor()
   await click('Quality')
   await page.getByRole('combobox', {name: 'Kind'}).selectOption('owner')
   await click('team:finance')

@@ -37,6 +37,7 @@ export function filledColumns(
   const isKnown = (cell?: ReportValueFragment) => (cell?.text ?? cell?.number ?? null) !== null
   return columns
     .map((column, index) => ({...column, index}))
+    .filter(({key}) => key !== 'column_names') // too long for a cell, and the reason has the first of them
     .filter(({key, index}) => key === sort || rows.some(row => isKnown(row.cells[index])))
 }
 
