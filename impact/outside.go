@@ -2,10 +2,13 @@ package impact
 
 import (
 	"cmp"
+	"iter"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
+	"unicode"
+
+	"headwater/ingest/sql/syntax"
 )
 
 // AddDownstream is AddOutside for what is not known to fail. It leaves the level as it is.
@@ -57,29 +60,61 @@ func (r *Report) Builds(stored string) bool {
 	return t.unknown || slices.ContainsFunc(t.writes, func(w write) bool { return !w.file.isMigration || !t.declared })
 }
 
+// changedStatements yields the words of each statement in the files of some changes, in lower case and without
+// comments and literals. The parser skips most DDL of objects other than tables, so there are no trees for it.
+func (r *Report) changedStatements(changes ...Change) iter.Seq[[]string] {
+	isSeparator := func(c rune) bool { return c != '_' && !unicode.IsLetter(c) && !unicode.IsDigit(c) }
+	return func(yield func([]string) bool) {
+		for _, f := range r.revision.files {
+			if !slices.ContainsFunc(changes, func(c Change) bool { return c.Path == f.Path }) {
+				continue
+			}
+			for text := range strings.SplitSeq(syntax.Template(f.SQL, f.Script.Dialect), ";") {
+				if !yield(strings.FieldsFunc(strings.ToLower(text), isSeparator)) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// The words before the name of an object that a statement defines or drops.
+var (
+	definingWords = []string{"drop", "create", "alter", "replace", "materialized", "foreign"}
+	objectWords   = []string{"view", "function", "procedure", "trigger", "policy", "rule", "constraint", "key", "column"}
+)
+
 // Redefines reports whether a file with a change drops, creates or alters an object of a database, such as a view, a
 // routine or a constraint. name is the last part of its name.
 func (r *Report) Redefines(name string) bool {
-	statement := regexp.MustCompile(`(?is)\b(drop|create|alter)\s+(or\s+replace\s+|materialized\s+)*` +
-		`(view|function|procedure|trigger|policy|rule|constraint|foreign\s+key|column)\s+(if\s+exists\s+)?` +
-		`([^\s;(]+\s*,\s*)*([^\s;(]*\W)?` + regexp.QuoteMeta(name) + `\b`)
-	return slices.ContainsFunc(r.revision.files, func(f *analyzed) bool {
-		isChanged := slices.ContainsFunc(r.Changes, func(c Change) bool { return c.Path == f.Path })
-		return isChanged && statement.MatchString(f.SQL)
-	})
+	const maxWords = 4 // as in IF EXISTS schema.name
+	for words := range r.changedStatements(r.Changes...) {
+		for i := 1; i < len(words); i++ {
+			if !slices.Contains(definingWords, words[i-1]) || !slices.Contains(objectWords, words[i]) {
+				continue
+			}
+			names := words[i+1:]
+			if words[0] != "drop" { // which may have a list
+				names = names[:min(len(names), maxWords)]
+			}
+			if slices.Contains(names, strings.ToLower(name)) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // Cascades reports whether the file of a change may drop the objects that depend on what it removes. Django always
 // does.
 func (r *Report) Cascades(c *Change) bool {
-	isDjango := path.Ext(c.Path) == ".py" && path.Base(path.Dir(c.Path)) == "migrations"
-	return isDjango || slices.ContainsFunc(r.revision.files, func(f *analyzed) bool {
-		return f.Path == c.Path && cascade.MatchString(f.SQL)
-	})
+	for words := range r.changedStatements(*c) {
+		if slices.Contains(words, "drop") && slices.Contains(words, "cascade") {
+			return true
+		}
+	}
+	return path.Ext(c.Path) == ".py" && path.Base(path.Dir(c.Path)) == "migrations"
 }
-
-// cascade matches a DROP with that keyword.
-var cascade = regexp.MustCompile(`(?i)\bdrop\b[^;]*\bcascade\b`)
 
 // verb says what a change does to something outside of the repository.
 func (o Outside) verb() string {

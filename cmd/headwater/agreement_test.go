@@ -110,7 +110,7 @@ func disagreement(t *testing.T, url string, a agent, answer *affectedReport, tab
 	text := a.ask(fmt.Sprintf(`impact "name": "%s#%s"`, table, column))
 	hasCount := strings.Contains(text, "that breaks "+plural(breaks, "node"))
 	if !hasCount || strings.Contains(text, "Fix first") != failsAtOnce {
-		return "the agent is told " + text
+		return "MCP says " + text
 	}
 
 	file := filepath.Join(t.TempDir(), "drop.sql")

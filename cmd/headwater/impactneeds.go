@@ -121,7 +121,7 @@ func (k *needCheck) addFixes() {
 			continue
 		}
 
-		// The database refuses a change that these are in the way of, unless it is told to drop them too.
+		// The database refuses a change that these objects depend on, unless it has CASCADE.
 		isGuarded := slices.Contains([]string{"FOREIGN_KEY", "GENERATED_COLUMN", "POLICY", "DATABASE_OBJECT"}, n.Kind)
 		isUnlikely := f.Stage != "FIRST" || slices.ContainsFunc(unlikelyDoubts, f.HasDoubt)
 		switch about := questionsOf(k.change)[0].String(); {

@@ -74,9 +74,9 @@ func describe(ctx context.Context, c *call, in describeArguments) error {
 	isService := func(job node) bool { return job.Kind == "SERVICE" }
 	switch {
 	case root.Type == "DataStore" && (root.Kind == "API" || root.Kind == "ENDPOINT"):
-		err = addTables(ctx, c, of)
+		err = addNeeds(ctx, c, of, "UPSTREAM")
 	case slices.ContainsFunc(slices.Concat(d.Producers, d.Consumers), isService):
-		err = addEndpoints(ctx, c, of)
+		err = addNeeds(ctx, c, of, "DOWNSTREAM")
 	}
 	if err != nil {
 		return err
@@ -95,29 +95,20 @@ func describe(ctx context.Context, c *call, in describeArguments) error {
 	return nil
 }
 
-// addTables adds the statements of an endpoint with the tables that they need, whether or not values flow from these.
-func addTables(ctx context.Context, c *call, of apiclient.NodeRef) error {
-	data, err := apiclient.Needs(ctx, c.api, of, "UPSTREAM", maxPage)
+// addNeeds adds what an endpoint needs (UPSTREAM), or the endpoints and tasks of services that need a table or a column
+// (DOWNSTREAM). No value has to flow for that.
+func addNeeds(ctx context.Context, c *call, of apiclient.NodeRef, direction string) error {
+	data, err := apiclient.Needs(ctx, c.api, of, direction, maxPage)
 	if err != nil {
 		return err
 	}
 	c.cover(data.Needs.Complete, data.Needs.Gaps, data.Needs.Truncated)
 	for _, n := range data.Needs.Needs {
-		c.add("Tables that it needs", n.DataStore.Name, sentences(n.How(), n.Usage(), labelled("in doubt", n.Doubt)))
-	}
-	return nil
-}
-
-// addEndpoints adds the endpoints and tasks of services that need a table or a column.
-func addEndpoints(ctx context.Context, c *call, of apiclient.NodeRef) error {
-	data, err := apiclient.Needs(ctx, c.api, of, "DOWNSTREAM", maxPage)
-	if err != nil {
-		return err
-	}
-	c.cover(data.Needs.Complete, data.Needs.Gaps, data.Needs.Truncated)
-	for _, n := range data.Needs.Needs {
-		if n.Kind == "ENDPOINT" || n.Kind == "TASK" {
-			c.add("Needed by services", n.Who(), sentences(n.How(), n.Usage(), labelled("in doubt", n.Doubt)))
+		details := sentences(n.How(), n.Usage(), labelled("in doubt", n.Doubt))
+		if direction == "UPSTREAM" {
+			c.add("Tables that it needs", n.DataStore.Name, details)
+		} else if n.Kind == "ENDPOINT" || n.Kind == "TASK" {
+			c.add("Needed by services", n.Who(), details)
 		}
 	}
 	return nil

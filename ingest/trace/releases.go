@@ -1,6 +1,6 @@
 package trace
 
-// A release can remove a statement, but no span says so. An access is taken to be gone if the versions that had it have
+// A release can remove a statement, but spans do not report that. An access counts as gone if the versions that had it have
 // stopped, and its operation has been seen often enough without it. It is kept until it expires all the same, so that a
 // rollback restores it with the first span of its version.
 
@@ -13,7 +13,7 @@ import (
 )
 
 const (
-	// maxVersions is how many versions of a service are told apart for each operation.
+	// maxVersions is the number of versions of a service that are tracked for each operation.
 	maxVersions = 32
 	// minRequests is how many requests other versions must have handled, however regular the access was. maxChance is
 	// how likely it may be that they have missed it by chance.

@@ -159,23 +159,6 @@ func (s *session) truncation(reason string) *Truncation {
 	return &Truncation{Reason: reason}
 }
 
-// A listLoader loads the node lists of an answer. It collects their gaps, and does nothing after an error.
-type listLoader struct {
-	session *session
-	view    *sharedView
-	gaps    []view.Gap
-	err     error
-}
-
-func (l *listLoader) load(ctx context.Context, sel selection, ids []graph.ID) (list *nodeList) {
-	if l.err == nil {
-		var gaps []view.Gap
-		list, gaps, l.err = newNodeList(ctx, l.session, l.view, sel, ids)
-		l.gaps = append(l.gaps, gaps...)
-	}
-	return list
-}
-
 // loadDetails loads what is selected of the affected nodes.
 func (m *impact) loadDetails(ctx context.Context, s *session, v *sharedView, root *view.Node) ([]view.Gap, error) {
 	ctx, cancel := s.readContext(ctx)

@@ -98,7 +98,7 @@ func (h *host) upgrades(upgrade eval.Value) (names []string) {
 	return names
 }
 
-// operations stands for Alembic's op, or for the result of batch_alter_table.
+// operations represents Alembic's op, or for the result of batch_alter_table.
 type operations struct {
 	h *host
 	// table is nil unless it is a batch.

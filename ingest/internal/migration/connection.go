@@ -41,7 +41,7 @@ func (h *host) connect() {
 	h.connection = c
 }
 
-// connections stands for those of Django, by their aliases.
+// connections represents those of Django, by their aliases.
 type connections struct{ h *host }
 
 // Item implements eval.Indexable.

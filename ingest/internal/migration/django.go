@@ -255,7 +255,7 @@ func (p *project) app(label string, from *app) *app {
 	return nil
 }
 
-// migration returns the one that a migration refers to, or nil. A squashed one stands for those that it replaces.
+// migration returns the one that a migration refers to, or nil. A squashed one represents those that it replaces.
 func (p *project) migration(ref reference, from *djangoMigration) *djangoMigration {
 	userApp, _, _ := strings.Cut(p.userModel, ".")
 	a := p.app(cmp.Or(ref.label, userApp), from.app)

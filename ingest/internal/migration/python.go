@@ -37,7 +37,7 @@ type host struct {
 	run func(module eval.Value)
 	// out receives the SQL. It is nil while no code runs that can reach the database.
 	out *script
-	// connection stands for that to the database, and editor for Django's schema editor.
+	// connection represents that to the database, and editor for Django's schema editor.
 	connection, editor *eval.Unknown
 }
 

@@ -35,7 +35,7 @@ type column struct {
 	notNull, hasDefault bool
 }
 
-// unknownType stands for a type that a migration does not state.
+// unknownType represents a type that a migration does not state.
 const unknownType = "unknown"
 
 // doubt records that something was not understood, unless there is a problem already.
