@@ -80,8 +80,8 @@ func (r *Report) changedStatements(changes ...Change) iter.Seq[[]string] {
 
 // The words before the name of an object that a statement defines or drops.
 var (
-	definingWords = []string{"drop", "create", "alter", "replace", "materialized", "foreign"}
-	objectWords   = []string{"view", "function", "procedure", "trigger", "policy", "rule", "constraint", "key", "column"}
+	definingWords = strings.Fields("drop create alter replace materialized foreign")
+	objectWords   = strings.Fields("view function procedure trigger policy rule constraint key column")
 )
 
 // Redefines reports whether a file with a change drops, creates or alters an object of a database, such as a view, a

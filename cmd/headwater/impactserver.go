@@ -113,7 +113,9 @@ func (g *serverGraph) addOutside(ctx context.Context, r *impact.Report) error {
 		}
 	}
 	if len(unknown) > 0 {
-		r.Gaps = append(r.Gaps, fmt.Sprintf("the server has no unique match for %s in %s", impact.Listed(unknown, 10), g.namespace))
+		const why = "it may be unknown, hidden from this token, or in several regions without a namespace rule"
+		names := impact.Listed(unknown, 10)
+		r.AddGap(fmt.Sprintf("the server has no unique match for %s in %s; %s", names, g.namespace, why))
 	}
 	for batch := range slices.Chunk(known, batchSize) {
 		list, err := g.downstream(ctx, batch, ids)

@@ -246,6 +246,9 @@ func (r *resolver) resolveUpsert(x *syntax.Insert, w *tableWrite, s, source *sco
 			inserted.names, inserted.cols = append(inserted.names, a.name), append(inserted.cols, a.col)
 		}
 	}
+	if !r.hasStar(w.rel) {
+		r.addExcludedDefaults(x, w.table, inserted)
+	}
 	targetScope := &scope{parent: s}
 	alias := x.Target.Alias.Name.Text
 	targetScope.tables = []binding{{alias: alias, name: &x.Target.Name, rel: target}}

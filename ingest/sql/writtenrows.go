@@ -1,6 +1,11 @@
 package sql
 
-import "slices"
+import (
+	"slices"
+	"strings"
+
+	"headwater/ingest/sql/syntax"
+)
 
 // writtenRows returns the rows that RETURNING sees after a write, and those of its target before it. The columns are
 // in the order of the target, and those that the statement does not write have their stored values.
@@ -56,4 +61,33 @@ func (r *resolver) eitherColumn(cols []int32, node int32) int32 {
 		r.addColumn(c, Identity, acc)
 	}
 	return r.computedColumn(acc, column{node: node, item: r.columns[cols[0]].item, flags: acc.flags})
+}
+
+// addExcludedDefaults adds the columns to the inserted row of an upsert that it names as excluded.c without inserting
+// them. They have their defaults, so nothing flows from them, but the table must have them.
+func (r *resolver) addExcludedDefaults(x *syntax.Insert, table int32, inserted *relation) {
+	info := r.loadSchema(table)
+	add := func(n syntax.Node) bool {
+		ref, ok := n.(*syntax.Ref)
+		if !ok || len(ref.Parts) != 2 || lower(ref.Parts[0].Text) != "excluded" {
+			return true
+		}
+		name := ref.Parts[1].Text
+		isName := func(other string) bool { return strings.EqualFold(other, name) }
+		if slices.ContainsFunc(inserted.names, isName) || info.known && !slices.ContainsFunc(info.names, isName) {
+			return true
+		}
+		if r.listsNeeds {
+			r.addNeed(ref.Range(), table, name, UseRead)
+		}
+		acc := r.acquire()
+		defer r.release(acc)
+		inserted.names = append(slices.Clip(inserted.names), name)
+		inserted.cols = append(slices.Clip(inserted.cols), r.computedColumn(acc, column{node: inserted.node}))
+		return true
+	}
+	for i := range x.Update {
+		syntax.Inspect(x.Update[i].Value, add)
+	}
+	syntax.Inspect(x.UpdateWhere, add)
 }

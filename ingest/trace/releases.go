@@ -1,8 +1,8 @@
 package trace
 
-// A release can remove a statement, but spans do not report that. An access counts as gone if the versions that had it have
-// stopped, and its operation has been seen often enough without it. It is kept until it expires all the same, so that a
-// rollback restores it with the first span of its version.
+// A release can remove a statement, but spans do not report that. An access counts as gone if the versions that had
+// it have stopped, and its operation has been seen often enough without it. It is kept until it expires all the same,
+// so that a rollback restores it with the first span of its version.
 
 import (
 	"math"
