@@ -10,6 +10,7 @@ import (
 	"io"
 	"net/http"
 	"strings"
+	"sync"
 	"time"
 
 	"headwater/internal/apiclient"
@@ -32,6 +33,8 @@ type client struct {
 	contentType string
 	// log, unless nil, receives the gaps of answers that have no place for them.
 	log io.Writer
+	// warned, unless nil, has the messages that log has got. A command may send many requests with the same gap.
+	warned *sync.Map
 }
 
 // api returns a client for the operations of GraphQL. If a region does not respond, they return the rest of the answer, which has the
@@ -55,7 +58,11 @@ func (c client) api() *apiclient.Client {
 }
 
 func (c client) warn(message string) {
-	if c.log != nil {
+	isRepeated := false
+	if c.warned != nil {
+		_, isRepeated = c.warned.LoadOrStore(message, true)
+	}
+	if c.log != nil && !isRepeated {
 		fmt.Fprintln(c.log, escapeControls(message))
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"runtime/debug"
 	"slices"
 	"strings"
+	"sync"
 
 	"headwater/impact"
 	"headwater/impact/repository"
@@ -96,6 +97,7 @@ func (o *impactOptions) report(ctx context.Context, paths []string, c client) (*
 	if os.Getenv("GOGC") == "" {
 		defer debug.SetGCPercent(debug.SetGCPercent(impactGCPercent))
 	}
+	c.warned = new(sync.Map)
 	options, err := o.readOptions()
 	if err != nil {
 		return nil, err

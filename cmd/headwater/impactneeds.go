@@ -69,7 +69,7 @@ func (g *serverGraph) findBroken(
 				return nil, err
 			}
 		}
-		if err := b.Send(ctx, g.api()); err != nil && strings.Contains(err.Error(), "Cannot query field") {
+		if err := b.Send(ctx, g.api()); apiclient.LacksField(err) {
 			r.AddGap("the server is too old to tell which statements need a column; upgrade it")
 			return broken, nil
 		} else if err != nil {

@@ -99,7 +99,10 @@ func describe(ctx context.Context, c *call, in describeArguments) error {
 // (DOWNSTREAM). No value has to flow for that.
 func addNeeds(ctx context.Context, c *call, of apiclient.NodeRef, direction string) error {
 	data, err := apiclient.Needs(ctx, c.api, of, direction, maxPage)
-	if err != nil {
+	if apiclient.LacksField(err) {
+		c.note("The server is too old to list the statements of services.")
+		return nil
+	} else if err != nil {
 		return err
 	}
 	c.cover(data.Needs.Complete, data.Needs.Gaps, data.Needs.Truncated)

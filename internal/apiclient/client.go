@@ -79,6 +79,12 @@ func LacksCatalog(err error) bool {
 	return ok && (e.Extensions.Reason == "NO_CATALOG" || strings.Contains(e.Message, "has no catalog"))
 }
 
+// LacksField reports whether an error comes from a server of an earlier release, which does not have a field.
+func LacksField(err error) bool {
+	e, ok := errors.AsType[*Error](err)
+	return ok && strings.HasPrefix(e.Message, "Cannot query field")
+}
+
 // MakeRequest implements graphql.Client.
 func (c *Client) MakeRequest(ctx context.Context, request *graphql.Request, response *graphql.Response) error {
 	doc, variables, err := parse(request)
