@@ -60,6 +60,16 @@ func (r *Report) Builds(stored string) bool {
 	return t.unknown || slices.ContainsFunc(t.writes, func(w write) bool { return !w.file.isMigration || !t.declared })
 }
 
+// HasColumn reports whether a table that the repository defines has a column, or may have it.
+func (r *Report) HasColumn(stored, column string) bool {
+	t := r.revision.tables[r.revision.resolve(stored)]
+	if t == nil {
+		return false
+	}
+	_, ok := t.index[strings.ToLower(column)]
+	return ok || t.open || t.unknown
+}
+
 // changedStatements yields the words of each statement in the files of some changes, in lower case and without
 // comments and literals. The parser skips most DDL of objects other than tables, so there are no trees for it.
 func (r *Report) changedStatements(changes ...Change) iter.Seq[[]string] {

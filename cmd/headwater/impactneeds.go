@@ -28,7 +28,8 @@ const maxFixes, checksAtOnce = 10_000, 5
 type needCheck struct {
 	change *impact.Change
 	report *impact.Report
-	// namespace is that of the repository's tables, and table the ID of the one that changes.
+	// namespace is that of the repository's tables as the server spells it, and table
+	// is the ID of the one that changes.
 	namespace, table string
 	// isOneDate is set if that is a dated series, of which one table changes.
 	isOneDate bool
@@ -45,14 +46,11 @@ func (g *serverGraph) findBroken(
 	ctx context.Context, r *impact.Report, ids map[question]string,
 ) (map[*impact.Change][]impact.Outside, error) {
 	var checks []*needCheck
-	broken := map[*impact.Change][]impact.Outside{}
 	for i := range r.Changes {
 		c := &r.Changes[i]
 		q := questionsOf(c)[0]
 		mayBreak := c.Kind == impact.ColumnRequired || impactChanges[c.Kind] != "" && ids[q] != ""
-		if _, isReplaced := r.Defines(q.table); isReplaced && c.Kind == impact.TableRenamed {
-			broken[c] = nil // a view has taken over the name
-		} else if table := ids[question{q.table, ""}]; mayBreak && table != "" {
+		if table := ids[question{q.table, ""}]; mayBreak && table != "" {
 			k := &needCheck{change: c, report: r, namespace: g.namespace, table: table, isOneDate: g.isDate[q.table]}
 			k.isColumnKnown = ids[q] != "" || slices.ContainsFunc(r.Changes, func(other impact.Change) bool {
 				return other.Kind == impact.ColumnAdded && other.Table == c.Table && other.Column == c.Column
@@ -62,6 +60,7 @@ func (g *serverGraph) findBroken(
 	}
 
 	// Ask about many changes in each request.
+	broken := map[*impact.Change][]impact.Outside{}
 	for batch := range slices.Chunk(checks, checksAtOnce) {
 		var b apiclient.Batch
 		for _, k := range batch {
@@ -77,7 +76,7 @@ func (g *serverGraph) findBroken(
 		}
 		for _, k := range batch {
 			if k.needs != nil {
-				k.addInserts()
+				k.addNeeds()
 				a := &k.needs.Needs
 				g.addGaps(r, k.change.Table, a.Truncated, a.Gaps, a.Doubts)
 				broken[k.change] = k.broken
@@ -96,11 +95,12 @@ func (g *serverGraph) findBroken(
 
 func (k *needCheck) ask(ctx context.Context, b *apiclient.Batch, ids map[question]string) (err error) {
 	c, to := k.change, ""
-	switch c.Kind {
-	case impact.ColumnRequired:
+	_, isReplaced := k.report.Defines(c.Was)
+	switch {
+	case c.Kind == impact.ColumnRequired, c.Kind == impact.TableRenamed && isReplaced:
 		k.needs, err = apiclient.Needs(ctx, b, apiclient.NodeRef{ID: k.table}, "DOWNSTREAM", maxFixes)
 		return err
-	case impact.TypeChanged:
+	case c.Kind == impact.TypeChanged:
 		to = c.Now
 	}
 	of := apiclient.NodeRef{ID: ids[questionsOf(c)[0]]}
@@ -178,17 +178,45 @@ func (k *needCheck) losesColumns(stored string) bool {
 	})
 }
 
+// addNeeds adds what breaks for a change that the server has no kind of impact for.
+func (k *needCheck) addNeeds() {
+	needs := k.needs.Needs.Needs
+	if len(needs) > 0 {
+		k.namespace = needs[0].DataStore.Namespace
+	}
+	needs = slices.DeleteFunc(needs, func(n apiclient.Need) bool {
+		if n.Node == nil || n.Kind != "JOB" {
+			return n.Node == nil
+		}
+		return k.report.Builds(n.Node.Name) || k.change.Kind == impact.ColumnRequired && k.isBuiltHere(n.DataStore)
+	})
+	if k.change.Kind == impact.ColumnRequired {
+		k.addInserts(needs)
+		return
+	}
+
+	// A view or another table has taken over the name of a renamed one, and may lack some of its columns.
+	for _, n := range needs {
+		for _, c := range n.Columns {
+			isNamed := c.Name != "*" && !slices.Equal(c.Uses, []string{"STAR"})
+			if isNamed && !k.report.HasColumn(k.change.Was, c.Name) {
+				k.addBroken(*n.Node, n, n.Node.Owners, "needs "+c.Name+", which the new "+k.change.Was+" lacks")
+			}
+		}
+	}
+}
+
 // addInserts adds the statements that add rows without the column that now requires a value.
-func (k *needCheck) addInserts() {
+func (k *needCheck) addInserts(needs []apiclient.Need) {
 	column := k.change.Column
-	for _, n := range k.needs.Needs.Needs {
+	for _, n := range needs {
 		writes := func(name string) bool {
 			return slices.ContainsFunc(n.Columns, func(c apiclient.NeededColumn) bool {
 				isWritten := slices.Contains(c.Uses, "WRITES") || slices.Contains(c.Uses, "POSITION")
 				return strings.EqualFold(c.Name, name) && (isWritten || name == "*")
 			})
 		}
-		if n.Node == nil || writes(column) {
+		if writes(column) {
 			continue
 		}
 
@@ -198,7 +226,6 @@ func (k *needCheck) addInserts() {
 		mayWrite := writes("*") || n.Statement == "" && !k.isColumnKnown
 		switch {
 		case !inserts && !isUnknown:
-		case n.Kind == "JOB" && (k.report.Builds(n.Node.Name) || k.isBuiltHere(n.DataStore)):
 		case isUnknown || mayWrite || n.Doubt != "":
 			why := cmp.Or(n.Doubt, "it is not known which columns it writes")
 			k.report.AddGap(fmt.Sprintf("%s may add rows to %s without %s: %s", n.Who(), k.change.Table, column, why))
