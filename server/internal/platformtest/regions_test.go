@@ -29,7 +29,7 @@ var aboutTheCluster = []string{"regions", "catalog", "catalogFile", "compareCata
 var aboutTheGraph = strings.Fields(`node search browse incidents reports report lineage overview recentChanges runs health rootCause deadlines usage reads
 	materializedViewUsage lineageCheck sqlChain flowFlags tagged tagSettings tagRuleDryRun impact backfill analyzeSql paths serviceMap
 	aliasConflicts notificationRules notificationReceivers notifications notificationDryRun announcements runLineage
-	nodes reaches combinedLineage doubtCauses`)
+	nodes reaches combinedLineage doubtCauses needs`)
 
 // uncompared has the fields that are left out, each with the reason.
 var uncompared = map[string]string{
