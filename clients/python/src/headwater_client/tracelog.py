@@ -204,7 +204,13 @@ class ASGIMiddleware:
     """
 
     def __init__(
-        self, app: Callable[..., Awaitable[None]], out: TextIO, *, service: str, application: str = "", version: str = ""
+        self,
+        app: Callable[..., Awaitable[None]],
+        out: TextIO,
+        *,
+        service: str,
+        application: str = "",
+        version: str = "",
     ) -> None:
         self._app, self._out, self._names = app, out, _names(service, application, version)
 
