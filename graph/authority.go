@@ -55,7 +55,7 @@ func AuthorityOf(origin, kind string) Authority {
 	switch system, rest, _ := strings.Cut(origin, "/"); {
 	case system == "declared":
 		return ByDeclaration
-	case system == "querylog", system == "trace":
+	case system == "querylog", system == "trace", system == "probe":
 		return ByObservation
 	case system == "metadata" && (rest == "by-catalog" || rest == "by-schema-registry"), system == "task" && strings.HasSuffix(kind, "VIEW"):
 		return ByState

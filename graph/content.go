@@ -97,6 +97,9 @@ type Source struct {
 	KeepsFields bool `json:",omitempty"`
 	// ImpliesColumn is set if Name.Column is a field, and no schema lists the column that its path begins with.
 	ImpliesColumn bool `json:",omitempty"`
+	// Step orders the reads and writes of a service within a request, and is 0 if that is unknown. A write is at most the
+	// request's Step-th. A read never precedes an earlier write than that, and so cannot feed one.
+	Step uint16 `json:",omitempty"`
 }
 
 // ImpliedColumn returns the column that ImpliesColumn refers to, or "" if there is none.
@@ -312,7 +315,8 @@ func compareSources(a, b Source) int {
 	}
 	return cmp.Or(cmp.Compare(a.Kinds, b.Kinds), cmp.Compare(a.Detail, b.Detail),
 		cmp.Compare(a.Expression, b.Expression), m,
-		CompareBools(a.KeepsFields, b.KeepsFields), CompareBools(a.ImpliesColumn, b.ImpliesColumn))
+		CompareBools(a.KeepsFields, b.KeepsFields), CompareBools(a.ImpliesColumn, b.ImpliesColumn),
+		cmp.Compare(a.Step, b.Step))
 }
 
 // sortedUnique returns s sorted and without duplicates. It does not modify s, and returns it if there is nothing to do.

@@ -4,6 +4,8 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"fmt"
+	"strconv"
+	"strings"
 
 	"headwater/graph/codec"
 )
@@ -372,9 +374,30 @@ func codeSource(c *codec.Coder, s *Source) {
 		s.Kinds = kinds &^ (FieldsKept | impliesColumn)
 		s.KeepsFields, s.ImpliesColumn = kinds&FieldsKept != 0, kinds&impliesColumn != 0
 	}
-	c.String(&s.Detail)
+	codeDetailOrStep(c, s)
 	c.String(&s.Expression)
 	c.Bool(&s.Masking)
+}
+
+// stepPrefix begins a Source.Step in the place of Source.Detail. Earlier releases decode it as a detail, which they
+// ignore unless the kinds include Other.
+const stepPrefix = "step "
+
+func codeDetailOrStep(c *codec.Coder, s *Source) {
+	text, hasRoom := s.Detail, s.Kinds&Other == 0
+	if hasRoom && s.Step > 0 {
+		text = stepPrefix + strconv.Itoa(int(s.Step))
+	}
+	c.String(&text)
+	if !c.Decoding() {
+		return
+	}
+	s.Detail = text
+	if number, ok := strings.CutPrefix(text, stepPrefix); ok && hasRoom {
+		if step, err := strconv.ParseUint(number, 10, 16); err == nil {
+			s.Detail, s.Step = "", uint16(step)
+		}
+	}
 }
 
 func codeTargets(c *codec.Coder, t *[]Target) {

@@ -225,7 +225,7 @@ func compareFacts(was, now *view.Node) (changes []Change) {
 var analysisTags = []string{
 	task.IncompleteTag, derive.TimedOutTag, mention.UnresolvedTag, mention.RemovedTag, mention.PositionalTag,
 	mention.UnclearTag, mention.UnknownTablesTag, mention.TemplateTag, mention.StarTag, mention.MaskedTag,
-	mention.CutTag,
+	mention.CutTag, mention.UnprobedTag,
 }
 
 // missingTags returns the tags that others lacks, as text, except analysisTags.

@@ -4,6 +4,7 @@
 //	propagate.go   from first tags to all that they reach
 //	stores.go      reads data stores, and the flows that leave them
 //	fields.go      between columns and their nested fields
+//	services.go    through services, whose flows are guesses unless a probe has seen them
 //	namesakes.go   the nodes whose names tell of restricted ones
 //	index.go       the result
 //	security.go    the report that compares it with levels and regions
@@ -24,6 +25,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/internal/traced"
 )
 
 // A Mark is a tag on a node, with the reason. A node has at most one of each name.
@@ -40,6 +42,11 @@ type Mark struct {
 	Possible bool
 	// Stale is set if the mark could not be verified, because a region is missing.
 	Stale bool
+	// Verdict is what probes have found out about the flows on the path.
+	Verdict traced.Verdict
+	// loaded is set if the path has a guess about a service, and unlikely if that is an unlikely one. displayed is set
+	// if the node displays data.
+	loaded, unlikely, displayed bool
 	// Hops is the length of the path.
 	Hops int32
 	// Since is the last change of the source or of a flow on the path, in nanoseconds since 1970. The mark is at least that old.
@@ -65,6 +72,7 @@ func (m *Mark) Why() string {
 	if m.Possible {
 		why = "possibly " + why + "; a flow on the way is not known by column"
 	}
+	why += m.whyInService()
 	if m.Stale {
 		why += "; not verified while a region is missing or behind"
 	}
@@ -76,6 +84,8 @@ type Crossing struct {
 	Tag      string
 	From, To graph.ID
 	Possible bool
+	// mark is the one that takes the flow.
+	mark Mark
 }
 
 // An Index has the marks of all nodes. It is immutable. A nil Index is empty and complete.
@@ -92,6 +102,8 @@ type Index struct {
 	Crossings []Crossing
 
 	marks map[graph.ID][]Mark // sorted by name
+	// unlikely has the marks that only Guarded returns.
+	unlikely map[graph.ID][]Mark
 	// columns has the columns with marks, by data store, sorted.
 	columns map[graph.ID][]graph.ID
 	// fields has the paths of the implied fields that tags have reached.
@@ -214,15 +226,19 @@ func (x *Index) Version() uint64 {
 func (x *Index) finish() {
 	x.version = xxhash.Sum64String(fmt.Sprint(x.Config.Levels, x.Config.Definitions, x.Complete()))
 	var b []byte
+	x.setAsideUnlikely()
 	for id, marks := range x.marks {
 		slices.SortFunc(marks, func(a, b Mark) int { return strings.Compare(a.Name, b.Name) })
 		if id.IsColumn() {
 			x.columns[id.Base()] = append(x.columns[id.Base()], id)
 		}
+	}
+	for id, marks := range x.Guarded() {
 		for i := range marks {
 			m := &marks[i]
 			b = append(append(append(b[:0], id[:]...), m.Parent[:]...), m.Source[:]...)
 			b = fmt.Append(b, m.Name, "=", m.Value, "=", m.Rule, m.Declared, m.Possible, m.Stale, m.Hops)
+			b = fmt.Append(b, m.Verdict, m.loaded, m.unlikely, m.displayed)
 			x.version += xxhash.Sum64(b) // a sum does not depend on the order of the map
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/internal/identity/earlier"
+	"headwater/internal/traced"
 )
 
 // A Query says what to propagate.
@@ -33,8 +34,12 @@ type Query struct {
 // The ranks of marks. A node gets a tag from the first rank that reaches it, and within a rank by the shortest path.
 const (
 	certain = iota
+	loaded
 	possible
+	undecided
 	stale
+	notSeen
+	unlikely
 	ranks
 )
 
@@ -44,6 +49,7 @@ type arrival struct {
 	Mark
 	// mixed is set if a flow on the path does not keep fields, so that the tagged values may be in only some of them.
 	mixed bool
+	load  load
 }
 
 // A propagation is the state of one call of Propagate: a breadth-first search for each rank.
@@ -59,6 +65,10 @@ type propagation struct {
 	holds func(graph.ID) bool
 	// omitted has Query.Omitted by the reported name of the data store that they leave.
 	omitted map[graph.ID][]omittedFlow
+	// loads has those with which the nodes in services have passed their tags on.
+	loads map[place][]load
+	// isRestricted is set while the restricted tags are spread.
+	isRestricted bool
 }
 
 // Propagate returns the first tags of the roots, and all that they reach in a view.
@@ -71,8 +81,10 @@ func propagate(ctx context.Context, v view.View, q Query, limit int) (*Index, er
 		Config: q.Config, Gaps: slices.Clone(q.Gaps), Unread: q.Unread,
 		marks: map[graph.ID][]Mark{}, columns: map[graph.ID][]graph.ID{}, read: map[graph.ID]struct{}{},
 		inflows: map[place]graph.ID{}, fields: map[graph.ID]string{}, outers: map[graph.ID][]graph.ID{},
+		unlikely: map[graph.ID][]Mark{},
 	}
 	p := &propagation{view: v, index: x, stores: map[graph.ID]*store{}, limit: limit, holds: q.Holds, omitted: indexOmitted(q.Omitted)}
+	p.loads, p.isRestricted = map[place][]load{}, true
 	rules := &Matcher{Rules: q.Config.Rules}
 	var first []arrival
 	if err := p.load(ctx, slices.Clone(q.Roots), func(n *view.Node, s *store) { first = appendFirstTags(first, n, s, q.Config, rules) }); err != nil {
@@ -91,7 +103,7 @@ func propagate(ctx context.Context, v view.View, q Query, limit int) (*Index, er
 			}
 		}
 	}
-	p.holds = nil
+	p.holds, p.isRestricted = nil, false
 	if err := p.spread(ctx, first, q.Previous, func(tag string) bool { return !isRestricted(tag) }); err != nil {
 		return nil, err
 	}
@@ -170,13 +182,13 @@ func withEarlierColumns(tags []graph.Tag, columns []graph.Field) []graph.Tag {
 // keep adds some marks of an earlier index as stale ones.
 func (p *propagation) keep(ctx context.Context, previous *Index, selects func(tag string) bool) error {
 	var stores []graph.ID
-	for id := range previous.All() {
+	for id := range previous.Guarded() {
 		stores = append(stores, id.Base())
 	}
 	if err := p.load(ctx, stores, nil); err != nil {
 		return err
 	}
-	for id, marks := range previous.All() {
+	for id, marks := range previous.Guarded() {
 		// A name that has become an alias has passed its tags to its node.
 		if len(p.index.Gaps) == 0 && (!p.holds(id) || p.stores[id.Base()].name.IsZero()) {
 			continue
@@ -187,23 +199,36 @@ func (p *propagation) keep(ctx context.Context, previous *Index, selects func(ta
 				if path := previous.fields[id]; path != "" {
 					p.addField(id, path)
 				}
-				p.push(arrival{id, m, m.Propagated()})
+				p.push(arrival{node: id, Mark: m, mixed: m.Propagated()})
 			}
 		}
 	}
 	return nil
 }
 
+func (m *Mark) rank() int {
+	switch {
+	case m.unlikely:
+		return unlikely
+	case m.Verdict == traced.NotSeen:
+		return notSeen
+	case m.Stale:
+		return stale
+	case m.Verdict == traced.Undecided:
+		return undecided
+	case m.Possible:
+		return possible
+	case m.loaded:
+		return loaded
+	}
+	return certain
+}
+
 func (p *propagation) push(a arrival) {
-	if p.index.Find(a.node, a.Name) != nil {
+	if p.addsNothing(&a) || a.unlikely && !p.isRestricted {
 		return
 	}
-	rank := certain
-	if a.Stale {
-		rank = stale
-	} else if a.Possible {
-		rank = possible
-	}
+	rank := a.rank()
 	for len(p.pending[rank]) <= int(a.Hops) {
 		p.pending[rank] = append(p.pending[rank], nil)
 	}
@@ -214,21 +239,25 @@ func (p *propagation) push(a arrival) {
 func (p *propagation) advance(ctx context.Context, arrivals []arrival) error {
 	// The order of reads must not decide between equal paths.
 	slices.SortStableFunc(arrivals, func(a, b arrival) int {
-		return cmp.Or(a.node.Compare(b.node), graph.CompareBools(a.Possible, b.Possible), a.Parent.Compare(b.Parent), cmp.Compare(a.Since, b.Since),
-			graph.CompareBools(a.mixed, b.mixed))
+		return cmp.Or(a.node.Compare(b.node), graph.CompareBools(a.Stale, b.Stale), CompareCertainty(&a.Mark, &b.Mark),
+			a.Parent.Compare(b.Parent), cmp.Compare(a.Since, b.Since),
+			graph.CompareBools(a.mixed, b.mixed), cmp.Compare(b.Verdict, a.Verdict))
 	})
 	x := p.index
 	var frontier []arrival
 	var stores []graph.ID
 	for _, a := range arrivals {
-		if x.Find(a.node, a.Name) != nil {
+		if p.addsNothing(&a) {
 			continue
 		}
-		if x.Cut = x.size == p.limit; x.Cut {
-			return nil
+		if x.Find(a.node, a.Name) == nil {
+			if x.Cut = x.size == p.limit; x.Cut {
+				return nil
+			}
+			x.marks[a.node], x.size = append(x.marks[a.node], a.Mark), x.size+1
+			p.addOuters(a.node)
 		}
-		x.marks[a.node], x.size = append(x.marks[a.node], a.Mark), x.size+1
-		p.addOuters(a.node)
+		p.noteLoad(&a)
 		if d, _ := x.Config.Definition(a.Name); !d.Stays {
 			frontier, stores = append(frontier, a), append(stores, a.node.Base())
 		}
@@ -280,17 +309,21 @@ func (p *propagation) send(a *arrival, from *store, flows []flow, unsure bool) {
 		if to.excepts(place{f.to, a.Name}) {
 			continue
 		}
-		next := arrival{f.to, a.Mark, a.mixed || !f.keepsFields}
+		next := arrival{node: f.to, Mark: a.Mark, mixed: a.mixed || !f.keepsFields}
 		next.Parent, next.Hops, next.Since = a.node, a.Hops+1, max(a.Since, f.since)
 		next.Possible = a.Possible || unsure || f.unsure
+		passThroughService(a, &next, &f, from, to)
 		p.push(next)
+		if next.unlikely {
+			continue
+		}
 		// Arrivals come in a fixed order, so the first is the same each time.
 		at := place{f.to, a.Name}
 		if own := p.index.Find(f.to, a.Name); own != nil && !own.Propagated() && !next.Possible && p.index.inflows[at].IsZero() {
 			p.index.inflows[at] = a.node
 		}
 		if from.name.Region != to.name.Region && from.name.Region != "" && to.name.Region != "" {
-			p.index.Crossings = append(p.index.Crossings, Crossing{a.Name, a.node, f.to, next.Possible})
+			p.index.Crossings = append(p.index.Crossings, Crossing{a.Name, a.node, f.to, next.Possible, next.Mark})
 		}
 	}
 }

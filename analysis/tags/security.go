@@ -36,8 +36,9 @@ type securityRow struct {
 	// nodes are the columns, or the data store itself. The first is the subject.
 	nodes []graph.ID
 	// path leads to the subject.
-	path     []graph.ID
-	possible bool
+	path []graph.ID
+	// mark is the one that arrives at the subject.
+	mark *Mark
 	// level is that of the subject, or empty.
 	level string
 }
@@ -45,6 +46,17 @@ type securityRow struct {
 // Security compares the level of each data store and column with the levels of its tags, and finds the flows by which tags
 // leave their region. x may be nil.
 func Security(ctx context.Context, v view.View, x *Index) (*report.Report, error) {
+	return SecurityWith(ctx, v, x, SecurityOptions{})
+}
+
+// SecurityOptions change the rows of the security report.
+type SecurityOptions struct {
+	// FoldUnseen makes one row of those in a namespace where probes have not seen the values.
+	FoldUnseen bool
+}
+
+// SecurityWith is Security with options.
+func SecurityWith(ctx context.Context, v view.View, x *Index, o SecurityOptions) (*report.Report, error) {
 	r := &report.Report{Kinds: slices.Clone(securityKinds), Columns: []report.Column{
 		{Key: "tag", Title: "Tag", Type: report.Text}, {Key: "needs", Title: "Needs", Type: report.Text},
 		{Key: "level", Title: "Has", Type: report.Text}, {Key: "certainty", Title: "Flow", Type: report.Text},
@@ -71,11 +83,11 @@ func Security(ctx context.Context, v view.View, x *Index) (*report.Report, error
 			return nil, err
 		}
 	}
-	var list report.List
+	var list []describedRow
 	stores := map[string]map[graph.ID]bool{}
 	for _, row := range rows {
 		if described, ok := row.describe(x, nodes); ok {
-			list = append(list, described)
+			list = append(list, describedRow{described, row.mark})
 			for _, kind := range []string{row.kind, ""} {
 				if stores[kind] == nil {
 					stores[kind] = map[graph.ID]bool{}
@@ -87,14 +99,14 @@ func Security(ctx context.Context, v view.View, x *Index) (*report.Report, error
 	rank := func(row report.Row) int {
 		return slices.IndexFunc(securityKinds, func(k report.Kind) bool { return k.Name == row.Kind })
 	}
-	slices.SortFunc(list, func(a, b report.Row) int {
-		const tag, certainty, hops = 0, 3, 4 // of the cells
+	slices.SortFunc(list, func(a, b describedRow) int {
+		const tag, hops = 0, 4 // of the cells
 		// What is farthest from its source is least expected.
-		return cmp.Or(rank(a)-rank(b), strings.Compare(a.Cells[certainty].Text, b.Cells[certainty].Text),
+		return cmp.Or(rank(a.Row)-rank(b.Row), CompareCertainty(a.mark, b.mark),
 			cmp.Compare(b.Cells[hops].Number, a.Cells[hops].Number), strings.Compare(a.Name, b.Name),
 			strings.Compare(a.Namespace, b.Namespace), strings.Compare(a.Cells[tag].Text, b.Cells[tag].Text), strings.Compare(a.Reason, b.Reason))
 	})
-	r.Rows = list
+	r.Rows = foldUnseen(list, o.FoldUnseen)
 	r.Summary = []report.Figure{
 		report.Count("Data stores with tagged data", len(stores[""])), report.Count("With too low a level", len(stores[levelTooLow])),
 		report.Count("Reached from another region", len(stores[leavesRegion])), report.Count("Without a level", len(stores[noLevel])),
@@ -174,10 +186,10 @@ func (x *Index) levelRows() []*securityRow {
 	for _, row := range rows {
 		slices.SortFunc(row.nodes, func(a, b graph.ID) int {
 			m, n := x.Find(a, row.tag), x.Find(b, row.tag)
-			return cmp.Or(graph.CompareBools(m.Possible, n.Possible), cmp.Compare(m.Hops, n.Hops), cmp.Compare(a.ColumnHash(), b.ColumnHash()))
+			return cmp.Or(CompareCertainty(m, n), cmp.Compare(m.Hops, n.Hops), cmp.Compare(a.ColumnHash(), b.ColumnHash()))
 		})
 		subject := row.nodes[0]
-		row.path, row.possible = x.FullPath(subject, row.tag), x.Find(subject, row.tag).Possible
+		row.path, row.mark = x.FullPath(subject, row.tag), x.Find(subject, row.tag)
 		if own := x.ownLevel(subject); own >= 0 {
 			row.level = x.Config.Levels[own]
 		}
@@ -196,11 +208,11 @@ func (x *Index) crossingRows() (rows []*securityRow) {
 		return cmp.Or(strings.Compare(a.Tag, b.Tag), a.To.Base().Compare(b.To.Base()), a.From.Base().Compare(b.From.Base()))
 	}
 	slices.SortFunc(crossings, func(a, b Crossing) int {
-		return cmp.Or(byRow(a, b), graph.CompareBools(a.Possible, b.Possible), a.To.Compare(b.To), a.From.Compare(b.From))
+		return cmp.Or(byRow(a, b), CompareCertainty(&a.mark, &b.mark), a.To.Compare(b.To), a.From.Compare(b.From))
 	})
 	for i, c := range crossings {
 		if i == 0 || byRow(c, crossings[i-1]) != 0 {
-			rows = append(rows, &securityRow{kind: leavesRegion, tag: c.Tag, possible: c.Possible, path: append(x.FullPath(c.From, c.Tag), c.To)})
+			rows = append(rows, &securityRow{kind: leavesRegion, tag: c.Tag, mark: &c.mark, path: append(x.FullPath(c.From, c.Tag), c.To)})
 			if own := x.ownLevel(c.To); own >= 0 {
 				rows[len(rows)-1].level = x.Config.Levels[own]
 			}
@@ -231,9 +243,9 @@ func (row *securityRow) describe(x *Index, nodes map[graph.ID]*securityNode) (_ 
 		return report.Row{}, false
 	}
 	d, _ := x.Config.Definition(row.tag)
-	verb, certainty := "receives", "certain"
-	if row.possible {
-		verb, certainty = "may receive", "possible"
+	verb, certainty := row.mark.verb(), "certain"
+	if row.mark.Possible {
+		certainty = "possible"
 	}
 	reason := fmt.Sprintf("This node %s %s data from %s upstream", verb, row.tag, report.Plural(hops, "hop"))
 	if hops == 0 {
@@ -246,6 +258,9 @@ func (row *securityRow) describe(x *Index, nodes map[graph.ID]*securityNode) (_ 
 		reason += fmt.Sprintf("; the data crosses from %s in region %s to region %s", parent, parent.name.Region, n.name.Region)
 	case row.kind == levelTooLow:
 		reason += fmt.Sprintf("; the data requires security level %s, but the data store is marked %s", d.Level, row.level)
+	}
+	if hops > 0 {
+		reason += row.mark.whyInService()
 	}
 	reason += "." + row.otherColumns(x)
 	if x.isGuess(x.Find(row.path[0], row.tag)) {
@@ -274,7 +289,7 @@ func (row *securityRow) otherColumns(x *Index) string {
 	for _, id := range row.nodes[1:] {
 		switch m := x.Find(id, row.tag); {
 		case !id.IsColumn():
-		case m != nil && m.Possible && !row.possible:
+		case m != nil && CompareCertainty(m, row.mark) > 0:
 			lessSure++
 		default:
 			same++

@@ -9,7 +9,9 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
+	"headwater/internal/columntype"
 	"headwater/internal/fieldpath"
+	"headwater/internal/traced"
 )
 
 // batchSize is how many nodes are read at a time.
@@ -39,6 +41,9 @@ type store struct {
 	dropped map[graph.ID]string
 	// tags are those of the node. They may be all that is known of a column.
 	tags []graph.Tag
+	// answers and displays are set if its kind is among answerKinds and displayKinds. families is set by familyOf.
+	answers, displays bool
+	families          map[graph.ID]columntype.Family
 }
 
 // excepts reports whether an editor has made an exception for a tag on a node, or on what contains it.
@@ -80,6 +85,10 @@ type flow struct {
 	sql string
 	// stars, unless nil, carry the columns of the data store by name, and nothing else does.
 	stars []fieldpath.Star
+	// isGuess is the result of traced.IsGuess, and step is graph.Source.Step.
+	isGuess bool
+	verdict traced.Verdict
+	step    uint16
 }
 
 // mayCarry reports whether a flow with SQL may carry the values of a column.
@@ -115,6 +124,7 @@ func (p *propagation) load(ctx context.Context, ids []graph.ID, each func(*view.
 
 func newStore(n *view.Node) *store {
 	s := &store{name: n.Name, names: []graph.ID{n.ID}, declared: declaredTags(n), tags: n.Facts.Tags}
+	s.answers, s.displays = slices.Contains(answerKinds, n.Facts.Kind), slices.Contains(displayKinds, n.Facts.Kind)
 	s.spellings = []string{n.Name.Name}
 	for _, alias := range n.Aliases {
 		s.names, s.spellings = append(s.names, alias.ID()), append(s.spellings, alias.Name)
@@ -205,6 +215,8 @@ type flowReport struct {
 	shows map[[2]graph.ID]exposure
 	// stars has those among the sources, by the same names.
 	stars map[[2]graph.ID][]fieldpath.Star
+	// steps has those of the sources, by the same names. It is nil unless traces have reported them.
+	steps map[[2]graph.ID]uint16
 	// sql is the text, in lower case, of which it is derived. It is only set if shows needs it.
 	sql string
 }
@@ -229,6 +241,7 @@ func (p *propagation) readReports(ctx context.Context, subjects []graph.ID) (map
 				_, derived := graph.SourceOrigin(key.Origin)
 				reports[key] = flowReport{
 					since: v.From, shows: shownSources(v.Content, derived, &ids), stars: starsIn(v.Content, &ids),
+					steps: stepsIn(key.Origin, v.Content, &ids),
 				}
 				texts[graph.Key{Subject: key.Subject, Origin: graph.DerivedOrigin(key.Origin)}] = v.Content.SQL
 			}
@@ -290,11 +303,15 @@ func (p *propagation) addFlow(f view.Flow, r flowReport) {
 	}
 	listed, e := false, hidden
 	var stars []fieldpath.Star
+	var steps []uint16
 	for _, a := range fromNames {
 		for _, b := range toNames {
 			ends := [2]graph.ID{f.From.WithBase(a), f.To.WithBase(b)}
 			shows, ok := r.shows[ends]
 			listed, e, stars = listed || ok, max(e, shows), append(stars, r.stars[ends]...)
+			if step, ok := r.steps[ends]; ok {
+				steps = append(steps, step)
+			}
 		}
 	}
 	// The content has the last word about what it lists: a flow between tables is not marked as coarse if it is partly known by
@@ -308,6 +325,10 @@ func (p *propagation) addFlow(f view.Flow, r flowReport) {
 	}
 	added := flow{to: f.To, unsure: betweenTables || f.Kinds != 0 && f.Kinds&graph.DirectKinds == 0, since: r.since}
 	added.keepsFields = f.Kinds.KeepsFields()
+	added.isGuess, added.verdict = traced.IsGuess(f.Contribution.Origin, f.Kinds, f.To), traced.VerdictOf(f.Contribution.Origin)
+	if len(steps) == 1 { // with several names, it is not worth finding out which step rules out least
+		added.step = steps[0]
+	}
 	if fieldpath.IsStarFlow(f.Kinds, f.Coarse) {
 		added.stars = stars
 	}

@@ -31,6 +31,7 @@ func lineageCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []s
 		since := timeFlag(f, "since", "show only edges that were added, removed or changed since this `time`")
 		showHidden := f.Bool("show-hidden", false, "include nodes hidden by filters in the Headwater catalog")
 		activeOnly := f.Bool("active-only", false, "exclude edges from dormant and one-off jobs")
+		skipUnseen := f.Bool("skip-unseen", false, "exclude edges through services in which a probe has not seen the values")
 		environments := f.String("environment", "", "show only nodes in these comma-separated `environments`, such as production")
 		region := f.String("region", "", "`region` of the node, if the name exists in several regions")
 		asOf := timeFlag(f, "as-of", "query the lineage graph as it was at this `time`")
@@ -66,9 +67,9 @@ func lineageCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []s
 
 			// These questions have lists for answers, and not trees.
 			if sources := strings.TrimSuffix(strings.ToLower(*only), "s") == "source"; sources || *to != "" || !since.IsZero() {
-				if *kinds != "" || *showHidden || *atLeast != "" || *environments != "" || *activeOnly {
+				if *kinds != "" || *showHidden || *atLeast != "" || *environments != "" || *activeOnly || *skipUnseen {
 					return wrongFlags("--only source, --to and --since cannot be combined with --dependencies, --show-hidden, " +
-						"--at-least, --active-only or --environment")
+						"--at-least, --active-only, --skip-unseen or --environment")
 				}
 				arguments := map[string]any{
 					"name": strings.Join(args, " "), "region": *region, "direction": direction, "values_only": *values, "only": commaList(*only),
@@ -84,7 +85,7 @@ func lineageCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []s
 			}
 
 			api, filter := connect().api(), apiclient.LineageFilter{ShowUnimportant: *showHidden}
-			filter.ActiveOnly, filter.Environments = *activeOnly, commaList(*environments)
+			filter.ActiveOnly, filter.Environments, filter.SkipUnseen = *activeOnly, commaList(*environments), *skipUnseen
 			for _, text := range commaList(*only) {
 				kind, err := apiclient.StoreKind(ctx, api, text)
 				if err != nil {
@@ -96,15 +97,26 @@ func lineageCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []s
 			if *values {
 				dependencies = apiclient.ValueKinds
 			}
-			r, err := apiclient.Lineage(ctx, noticesIfKnown{api}, columnArgument(args[0], args[1], *region), direction, granularity, *depth, *limit,
-				*asOf, *atLeast, dependencies, filter)
+			ask := func() (*apiclient.LineageAnswer, error) {
+				r, err := apiclient.Lineage(ctx, noticesIfKnown{api}, columnArgument(args[0], args[1], *region), direction, granularity, *depth, *limit,
+					*asOf, *atLeast, dependencies, filter)
+				return &r.Lineage, err
+			}
+			full, err := ask()
 			switch {
 			case err != nil:
 				return err
 			case *asJSON:
 				return printJSON(out, api.Data)
+			case !hasUnseenEdges(full) || isSet(f, "full"):
+				return printTree(out, full, nil)
 			}
-			return printTree(out, &r.Lineage)
+			filter.SkipUnseen = true
+			seen, err := ask()
+			if err != nil {
+				return err
+			}
+			return printTree(out, seen, foldedLineage(full, seen))
 		}
 	}
 }
@@ -119,7 +131,8 @@ func commaList(text string) []string {
 
 // printTree prints one tree per direction. A node that has been printed before is not expanded again. Below the tree are
 // the nodes that may belong to it: they are connected with a data store as a whole, and a column of that is in the tree.
-func printTree(out io.Writer, a *apiclient.LineageAnswer) error {
+// folded sums up what the answer has left out.
+func printTree(out io.Writer, a *apiclient.LineageAnswer, folded []string) error {
 	labels := map[string]string{}
 	process := map[string]bool{}
 	hasColumns := map[string]bool{} // data stores with columns in the answer
@@ -170,6 +183,9 @@ func printTree(out io.Writer, a *apiclient.LineageAnswer) error {
 			}
 			if state := apiclient.Inactivity(e.Activity, e.LastRunAt); state != "" {
 				note = strings.TrimPrefix(note+"; "+state, "; ")
+			}
+			if e.Probe != "" {
+				note = strings.TrimPrefix(note+"; "+verdictText(e.Probe), "; ")
 			}
 			next[near][far] = escapeControls(strings.TrimSpace(note))
 		}
@@ -232,6 +248,7 @@ func printTree(out io.Writer, a *apiclient.LineageAnswer) error {
 			fmt.Fprintln(out, "possibly also (table-level lineage only)\n  "+strings.Join(possible, "\n  "))
 		}
 	}
+	printLines(out, folded)
 	printNotices(out, a)
 	if n := a.Hidden.Unimportant; n > 0 {
 		fmt.Fprintf(out, "hidden: %d by Headwater catalog filters; --show-hidden shows them\n", n)
@@ -239,7 +256,7 @@ func printTree(out io.Writer, a *apiclient.LineageAnswer) error {
 	if t := a.Truncated; t.Reason != "" {
 		fmt.Fprintf(out, "truncated: %s\n", strings.ToLower(t.Reason))
 		fmt.Fprintln(out, "           The answer is incomplete: raise --max, or narrow the query.")
-	} else if len(a.Edges) == 0 && len(a.Nodes) <= 1 && a.Doubts != nil {
+	} else if len(a.Edges) == 0 && len(a.Nodes) <= 1 && a.Doubts != nil && folded == nil {
 		fmt.Fprintln(out, "no lineage of the requested kind is known")
 		fmt.Fprintf(out, examinedLine+"\n", "flows")
 	}

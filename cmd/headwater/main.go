@@ -82,6 +82,9 @@ func jobs(out, log io.Writer) []job {
 	}
 	curate := []command{
 		{"load", "FILE|FOLDER|- ...", "send events, definitions, HAR files and query logs to a server", loadCommand(os.Stdin, out, log)},
+		{"probe", "FILE.har ... | --proxy ADDRESS [-- COMMAND ...]",
+			"find where values go inside a service, by comparing a test's requests with its database",
+			probeCommand(plain, plainWriter{log})},
 		{"declare", "FILE.csv", "declare or remove edges, owners, descriptions and tags", declareCommand(plain)},
 		{"doubts", "[VERB [NAME ...]]", "list why answers may be incomplete, accept known doubts, and check for new ones", doubtsCommand(plain, log)},
 		{"retract", "", "undo the lineage reported by a connected source, a token or a job namespace", retractCommand(plain)},
@@ -233,7 +236,7 @@ func (c command) run(ctx context.Context, args []string, out, log io.Writer) int
 		return wrongUsage(c.usageError(err, rest))
 	case errors.Is(err, errNotFound):
 		code = 3
-	case errors.Is(err, errChanges), errors.Is(err, errFindings), errors.Is(err, errDiffers):
+	case errors.Is(err, errChanges), errors.Is(err, errFindings), errors.Is(err, errDiffers), errors.Is(err, errNewExposures):
 		code = 4
 	case errors.Is(err, errPartial), errors.Is(err, errIncomplete), errors.Is(err, errDoubts), errors.Is(err, errOpenDoubts):
 		code = 5

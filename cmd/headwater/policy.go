@@ -2,9 +2,11 @@ package main
 
 import (
 	"context"
+	"encoding/json"
 	"flag"
 	"fmt"
 	"io"
+	"slices"
 
 	"headwater/internal/apiclient"
 )
@@ -20,6 +22,8 @@ func policyCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 		f.Bool("json", false, "print JSON")
 		f.String("id", "", "`ID` of the change: repeating a change with the same ID has no effect")
 		why := f.String("why", "", "set: the `reason`")
+		trustProbes := f.Bool("trust-probes", false,
+			"set: do not hide the places that the tag reaches only through services in which a probe has not seen it")
 		groups, identities := []string{}, []string{}
 		f.Func("group", "set: a `group` whose members may see the tag; can be repeated", func(s string) error {
 			groups = append(groups, s)
@@ -39,9 +43,17 @@ func policyCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 		verbs := []adminVerb{
 			{"list", "", 0, 0, func(ctx context.Context, a *admin, _ []string) error {
 				r, err := apiclient.Policies(ctx, a)
-				return a.list(r.Catalog.Policies, err, "TAG tag, GROUPS groups, IDENTITIES identities, WHY why")
+				columns := "TAG tag, GROUPS groups, IDENTITIES identities, WHY why"
+				if slices.ContainsFunc(r.Catalog.Policies, trustsProbes) {
+					columns += ", TRUSTS-PROBES trustProbes"
+				}
+				return a.list(r.Catalog.Policies, err, columns)
 			}},
-			{"set TAG", "group identity why id", 1, 1, func(ctx context.Context, a *admin, args []string) error {
+			{"set TAG", "group identity why id trust-probes", 1, 1, func(ctx context.Context, a *admin, args []string) error {
+				if *trustProbes {
+					r, err := apiclient.SetPolicyTrustingProbes(ctx, a, args[0], groups, identities, *why, a.flag("id"))
+					return a.changed(r.Answer, err)
+				}
 				r, err := apiclient.SetPolicy(ctx, a, args[0], groups, identities, *why, a.flag("id"))
 				return a.changed(r.Answer, err)
 			}},
@@ -59,4 +71,9 @@ func policyCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 			return a.run(ctx, v, args)
 		}
 	}
+}
+
+func trustsProbes(policy json.RawMessage) bool {
+	var p struct{ TrustProbes bool }
+	return json.Unmarshal(policy, &p) == nil && p.TrustProbes
 }

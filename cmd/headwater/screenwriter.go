@@ -24,7 +24,7 @@ var fullFlags = []string{"full", "json", "csv", "format", "max", "limit", "first
 
 func addFullFlag(command string, flags *flag.FlagSet) {
 	if slices.Contains(shortCommands, command) {
-		flags.Bool("full", false, "at a terminal, print the complete output instead of a summary that fits the screen")
+		flags.Bool("full", false, "print the complete output instead of a summary, such as one that fits the screen")
 	}
 }
 

@@ -29,6 +29,7 @@ type tagCall struct {
 	region, why, level             string
 	rule                           apiclient.TagRuleInput
 	stays, dryRun, asJSON, process bool
+	full                           bool
 	// given has the names of the flags that were set.
 	given []string
 	limit int
@@ -40,7 +41,7 @@ var tagVerbs = map[string]struct {
 	flags       string
 	run         func(*tagCall, context.Context, []string) error
 }{
-	"show":        {1, 2, "region process limit", (*tagCall).show},
+	"show":        {1, 2, "region process limit full", (*tagCall).show},
 	"set":         {2, 3, "region process why", declareTag("DECLARE", "tagged")},
 	"stop":        {2, 3, "region process why", declareTag("REMOVE", "made an exception for")},
 	"unset":       {2, 3, "region process", declareTag("WITHDRAW", "removed the manual tag setting for")},
@@ -74,6 +75,7 @@ func tagCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []strin
 		f.StringVar(&c.rule.Type, "type", "", "tag columns whose type contains a match for this regular `expression`")
 		f.StringVar(&c.rule.Description, "description", "", "tag nodes whose description contains a match for this regular `expression`")
 		f.BoolVar(&c.dryRun, "dry-run", false, "show what the rules would tag, and change nothing")
+		f.BoolVar(&c.full, "full", false, "also list the places in which a probe has not seen the values")
 		f.IntVar(&c.limit, "limit", 200, "maximum `number` of nodes to show")
 		usage := f.Usage
 		f.Usage = func() {
@@ -248,5 +250,5 @@ func (c *tagCall) show(ctx context.Context, args []string) error {
 		tag, of = "", c.node(args[0], args[1])
 	}
 	r, err := apiclient.Tagged(ctx, c.asker, tag, of, c.limit)
-	return c.asker.show(err, &taggedPlaces{r.Answer, len(args) == 2, tag})
+	return c.asker.show(err, &taggedPlaces{r.Answer, len(args) == 2, tag, c.full})
 }

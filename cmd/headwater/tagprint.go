@@ -73,11 +73,29 @@ type taggedPlaces struct {
 	withPaths bool
 	// tag is the one that was asked for, or empty.
 	tag string
+	// full is set if the places in which a probe has not seen the values are listed too.
+	full bool
 }
 
 func (r *taggedPlaces) print(out io.Writer) error {
 	var rows [][]any
+	var folded fold
+	isShown := map[string]bool{} // endpoints, with the tag
 	for _, p := range r.Places {
+		store, _, _ := strings.Cut(shortName(p.Node), "#")
+		key := p.Node.Namespace + " " + store + " " + p.Tag.Name
+		switch {
+		case r.withPaths || r.full || !isUnseen(p.Tag.Probe):
+			isShown[key] = true
+		case p.Tag.Exposure != "LOADS":
+			folded.addPossible(store)
+			continue
+		default:
+			if !isShown[key] {
+				folded.addLoad(p.Tag.Probe, store)
+			}
+			continue
+		}
 		tag := tagText(p.Tag.Name, p.Tag.Value)
 		if r.withPaths {
 			fmt.Fprintf(out, "%s: %s, %s\n", shortName(p.Node), escapeControls(tag), escapeControls(p.Tag.Why))
@@ -95,10 +113,16 @@ func (r *taggedPlaces) print(out io.Writer) error {
 		}
 		if p.Tag.Possible {
 			why = "possibly " + why
+		} else if p.Tag.Exposure == "LOADS" || p.Tag.Probe != "" {
+			why = strings.ToLower(p.Tag.Exposure) + " " + shortName(p.Path[0])
+		}
+		if isUnseen(p.Tag.Probe) {
+			why += " (" + verdictText(p.Tag.Probe) + ")"
 		}
 		rows = append(rows, []any{len(p.Path) - 1, shortName(p.Node), kind, tag, why})
 	}
 	err := printTable(out, "HOPS\tNODE\tTYPE\tTAG\tWHY", rows)
+	printLines(out, folded.lines())
 	switch {
 	case r.TotalCount == 0 && r.tag != "":
 		fmt.Fprintf(out, "nothing has the tag %s\n", escapeControls(r.tag))

@@ -16,12 +16,15 @@ import (
 //
 // A release that adds a kind of command, or a field or value to one, raises
 // knownLevel and returns the new level from levelOf.
-const knownLevel = 4
+const knownLevel = 5
 
 // levelOf returns the level of a change.
 func levelOf(c Change) int {
 	if rule, ok := c.(SetNotificationRule); ok && slices.Contains(rule.Events, TagSpread) {
 		return 2
+	}
+	if policy, ok := c.(SetPolicy); ok && policy.TrustProbes {
+		return 5
 	}
 	switch c.(type) {
 	case RecordRetraction, RecordRetirement, AcceptDoubts, ReopenDoubts:

@@ -14,6 +14,8 @@ type Policy struct {
 	Groups     []string `json:"groups,omitempty"`
 	Identities []string `json:"identities,omitempty"`
 	Why        string   `json:"why,omitempty"`
+	// TrustProbes leaves out the nodes that the tag only reaches by flows which a probe has looked for and not seen.
+	TrustProbes bool `json:"trustProbes,omitempty"`
 }
 
 // SetPolicy adds or replaces the policy of a tag, which must be defined.
@@ -62,6 +64,7 @@ func (c SetPolicy) apply(d *draft) error {
 	}
 	sorted := func(names []string) []string { return slices.Compact(slices.Sorted(slices.Values(names))) }
 	p := Policy{Tag: strings.ToLower(c.Tag), Groups: sorted(c.Groups), Identities: sorted(c.Identities), Why: c.Why}
+	p.TrustProbes = c.TrustProbes
 	setDeepEntry(d, &d.policies, p.Tag, p)
 	return nil
 }

@@ -30,6 +30,8 @@ func tagList(tags []apiclient.Tag) string {
 		name := strings.TrimSuffix(t.Name+"="+t.Value, "=")
 		if t.Possible {
 			name += " (possibly)"
+		} else if t.Exposure == "LOADS" {
+			name += " (loaded)"
 		}
 		names = append(names, name)
 	}

@@ -18,6 +18,7 @@ import (
 	"headwater/internal/identity/dated"
 	"headwater/internal/identity/earlier"
 	"headwater/internal/identity/nametext"
+	"headwater/internal/traced"
 )
 
 // namespace is that of placeholders.
@@ -41,14 +42,17 @@ type hiddenSet struct {
 	public sync.Map
 }
 
-// newHiddenSet returns what some tags hide. global may be nil.
-func newHiddenSet(index *tags.Index, denied []string, global *border.Index, key string) *hiddenSet {
+// newHiddenSet returns what some tags hide. trusting are those whose policies trust probes. global may be nil.
+func newHiddenSet(index *tags.Index, denied, trusting []string, global *border.Index, key string) *hiddenSet {
 	s := &hiddenSet{
 		key: []byte(key), index: index, global: global, sums: map[uint64]uint64{},
 		nodes: map[graph.ID]bool{}, partly: map[graph.ID]bool{}, byPlaceholder: map[graph.ID]graph.ID{},
 	}
-	for id, marks := range index.All() {
-		if !slices.ContainsFunc(marks, func(m tags.Mark) bool { return slices.Contains(denied, m.Name) }) {
+	hides := func(m tags.Mark) bool {
+		return slices.Contains(denied, m.Name) && (m.Verdict != traced.NotSeen || !slices.Contains(trusting, m.Name))
+	}
+	for id, marks := range index.Guarded() {
+		if !slices.ContainsFunc(marks, hides) {
 			continue
 		}
 		s.add(id)

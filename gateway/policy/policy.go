@@ -157,15 +157,21 @@ func (g *Guard) hiddenIn(ctx context.Context, v view.View, denied []string) (*hi
 	}
 	state, _ := g.Catalog.Now()
 	version := hiddenVersion{tags: index.Version(), border: g.border(), key: state.PlaceholderKey()}
+	var trusting []string
+	for p := range state.Policies() {
+		if p.TrustProbes {
+			trusting = append(trusting, p.Tag)
+		}
+	}
 
 	g.mu.Lock()
 	if g.sets == nil || g.setsOf != version {
 		g.sets, g.setsOf = map[string]func() *hiddenSet{}, version
 	}
-	name := strings.Join(denied, "\x00")
+	name := strings.Join(slices.Concat(denied, []string{""}, trusting), "\x00")
 	set := g.sets[name]
 	if set == nil {
-		set = sync.OnceValue(func() *hiddenSet { return newHiddenSet(index, denied, version.border, version.key) })
+		set = sync.OnceValue(func() *hiddenSet { return newHiddenSet(index, denied, trusting, version.border, version.key) })
 		g.sets[name] = set
 	}
 	g.mu.Unlock()

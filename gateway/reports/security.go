@@ -11,9 +11,16 @@ import (
 	"headwater/internal/problem"
 )
 
+var whichUnseen = Option{
+	Name: "unseen", Default: "fold", Choices: []string{"fold", "list"},
+	Description: "How to show the data stores in which a probe has not seen the values: as one row for each " +
+		"namespace (fold), or each in a row of its own (list).",
+}
+
 var securityReport = Definition{
 	Name: "security", Title: "Security",
 	Description: "Where tagged data ends up, where it is less protected than it must be, and where it leaves its region.",
+	Options:     []Option{whichUnseen},
 	Compute: func(ctx context.Context, in *Input) (r *report.Report, _ error) {
 		if in.Tags == nil {
 			return nil, badInput("name: the security report is not available on a region; send the request to a gateway")
@@ -23,13 +30,13 @@ var securityReport = Definition{
 			return nil, err
 		}
 		err = in.Read(ctx, func(v view.View) (_ []view.Gap, err error) {
-			r, err = tags.Security(ctx, v, x)
+			r, err = tags.SecurityWith(ctx, v, x, tags.SecurityOptions{FoldUnseen: in.Option(whichUnseen) == "fold"})
 			return nil, err
 		})
 		if err != nil {
 			return nil, err
 		}
-		r.Doubts, r.Scope = UnusedTags(in.State, x, ""), &doubt.Scope{ByColumn: true}
+		r.Doubts, r.Scope = UnusedTags(in.State, x, ""), &doubt.Scope{ByColumn: true, Probes: true}
 		for id := range x.All() {
 			r.Scope.Readers = append(r.Scope.Readers, id)
 		}

@@ -13,7 +13,8 @@ import (
 // their IDs, and traces have a retention of their own.
 func (r *Record) HasOwnRuns() bool {
 	_, isDerived := graph.SourceOrigin(r.Origin)
-	return r.Subject.Kind == graph.ProcessKind && !isDerived && graph.System(r.Origin) != "trace" &&
+	system := graph.System(r.Origin)
+	return r.Subject.Kind == graph.ProcessKind && !isDerived && system != "trace" && system != "probe" &&
 		!strings.Contains(r.Origin, "/renamed/")
 }
 

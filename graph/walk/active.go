@@ -15,16 +15,11 @@ type activeGraph struct {
 	jobs *jobstate.Index
 }
 
-// Hops implements view.HandleGraph. It ignores the bound, since any of the first neighbours may be left out.
+// Hops implements view.HandleGraph.
 func (g activeGraph) Hops(
 	ctx context.Context, frontier []view.Handle, q *view.FlowQuery, _ *view.Bound, emit view.Emit,
 ) ([]view.Gap, error) {
-	// The hops are collected first, because a remote view is locked while it emits them.
-	var all []view.Hop
-	gaps, err := g.HandleGraph.Hops(ctx, frontier, q, nil, view.Emit{Hops: func(hops []view.Hop) error {
-		all = append(all, hops...)
-		return nil
-	}})
+	all, gaps, err := collectHops(ctx, g.HandleGraph, frontier, q)
 	if err != nil {
 		return gaps, err
 	}

@@ -36,6 +36,7 @@ type collector struct {
 	// walked is handles as the query wants it to be seen. start sets it, because a partial walk replaces handles before.
 	walked view.HandleGraph
 	hiding *hidingGraph // nil unless the query hides nodes
+	seen   seenGraph    // zero unless the query skips unseen flows
 	query  LineageQuery
 	// the last node of the page before
 	skip position
@@ -94,6 +95,10 @@ func (g *collector) start(ctx context.Context) error {
 	}
 	if q.Filter.ActiveOnly {
 		g.walked = activeGraph{g.walked, jobstate.NewIndex(g.view)}
+	}
+	if q.Filter.SkipUnseen {
+		g.seen = newSeenGraph(g.walked)
+		g.walked = g.seen
 	}
 	if q.Hiding != nil {
 		g.hiding = newHidingGraph(g.walked, g.view, &q)

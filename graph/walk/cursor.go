@@ -35,6 +35,9 @@ func (q *LineageQuery) hash() uint64 {
 	if f.ActiveOnly || len(f.Environments) > 0 {
 		fmt.Fprintf(h, " ActiveOnly:%v Environments:%q", f.ActiveOnly, f.Environments)
 	}
+	if f.SkipUnseen {
+		fmt.Fprint(h, " SkipUnseen")
+	}
 	for _, r := range q.allRoots()[1:] {
 		fmt.Fprintf(h, " Root:%v", r.ID)
 	}

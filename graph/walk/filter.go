@@ -26,6 +26,8 @@ type NodeFilter struct {
 	Environments []string `json:",omitempty"`
 	// ActiveOnly omits dormant and one-off flows.
 	ActiveOnly bool `json:",omitempty"`
+	// SkipUnseen omits the guesses about services that a probe has examined without seeing the values.
+	SkipUnseen bool `json:",omitempty"`
 }
 
 func (f *NodeFilter) selects() bool {

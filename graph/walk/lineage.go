@@ -56,7 +56,9 @@ type Answer struct {
 	Temporary int
 	// Unimportant is the number of data stores or processes that LineageQuery.Hiding left out.
 	Unimportant int
-	Marks       map[string]graph.Mark
+	// Unseen is the number of nodes next to the answer that NodeFilter.SkipUnseen left out.
+	Unseen int
+	Marks  map[string]graph.Mark
 	// Passed are the nodes that the walk went through and that are not among Nodes: those of earlier pages, and those that are filtered,
 	// unimportant or deleted. They are in no order, and only there with LineageQuery.ListPassed.
 	Passed []AnswerNode
@@ -139,5 +141,6 @@ func collect(ctx context.Context, v view.View, handles view.HandleGraph, q Linea
 		return a, nil // the walk will be repeated with more flows
 	}
 	g.finish(a)
+	a.Unseen = g.seen.countSkipped(a.Nodes)
 	return a, nil
 }

@@ -38,6 +38,8 @@ type WalkOptions struct {
 	FromDeleted bool
 	// First, if set, is a process: the first hop follows only the flows that it reports.
 	First graph.ID
+	// SkipUnseen is as in NodeFilter.
+	SkipUnseen bool
 }
 
 // Unlimited is a Depth without limit.
@@ -114,6 +116,9 @@ func walkHandles(ctx context.Context, g view.HandleGraph, seeds []Seed, o WalkOp
 	for i, s := range seeds {
 		h, _ := g.Handle(s.ID)
 		numbered[i] = handleSeed{handle: h, distance: s.Distance}
+	}
+	if o.SkipUnseen {
+		g = newSeenGraph(g)
 	}
 	var sum Summary
 	w := newWalker(g, numbered, o, nil)

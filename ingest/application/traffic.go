@@ -8,6 +8,7 @@ import (
 	"headwater/graph"
 	"headwater/internal/arrival"
 	"headwater/internal/cluster/tracelink"
+	"headwater/internal/traced"
 )
 
 // Traffic is what traces showed of one operation of a service: how often it was used, and what it used itself. It is
@@ -28,6 +29,24 @@ type Traffic struct {
 	Coarse bool `json:"coarse,omitempty"`
 	// End is what links an endpoint with callers in other regions.
 	End *tracelink.State `json:"end,omitempty"`
+	// Probes is nil unless headwater probe has examined the endpoint.
+	Probes *Probes `json:"probes,omitempty"`
+}
+
+// Probes has the results of headwater probe for one endpoint.
+type Probes struct {
+	// Results has one for each of a few versions of the service, the newest last.
+	Results []ProbeResult `json:"results"`
+	// Unprobed is the running version, if it has no result.
+	Unprobed string `json:"unprobed,omitempty"`
+	// Origins are those of the contributions that the results have added.
+	Origins []string `json:"origins,omitempty"`
+}
+
+// A ProbeResult is the result for one version, with the client that sent it.
+type ProbeResult struct {
+	traced.StoredResult
+	Senders []arrival.Span `json:"senders,omitempty"`
 }
 
 // A Mark is one source of a field, as reported by an application.
@@ -67,6 +86,11 @@ type Access struct {
 	AtLimit bool `json:"atLimit,omitempty"`
 	// Superseded is set if the versions that had the access seem to have stopped, and others do without it.
 	Superseded *Supersession `json:"superseded,omitempty"`
+	// ReadStep is the least graph.Source.Step that it has had in a request, and WriteStep the greatest if it writes.
+	ReadStep  uint16 `json:"readStep,omitempty"`
+	WriteStep uint16 `json:"writeStep,omitempty"`
+	// NoLogin is set if it looks up a user, and a request has shown that it is not only for a login.
+	NoLogin bool `json:"noLogin,omitempty"`
 	// Called is a call as its spans name it, if Stores has endpoints of other regions instead, or it has no address.
 	Called *Store `json:"called,omitempty"`
 	// End is what links a call or a topic with its counterparts.

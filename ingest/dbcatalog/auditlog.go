@@ -11,6 +11,7 @@ import (
 	"headwater/ingest/naming"
 	"headwater/ingest/querylog"
 	"headwater/ingest/redact"
+	"headwater/internal/dbconn"
 )
 
 // auditPage is how many rows of the audit log are asked for at a time.
@@ -34,11 +35,11 @@ func ReadAuditLog(ctx context.Context, url, namespace string, newest int64, emit
 	if err != nil {
 		return 0, err
 	}
-	address := hostAndPort(u, "9030")
+	address := dbconn.HostAndPort(u, "9030")
 	c := &catalog{}
 	c.namespace, _ = naming.Namespace(redact.Address(namespace))
 	c.setServer("mysql", address)
-	config, err := mysqlConfig(u, address)
+	config, err := dbconn.MySQLConfig(u, address)
 	if err != nil {
 		return 0, err
 	}
@@ -52,7 +53,7 @@ func ReadAuditLog(ctx context.Context, url, namespace string, newest int64, emit
 	for r.from = max(0, newest-longestQuery); ; {
 		rows, err := r.readPage(ctx)
 		if err != nil {
-			return 0, fmt.Errorf("%s://%s: read the audit log: %w", u.Scheme, u.Host, mysqlError(err))
+			return 0, fmt.Errorf("%s://%s: read the audit log: %w", u.Scheme, u.Host, dbconn.MySQLError(err))
 		}
 		for _, record := range r.records {
 			if err := emit(record); err != nil {

@@ -18,6 +18,7 @@ import (
 	"headwater/ingest/naming"
 	"headwater/ingest/querylog"
 	"headwater/ingest/task"
+	"headwater/internal/dbconn"
 )
 
 // A bigQueryProject reads the data sets of one.
@@ -56,7 +57,7 @@ func openBigQuery(ctx context.Context, u *url.URL, c *catalog) (*bigQueryProject
 	if err != nil {
 		s.Close()
 	}
-	return s, unreachable(err)
+	return s, dbconn.Unreachable(err)
 }
 
 // readBigQuery reads a project, with three queries for each data set.

@@ -17,6 +17,7 @@ import (
 	"headwater/ingest/internal/httpsql"
 	"headwater/ingest/metadata"
 	"headwater/ingest/task"
+	"headwater/internal/dbconn"
 	"headwater/internal/mention"
 	"headwater/internal/problem"
 )
@@ -166,7 +167,7 @@ func (s databricksWorkspace) readSchema(ctx context.Context, catalog, schema str
 		ctx, cancel := context.WithTimeout(ctx, warehouseTimeout)
 		defer cancel()
 		listed, err = s.client.Tables(ctx, catalog, schema)
-		s.noteFailure(s.name(catalog, schema), "views", unreachable(err))
+		s.noteFailure(s.name(catalog, schema), "views", dbconn.Unreachable(err))
 	}
 	for name, t := range tables {
 		s.cloud.tables[[3]string{catalog, schema, name}] = t

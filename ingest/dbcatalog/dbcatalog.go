@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"net"
 	"net/url"
 	"path"
 	"slices"
@@ -18,12 +17,13 @@ import (
 	"headwater/ingest/internal/address"
 	"headwater/ingest/naming"
 	"headwater/ingest/redact"
+	"headwater/internal/dbconn"
 	"headwater/internal/problem"
 )
 
 // The time limits of connecting, of one request, and of a scan.
 const (
-	connectTimeout = 10 * time.Second
+	connectTimeout = dbconn.ConnectTimeout
 	requestTimeout = 2 * time.Minute
 	scanTimeout    = 30 * time.Minute
 )
@@ -111,35 +111,6 @@ func parseURL(s string) (*url.URL, error) {
 			"with @ / ? # % in a password or an option written as %40 %2F %3F %23 %25")
 	}
 	return u, nil
-}
-
-// hostAndPort returns the address of the server that a URL names.
-func hostAndPort(u *url.URL, defaultPort string) string {
-	host, port := u.Hostname(), u.Port()
-	if host == "" {
-		host = "localhost"
-	}
-	if port == "" {
-		port = defaultPort
-	}
-	return net.JoinHostPort(host, port)
-}
-
-// unreachable explains an error of the network. It returns other errors unchanged.
-func unreachable(err error) error {
-	if e, ok := errors.AsType[*net.DNSError](err); ok {
-		return fmt.Errorf("cannot find the host: %s", e.Err)
-	}
-	if e, ok := errors.AsType[net.Error](err); ok && e.Timeout() {
-		if op, ok := errors.AsType[*net.OpError](err); ok && op.Op == "dial" {
-			return errors.New("the server did not answer in time: are the host and the port right?")
-		}
-		return errors.New("the server did not answer in time")
-	}
-	if e, ok := errors.AsType[*net.OpError](err); ok && e.Op == "dial" {
-		return fmt.Errorf("cannot reach the server: %w", e.Err)
-	}
-	return err
 }
 
 // selects reports whether a schema is to be read. A schema of the system is only read if a pattern spells out its name.

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"headwater/ingest/internal/httpsql"
+	"headwater/internal/dbconn"
 )
 
 // A driverClient runs the statements of an engine with a driver of database/sql.
@@ -56,7 +57,7 @@ func (c driverClient) explain(err error) error {
 	}
 	message, refused := c.refusal(err)
 	if !refused {
-		message = unreachable(err).Error()
+		message = dbconn.Unreachable(err).Error()
 	}
 	if message = strings.TrimSpace(message); c.secret != "" {
 		message = strings.ReplaceAll(message, c.secret, "…")

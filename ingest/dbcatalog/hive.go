@@ -14,6 +14,7 @@ import (
 
 	"headwater/ingest"
 	"headwater/ingest/metadata"
+	"headwater/internal/dbconn"
 	"headwater/internal/mention"
 	"headwater/internal/problem"
 )
@@ -35,11 +36,11 @@ func readHive(ctx context.Context, u *url.URL, c *catalog) error {
 	if u.User != nil || u.RawQuery != "" {
 		return errors.New("the URL of a Hive Metastore takes no user and no options: Kerberos, SASL and TLS are not supported")
 	}
-	address := hostAndPort(u, "9083")
+	address := dbconn.HostAndPort(u, "9083")
 	c.setServer("hive", address)
 	conn, err := (&net.Dialer{Timeout: connectTimeout}).DialContext(ctx, "tcp", address)
 	if err != nil {
-		return unreachable(err)
+		return dbconn.Unreachable(err)
 	}
 	defer conn.Close()
 	h := hiveReader{catalog: c, metastore: newMetastore(conn)}

@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"github.com/apache/thrift/lib/go/thrift"
+
+	"headwater/internal/dbconn"
 )
 
 // A record is a Thrift struct by the IDs of its fields. Its values are strings, int16, int32, records, map[string]string and
@@ -173,7 +175,7 @@ func (m *metastore) call(ctx context.Context, method string, arguments record) (
 	case refused && e.TypeId() == thrift.INTERNAL_ERROR:
 		return nil, err
 	case err != nil && limited.Err() != nil:
-		m.broken = unreachable(limited.Err())
+		m.broken = dbconn.Unreachable(limited.Err())
 		return nil, m.broken
 	case err != nil:
 		m.broken = fmt.Errorf("the server closed the connection, or is no Hive Metastore (Kerberos, SASL and TLS are not supported): %w", err)

@@ -1,13 +1,11 @@
 package dbcatalog
 
 import (
-	"cmp"
 	"context"
 	"database/sql"
 	"errors"
 	"fmt"
 	"net/url"
-	"os"
 	"slices"
 	"strings"
 
@@ -15,6 +13,7 @@ import (
 
 	"headwater/ingest/metadata"
 	"headwater/ingest/task"
+	"headwater/internal/dbconn"
 	"headwater/internal/problem"
 )
 
@@ -24,12 +23,12 @@ var mysqlSystemSchemas = []string{"information_schema", "performance_schema", "m
 // readMySQL reads a server that speaks the protocol of MySQL. It sends nothing but SELECT and SHOW.
 func readMySQL(ctx context.Context, u *url.URL, c *catalog) error {
 	s := mysqlServer{catalog: c, product: "mysql"}
-	address := hostAndPort(u, "3306")
+	address := dbconn.HostAndPort(u, "3306")
 	if u.Scheme == "doris" || u.Scheme == "starrocks" {
-		s.product, address = u.Scheme, hostAndPort(u, "9030")
+		s.product, address = u.Scheme, dbconn.HostAndPort(u, "9030")
 	}
 	c.setServer("mysql", address) // the namespace of clients that connect by JDBC, and of dbt
-	config, err := mysqlConfig(u, address)
+	config, err := dbconn.MySQLConfig(u, address)
 	if err != nil {
 		return err
 	}
@@ -42,7 +41,7 @@ func readMySQL(ctx context.Context, u *url.URL, c *catalog) error {
 	connecting, cancel := context.WithTimeout(ctx, connectTimeout)
 	defer cancel()
 	if err := s.db.PingContext(connecting); err != nil {
-		return mysqlError(err)
+		return dbconn.MySQLError(err)
 	}
 	// Doris answers at mysql:// too. A server that lacks the variable is what the URL says.
 	if rows, _ := s.query(ctx, "SELECT @@version_comment"); len(rows) > 0 && strings.Contains(strings.ToLower(rows[0][0]), "doris") {
@@ -64,38 +63,6 @@ func readMySQL(ctx context.Context, u *url.URL, c *catalog) error {
 	return c.readDatabases(names, func(database string) error { return s.read(ctx, database) })
 }
 
-func mysqlConfig(u *url.URL, address string) (*mysql.Config, error) {
-	options := u.Query()
-	password, _ := u.User.Password()
-	config := mysql.NewConfig()
-	config.Net, config.Addr, config.DBName = "tcp", address, strings.Trim(u.Path, "/")
-	config.User = cmp.Or(u.User.Username(), options.Get("user"), os.Getenv("USER"), "root")
-	config.Passwd = cmp.Or(password, options.Get("password"), os.Getenv("MYSQL_PWD"))
-	config.TLSConfig = cmp.Or(options.Get("tls"), "preferred")
-	config.InterpolateParams = true // Doris and StarRocks prepare only some statements
-	config.Logger = &mysql.NopLogger{}
-	if socket := options.Get("socket"); socket != "" {
-		config.Net, config.Addr = "unix", socket
-	}
-	if !slices.Contains([]string{"true", "false", "skip-verify", "preferred"}, config.TLSConfig) {
-		return nil, errors.New("the option tls must be true, skip-verify, preferred or false")
-	}
-	for name := range options {
-		// Ignoring useSSL or the like would connect with less protection than was asked for.
-		if !slices.Contains([]string{"user", "password", "tls", "socket"}, name) {
-			return nil, errors.New("the URL has an option that is not known: there are user, password, tls and socket")
-		}
-	}
-	return config, nil
-}
-
-func mysqlError(err error) error {
-	if errors.Is(err, mysql.ErrInvalidConn) || errors.Is(err, mysql.ErrMalformPkt) {
-		return errors.New("the server closed the connection, or does not speak the protocol of MySQL")
-	}
-	return unreachable(err)
-}
-
 // A mysqlServer reads the databases of a server.
 type mysqlServer struct {
 	*catalog
@@ -110,7 +77,7 @@ func (s *mysqlServer) query(ctx context.Context, statement string, args ...any) 
 	defer cancel()
 	rows, err := s.db.QueryContext(ctx, statement, args...)
 	if err != nil {
-		return nil, mysqlError(err)
+		return nil, dbconn.MySQLError(err)
 	}
 	defer rows.Close()
 	columns, _ := rows.Columns() // it only fails once the rows are closed
@@ -128,7 +95,7 @@ func (s *mysqlServer) query(ctx context.Context, statement string, args ...any) 
 		}
 		result = append(result, row)
 	}
-	return result, mysqlError(rows.Err())
+	return result, dbconn.MySQLError(rows.Err())
 }
 
 // mysqlTables are the tables and views of a database by name.

@@ -17,6 +17,7 @@ import (
 	"headwater/ingest/metadata"
 	"headwater/ingest/naming"
 	"headwater/ingest/task"
+	"headwater/internal/dbconn"
 	"headwater/internal/problem"
 )
 
@@ -54,7 +55,7 @@ func readOracle(ctx context.Context, u *url.URL, c *catalog) error {
 	options.Set("PREFETCH_ROWS", "1000")
 	options.Set("TIMEOUT", fmt.Sprint(requestTimeout.Seconds())) // the driver reads on after a context has ended
 	user, password := credentialsOf(u)
-	address := url.URL{Scheme: "oracle", User: url.UserPassword(user, password), Host: hostAndPort(u, "1521"), Path: "/" + service, RawQuery: options.Encode()}
+	address := url.URL{Scheme: "oracle", User: url.UserPassword(user, password), Host: dbconn.HostAndPort(u, "1521"), Path: "/" + service, RawQuery: options.Encode()}
 	c.setServer("oracle", address.Host)
 	d := &oracleDatabase{catalog: c, service: strings.ToUpper(service)}
 	var err error

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"headwater/ingest/internal/httpsql"
+	"headwater/internal/dbconn"
 )
 
 // busyPatience is how long a request is repeated while an engine asks for a pause.
@@ -112,7 +113,7 @@ func (e *engine) each(ctx context.Context, statement string, columns int, f func
 	case limited.Err() != nil:
 		e.failure = fmt.Errorf("a statement took more than %v", requestTimeout)
 	default:
-		e.failure = unreachable(err)
+		e.failure = dbconn.Unreachable(err)
 	}
 	e.failures++
 	return e.failure

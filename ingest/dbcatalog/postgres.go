@@ -13,12 +13,13 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"headwater/ingest/metadata"
+	"headwater/internal/dbconn"
 	"headwater/internal/problem"
 )
 
 // readPostgres reads the database of a URL, or all databases if neither the URL nor the environment names one.
 func readPostgres(ctx context.Context, u *url.URL, c *catalog) error {
-	config, err := postgresConfig(u, "")
+	config, err := dbconn.PostgresConfig(u, "")
 	if err != nil {
 		return err
 	}
@@ -47,40 +48,15 @@ func readPostgres(ctx context.Context, u *url.URL, c *catalog) error {
 	})
 }
 
-// postgresConfig returns the settings of a URL and of the environment. database, unless empty, replaces theirs.
-func postgresConfig(u *url.URL, database string) (*pgx.ConnConfig, error) {
-	address := *u
-	if address.Path == "" || database != "" { // .pgpass has a password for each database
-		address.Path, address.RawPath = "/"+database, ""
-	}
-	config, err := pgx.ParseConfig(address.String())
-	if err != nil {
-		const endOfURL = "`: " // the error begins with the URL
-		message := err.Error()
-		if i := strings.LastIndex(message, endOfURL); i >= 0 {
-			return nil, fmt.Errorf("an option is not valid: %s", message[i+len(endOfURL):])
-		}
-		return nil, errors.New("an option is not valid")
-	}
-	if config.ConnectTimeout == 0 {
-		config.ConnectTimeout = connectTimeout
-	}
-	if config.RuntimeParams["application_name"] == "" {
-		config.RuntimeParams["application_name"] = "headwater"
-	}
-	config.DefaultQueryExecMode = pgx.QueryExecModeDescribeExec // poolers do not keep named statements
-	return config, nil
-}
-
 // inPostgres calls read in a read-only transaction.
 func inPostgres(ctx context.Context, u *url.URL, database string, read func(pgx.Tx) error) error {
-	config, err := postgresConfig(u, database)
+	config, err := dbconn.PostgresConfig(u, database)
 	if err != nil {
 		return err
 	}
 	conn, err := pgx.ConnectConfig(ctx, config)
 	if err != nil {
-		return postgresError(err)
+		return dbconn.PostgresError(err)
 	}
 	defer conn.Close(ctx)
 	tx, err := conn.BeginTx(ctx, pgx.TxOptions{IsoLevel: pgx.RepeatableRead, AccessMode: pgx.ReadOnly})
@@ -90,15 +66,7 @@ func inPostgres(ctx context.Context, u *url.URL, database string, read func(pgx.
 	if err == nil {
 		err = read(tx)
 	}
-	return postgresError(err)
-}
-
-// postgresError returns the cause of an error. The driver lists each attempt to connect.
-func postgresError(err error) error {
-	if e, ok := errors.AsType[*pgconn.PgError](err); ok {
-		return errors.New(e.Message)
-	}
-	return unreachable(err)
+	return dbconn.PostgresError(err)
 }
 
 // A postgresDatabase reads one database. It queries pg_catalog, which unlike information_schema shows all to every user.
@@ -206,7 +174,7 @@ func (d *postgresDatabase) readViews(ctx context.Context, views []postgresView) 
 	})
 	switch _, refused := errors.AsType[*pgconn.PgError](err); {
 	case refused && len(views) == 1:
-		d.unread(d.relations[views[0].oid].Name, problem.ViewNotRead.New(postgresError(err)))
+		d.unread(d.relations[views[0].oid].Name, problem.ViewNotRead.New(dbconn.PostgresError(err)))
 		d.unreadViews = append(d.unreadViews, views[0].oid)
 		return nil
 	case refused && len(views) > 1:

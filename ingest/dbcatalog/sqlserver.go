@@ -20,6 +20,7 @@ import (
 	"headwater/ingest/naming"
 	"headwater/ingest/sql/syntax"
 	"headwater/ingest/task"
+	"headwater/internal/dbconn"
 	"headwater/internal/mention"
 	"headwater/internal/problem"
 )
@@ -47,7 +48,7 @@ func readSQLServer(ctx context.Context, u *url.URL, c *catalog) error {
 	}
 	user, password := credentialsOf(u)
 	password = cmp.Or(password, os.Getenv("SQLCMDPASSWORD"))
-	database, instance, host := strings.Trim(u.Path, "/"), u.Query().Get("instance"), hostAndPort(u, "1433")
+	database, instance, host := strings.Trim(u.Path, "/"), u.Query().Get("instance"), dbconn.HostAndPort(u, "1433")
 	if instance != "" && u.Port() == "" { // the browser service knows its port
 		host = u.Hostname()
 		c.setServer("mssql", host+`\`+instance)

@@ -1,6 +1,7 @@
 package trace
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
@@ -8,6 +9,7 @@ import (
 	"headwater/ingest/application"
 	"headwater/ingest/internal/scanned"
 	"headwater/internal/mention"
+	"headwater/internal/traced"
 )
 
 // A contentBuilder builds what one operation of a service reports to the graph.
@@ -34,6 +36,7 @@ type contentBuilder struct {
 	cut []string
 	// guessed are the tables whose schema only a default gives.
 	guessed []graph.Name
+	steps   stepper
 }
 
 // An output is a data store that an operation writes, or its answer, with what the application has marked.
@@ -42,6 +45,8 @@ type output struct {
 	marks []mark
 	// open are the inputs from which unknown columns flow in.
 	open []graph.Name
+	// step is the greatest of the accesses that write it.
+	step uint16
 }
 
 func newOutput(n graph.Name, kind string) *output {
@@ -49,10 +54,10 @@ func newOutput(n graph.Name, kind string) *output {
 }
 
 func newContentBuilder(of application.Service, o *operationFlows) *contentBuilder {
-	b := &contentBuilder{region: of.Region, operation: o, writes: map[graph.Name]*output{}}
+	b := &contentBuilder{region: of.Region, operation: o, writes: map[graph.Name]*output{}, steps: newStepper(o)}
 	b.markable.stores = map[graph.Name][]graph.Name{}
 	b.content = graph.Content{Facts: graph.Facts{Kind: application.KindService}, Streaming: true, Parent: of.Parent()}
-	if store, ok := o.operation.Store(of); ok {
+	if store, ok := o.operation.Store(of); ok && o.isTraced() {
 		b.answer = newOutput(store.DataStore(of.Region), store.Kind)
 		b.answer.marks = o.marks
 		for _, url := range o.urls { // a flow and no alias, since another route may serve it
@@ -101,12 +106,14 @@ func (b *contentBuilder) addAccess(a access, login bool) {
 			b.cut = append(b.cut, s.Name.Name)
 		}
 	}
+	before := len(b.reads)
 	switch {
 	case login:
 		b.reads = append(b.reads, b.operation.loginSources(w.uses.reads)...)
 	case !b.operation.readsOwnCache(a):
 		b.reads = append(b.reads, w.uses.reads...)
 	}
+	b.steps.ofReads(w, b.reads[before:])
 	if b.answer != nil && !login {
 		b.answer.open = append(b.answer.open, w.uses.open...)
 	}
@@ -128,6 +135,7 @@ func (b *contentBuilder) addAccess(a access, login bool) {
 		out.Lineage.Columns = append(out.Lineage.Columns, d.Lineage.Columns...)
 		out.marks = append(out.marks, w.marks...)
 		out.open = append(out.open, w.uses.open...)
+		out.step = max(out.step, cmp.Or(w.writeStep, unordered))
 	}
 }
 
@@ -223,7 +231,7 @@ func (b *contentBuilder) addParameters(out *output) {
 	case len(l.Columns) > 0 && !slices.ContainsFunc(l.Columns, func(c graph.ColumnLineage) bool { return len(c.Inputs) == 0 }):
 		return
 	case b.answer != nil:
-		sources = []graph.Source{{Name: b.answer.Name}}
+		sources = []graph.Source{{Name: b.answer.Name, Step: b.steps.ofWrite(out.step)}}
 	case b.operation.operation.Kind != "":
 		for _, s := range b.reads {
 			switch table := s.Name.DataStore(); {
@@ -267,7 +275,7 @@ func (b *contentBuilder) add(out *output) {
 
 // OtherFields is the column that inferred flows lead to if the application has marked some columns of an answer. The marked
 // columns have no other sources, but there may be columns that it has not marked.
-const OtherFields = "(other fields)"
+const OtherFields = traced.OtherFields
 
 // moveMarks adds the marked columns to marked, and removes what was inferred for them. It returns false if there are none.
 func (o *output) moveMarks(marked *graph.Content, stores *markable) bool {

@@ -33,6 +33,11 @@ type evaluator struct {
 	scanned func(namespace string) scanned.Tables
 	// scripts caches parsed statements.
 	scripts memory.Cache[string, *pgsession.Script]
+	// analyze returns what an access reads and writes, as far as that is known without schemas.
+	analyze func(a access, by application.Service, isCut bool) *uses
+	// uses has the accesses of the trace's requests, and written is for numberSteps.
+	uses    []requestUse
+	written []*accessFlows
 }
 
 type spanKey struct {
@@ -85,6 +90,7 @@ func (e *evaluator) evaluate(spans []span, now time.Time, final bool) bool {
 			e.access(spans, int32(i), now)
 		}
 	}
+	e.followRequests()
 	e.linkMessages(spans, now)
 	for i := range spans {
 		if of := spans[i].service; of.environment != "" && e.first[i] == int32(i) {
@@ -319,6 +325,9 @@ func (e *evaluator) access(spans []span, i int32, now time.Time) {
 	w := e.flows.use(o, *d.access, s, now)
 	if w != nil && d.access.statement.SQL != "" {
 		w.length = max(w.length, int(d.length))
+	}
+	if w != nil && o.operation.Kind == application.KindEndpoint {
+		e.noteUse(o, d.access, w, e.first[i], s)
 	}
 	e.noteAccess(o, d.access, w, spans, i, now)
 	for _, a := range d.more {

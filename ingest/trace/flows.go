@@ -67,6 +67,11 @@ type operationFlows struct {
 	marked bool
 	// coarse and needsSchemas are as in application.Traffic.
 	coarse, needsSchemas bool
+	// probes are sorted by the time of their arrival. probeOrigins are those of the contributions that the store has
+	// for them, and unprobedVersion is the running version if none is for that.
+	probes          []*probeResult
+	probeOrigins    []string
+	unprobedVersion string
 	// changed is set if the store lacks a flow, stale if it only lacks numbers.
 	changed, stale bool
 	// news has the senders that have shown a flow for their first time since the last update.
@@ -86,6 +91,10 @@ type accessFlows struct {
 	isAtLimit bool
 	// superseded is nil while current versions of the service may have it.
 	superseded *application.Supersession
+	// role, the steps and isNoLogin are explained in order.go and in application.Access.
+	role                role
+	readStep, writeStep uint16
+	isNoLogin           bool
 	// end is that of a call or a topic. It is nil until it is needed.
 	end *end
 }

@@ -102,7 +102,8 @@ func (r *Receiver) addLogLine(line []byte, from *batch, now time.Time) error {
 	return nil
 }
 
-// AddMessage accepts an OTLP request in JSON or a line of a trace log. It returns false if the message is neither.
+// AddMessage accepts an OTLP request in JSON, a line of a trace log or the results of a probe. It returns false if the
+// message is none of these.
 func (r *Receiver) AddMessage(body []byte, now time.Time) (ok bool, err error) {
 	return r.AddMessageContext(context.Background(), body, now)
 }
@@ -111,6 +112,7 @@ func (r *Receiver) AddMessage(body []byte, now time.Time) (ok bool, err error) {
 func (r *Receiver) AddMessageContext(ctx context.Context, body []byte, now time.Time) (ok bool, err error) {
 	var members struct {
 		ResourceSpans       json.RawMessage
+		Probe               json.RawMessage
 		Service             json.RawMessage
 		Request, View, Task json.RawMessage
 	}
@@ -124,6 +126,9 @@ func (r *Receiver) AddMessageContext(ctx context.Context, body []byte, now time.
 		}
 		r.add(traces, newBatch(ctx, now), now)
 		return true, nil
+	}
+	if members.Probe != nil {
+		return true, r.addProbe(ctx, members.Probe, now)
 	}
 	if members.Service == nil || members.Request == nil && members.View == nil && members.Task == nil {
 		return false, nil

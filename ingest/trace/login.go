@@ -43,6 +43,17 @@ func (u *uses) looksUp(table *regexp.Regexp) bool {
 	return found && len(u.writes) == 0 && !u.readsOtherSessions()
 }
 
+// lookupRole returns findsSession or findsUser if an access does nothing else, and otherwise 0.
+func (u *uses) lookupRole(a access) role {
+	switch {
+	case u.looksUp(sessionTable), a.store.Kind == kindKeyValue && sessionKey.MatchString(a.store.Name):
+		return findsSession
+	case u.looksUp(userTable):
+		return findsUser
+	}
+	return 0
+}
+
 // readsOtherSessions reports whether a statement reads content, such as a title, from a table named sessions, and none of
 // the columns that are typical of logins.
 func (u *uses) readsOtherSessions() bool {
@@ -90,14 +101,13 @@ func (o *operationFlows) loginLookups() map[access]bool {
 		if a.calls() && len(w.called(a)) == 0 {
 			withoutFlows++
 		}
-		if w.uses.looksUp(sessionTable) || a.store.Kind == kindKeyValue && sessionKey.MatchString(a.store.Name) {
+		if w.uses.lookupRole(a) == findsSession {
 			lookups[a] = true
 		}
 	}
-	hasSession := len(lookups) > 0
-	if !aboutUsers.MatchString(o.operation.Name) {
+	if hasSession := len(lookups) > 0; hasSession && !aboutUsers.MatchString(o.operation.Name) {
 		for a, w := range o.accesses {
-			if w.uses.looksUp(userTable) && (hasSession || slices.ContainsFunc(w.uses.reads, isCredential)) {
+			if w.uses.lookupRole(a) == findsUser && !w.isNoLogin {
 				lookups[a] = true
 			}
 		}

@@ -5,6 +5,8 @@ package trace
 // so that a rollback restores it with the first span of its version.
 
 import (
+	"cmp"
+	"maps"
 	"math"
 	"slices"
 	"time"
@@ -68,9 +70,8 @@ type releases struct {
 	restored time.Time
 }
 
-// followReleases updates which accesses of a service are superseded.
-func (s *serviceFlows) followReleases(restored time.Time) {
-	r := releases{versions: map[string]application.VersionUse{}, restored: restored}
+func (s *serviceFlows) releases() *releases {
+	r := &releases{versions: map[string]application.VersionUse{}}
 	for _, o := range s.operations {
 		for _, v := range o.Versions {
 			known, ok := r.versions[v.Version]
@@ -80,6 +81,26 @@ func (s *serviceFlows) followReleases(restored time.Time) {
 			r.versions[v.Version], r.latest = v, later(r.latest, v.Last)
 		}
 	}
+	return r
+}
+
+// running returns the version that was seen last, at the end, and those that run beside it.
+func (r *releases) running() (versions []string) {
+	all := slices.SortedFunc(maps.Values(r.versions), func(a, b application.VersionUse) int {
+		return cmp.Or(a.Last.Compare(b.Last), cmp.Compare(a.Version, b.Version))
+	})
+	for _, v := range all {
+		if !v.Last.Before(all[len(all)-1].First) && r.latest.Sub(v.Last) < canaryPause {
+			versions = append(versions, v.Version)
+		}
+	}
+	return versions
+}
+
+// followReleases updates which accesses of a service are superseded.
+func (s *serviceFlows) followReleases(restored time.Time) {
+	r := s.releases()
+	r.restored = restored
 	if len(r.versions) < 2 {
 		return
 	}

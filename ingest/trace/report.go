@@ -34,6 +34,8 @@ type update struct {
 	marked, ended bool
 	// coarse is set if it has the contribution for flows whose columns are unknown.
 	coarse bool
+	// probeOrigins are those of the contributions that it has for probes.
+	probeOrigins []string
 }
 
 // maxUpdates is how many updates are sent at once.
@@ -98,6 +100,7 @@ func (r *Receiver) updates(ctx context.Context, now, since time.Time) (updates [
 		for _, o := range slices.Clone(s.retired) {
 			if again := s.operations[o.operation]; again != nil { // its update replaces what the store has
 				again.marked, again.coarse = again.marked || o.marked, again.coarse || o.coarse
+				again.probeOrigins = append(again.probeOrigins, o.probeOrigins...)
 				s.forget(o)
 			} else {
 				updates = append(updates, reporter.end(s, o))
@@ -105,6 +108,9 @@ func (r *Receiver) updates(ctx context.Context, now, since time.Time) (updates [
 		}
 		if !r.flows.isRestored || !r.flows.restored.IsZero() {
 			s.followReleases(r.flows.restored)
+		}
+		if s.hasProbes() {
+			s.chooseProbes()
 		}
 		hasNews := false
 		for _, o := range s.operations {
@@ -136,7 +142,7 @@ func (s *serviceFlows) forget(o *operationFlows) {
 // updated records that the store has an update.
 func (f *flows) updated(u *update) {
 	u.operation.changed, u.operation.stale, u.operation.marked = false, false, u.marked
-	u.operation.coarse, u.operation.news = u.coarse, nil
+	u.operation.coarse, u.operation.news, u.operation.probeOrigins = u.coarse, nil, u.probeOrigins
 	if u.ended {
 		u.service.forget(u.operation)
 		delete(u.service.operations, u.operation.operation)
@@ -167,17 +173,21 @@ func (r *reporter) end(s *serviceFlows, o *operationFlows) update {
 	if o.coarse {
 		deltas = append(deltas, r.coarse(process, o, nil))
 	}
-	return update{service: s, operation: o, deltas: deltas, ended: true}
+	ofProbes, _ := r.probeDeltas(process, o, nil)
+	return update{service: s, operation: o, deltas: append(deltas, ofProbes...), ended: true}
 }
 
 func (r *reporter) endMarked(process graph.Name, o *operationFlows) graph.Delta {
 	return graph.Delta{Subject: process, Origin: origin(OriginMarked, o.operation), State: graph.Deleting, Time: r.now.UnixNano()}
 }
 
+// coarsePart ends the origins of the flows whose columns are unknown.
+const coarsePart = "/coarse"
+
 // coarse returns the delta for an operation's flows whose columns are unknown, which ends them if there are none. They are a
 // contribution of their own: within one, a flow between two data stores is no longer coarse once a single column is known.
 func (r *reporter) coarse(process graph.Name, o *operationFlows, writes []graph.Dataset) graph.Delta {
-	d := graph.Delta{Subject: process, Origin: origin(Origin, o.operation) + "/coarse", Time: r.now.UnixNano()}
+	d := graph.Delta{Subject: process, Origin: origin(Origin, o.operation) + coarsePart, Time: r.now.UnixNano()}
 	if d.Content.Writes = writes; len(writes) == 0 {
 		d.State = graph.Deleting
 	}
@@ -222,9 +232,11 @@ func (r *reporter) update(s *serviceFlows, o *operationFlows) update {
 		traffic.Accesses = append(traffic.Accesses, w.traffic(a))
 	}
 	content, marked := b.build()
+	ofProbes, probeOrigins := r.probeDeltas(process, o, b.applyProbes(&content))
+	traffic.Probes = o.storedProbes(probeOrigins)
 	o.needsSchemas, traffic.Coarse = traffic.NeedsSchemas, len(b.coarse) > 0
 	at := r.now.UnixNano()
-	u := update{service: s, operation: o, marked: marked != nil, coarse: traffic.Coarse}
+	u := update{service: s, operation: o, marked: marked != nil, coarse: traffic.Coarse, probeOrigins: probeOrigins}
 	u.deltas = []graph.Delta{{Subject: process, Origin: origin(Origin, o.operation), Time: at, Content: content,
 		Observed: []graph.Observation{{Name: process, Facets: facets(o.operation.Facet(), traffic)}}}}
 	if marked != nil {
@@ -235,6 +247,7 @@ func (r *reporter) update(s *serviceFlows, o *operationFlows) update {
 	if u.coarse || o.coarse {
 		u.deltas = append(u.deltas, r.coarse(process, o, b.coarse))
 	}
+	u.deltas = append(u.deltas, ofProbes...)
 	if o.changed {
 		if app := r.inRegion(s.service).Parent(); !app.IsZero() {
 			u.deltas = append(u.deltas, graph.Delta{Subject: app, Origin: Origin, Time: at, Content: graph.Content{Facts: graph.Facts{Kind: application.KindApplication}}})
@@ -266,6 +279,7 @@ func (r *reporter) uses(a access, by graph.Name, isCut bool) *uses {
 func (w *accessFlows) traffic(a access) application.Access {
 	t := application.Access{Usage: w.report(), Marks: marksOf(w.marks), Sends: w.sends, End: w.end.stored()}
 	t.Partial, t.AtLimit, t.Superseded = w.uses.masked || w.uses.isCut, w.isAtLimit, w.superseded
+	t.ReadStep, t.WriteStep, t.NoLogin = w.readStep, w.writeStep, w.isNoLogin
 	if a.calls() {
 		t.Stores = w.called(a)
 		if len(t.Stores) != 1 || t.Stores[0] != a.store {

@@ -43,6 +43,7 @@ func (f *flows) restore(s application.Service, t application.Traffic) {
 	o.usage, o.addresses, o.marks, o.marked, o.changed = restoredUsage(t.Usage), t.Addresses, restoredMarks(t.Marks), len(t.Marks) > 0, false
 	o.coarse, o.needsSchemas, o.urls = t.Coarse, t.NeedsSchemas, t.URLs
 	o.end = restoredEnd(t.End, application.Store{})
+	o.restoreProbes(t.Probes)
 	_, hasLanguage := translatedRouteOf(t.Operation)
 	f.needsUpgrade = f.needsUpgrade || o.outdated() || hasLanguage
 	f.services[s].hasLanguages = f.services[s].hasLanguages || isTranslated(t.Operation)
@@ -65,6 +66,7 @@ func (f *flows) restore(s application.Service, t application.Traffic) {
 		}
 		w := &accessFlows{usage: restoredUsage(a.Usage), marks: restoredMarks(a.Marks), sends: a.Sends, end: restoredEnd(a.End, key.store)}
 		w.isAtLimit, w.superseded = a.AtLimit, a.Superseded
+		w.readStep, w.writeStep, w.isNoLogin = a.ReadStep, a.WriteStep, a.NoLogin
 		o.marked = o.marked || len(w.marks) > 0
 		o.accesses[key] = w
 		f.accesses++

@@ -11,6 +11,7 @@ import (
 	"headwater/ingest/application"
 	"headwater/internal/arrival"
 	"headwater/internal/cluster/undo"
+	"headwater/internal/traced"
 )
 
 // Pause reports what has been evaluated, and then calls f while nothing is reported. Spans are accepted meanwhile. f
@@ -78,6 +79,10 @@ func (o *operationFlows) effect(q *undo.Retraction, service graph.Name) (concern
 		rest := u.sendersWithout(q, service)
 		concerns, remains = concerns || !slices.Equal(rest, u.Senders), remains || len(rest) > 0
 	}
+	for _, p := range o.probes {
+		isSelected := p.isSelected(q, service)
+		concerns, remains = concerns || isSelected, remains || !isSelected
+	}
 	return concerns, remains || !concerns
 }
 
@@ -91,7 +96,10 @@ func (o *operationFlows) retract(q *undo.Retraction, service graph.Name) (remove
 			removed++
 		}
 	}
-	o.forgetReleases()
+	o.probes = slices.DeleteFunc(o.probes, func(p *probeResult) bool { return p.isSelected(q, service) })
+	if q.Source != traced.ProbeSystem {
+		o.forgetReleases()
+	}
 	return removed
 }
 
@@ -100,7 +108,7 @@ type summarizer struct{ *Receiver }
 
 func (summarizer) Role(d *graph.Delta) undo.Role {
 	switch system := graph.System(d.Origin); {
-	case system != Origin && system != OriginMarked:
+	case system != Origin && system != OriginMarked && system != traced.ProbeSystem:
 		return undo.NoSummary
 	case d.Origin != Origin && len(d.Observed) > 0:
 		return undo.Head
@@ -156,6 +164,7 @@ func (r summarizer) Revise(ctx context.Context, q *undo.Retraction, head *graph.
 		return nil, remains, nil
 	}
 	o.retract(q, head.Subject)
+	past.services[service].chooseProbes()
 	v, err := r.options.Reader.View(ctx, view.At{})
 	if err != nil {
 		return nil, false, err

@@ -13,6 +13,8 @@
 // Calls without a server's span, endpoints and topics are ends (ends.go), which keep a few hashed span IDs. These link a
 // consumer to its producer (linkspans.go), and let gateways link the ends of different regions (exchange.go).
 //
+// Spans do not show where values go. The results of headwater probe add that (probes.go).
+//
 // The store has everything that the flows have: as contributions, one for each operation, and as facets with the numbers
 // ([application.Traffic]). After a restart the flows are read from there. What is lost in a crash are the traces of the
 // last seconds, unless they came from Kafka (checkpoint.go); the next ones show the same.
@@ -28,6 +30,7 @@ import (
 
 	"go.opentelemetry.io/collector/pdata/ptrace"
 
+	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/ingest"
 	"headwater/ingest/application"
@@ -112,6 +115,10 @@ func NewReceiver(o Options) *Receiver {
 	r.turn = make(chan struct{}, 1)
 	r.flows.expiry = o.Expiry
 	r.evaluator = evaluator{flows: &r.flows, byID: map[spanKey]int32{}, libraries: map[siblingStatement]*detail{}}
+	withoutSchemas := reporter{options: &r.options, columns: func(graph.Name) []string { return nil }}
+	r.evaluator.analyze = func(a access, by application.Service, isCut bool) *uses {
+		return withoutSchemas.uses(a, withoutSchemas.process(by), isCut)
+	}
 	return r
 }
 

@@ -57,6 +57,7 @@ func (f *flows) rename(s *serviceFlows, o *operationFlows, name application.Oper
 		to.merge(&o.usage)
 		to.news = append(to.news, o.news...)
 		addMarks(&to.marks, o.marks)
+		to.addProbes(o.probes...)
 		if former, ok := o.operation.Store(s.service); ok && withoutSecrets(former.Name) == former.Name {
 			to.addAddress(&access{store: former}) // definitions and links may use it
 		}
@@ -70,6 +71,7 @@ func (f *flows) rename(s *serviceFlows, o *operationFlows, name application.Oper
 	for a, w := range accesses {
 		if a = a.current(); to.accesses[a] != nil {
 			to.accesses[a].merge(&w.usage)
+			to.accesses[a].mergeOrder(w)
 		} else if !isSystemTable(a.store.Namespace, a.store.Name) {
 			w.uses, to.accesses[a] = nil, w
 			f.accesses++

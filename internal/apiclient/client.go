@@ -126,7 +126,7 @@ func (c *Client) sendOrOlder(ctx context.Context, query string, variables map[st
 		older = activityFields.ReplaceAllString(older, "")
 	}
 	for _, field := range []string{"formerJob", "problemCode", "formerStableId", "fixes", "rootUsage", "tracedDays",
-		"loggedDays", "traced"} {
+		"loggedDays", "traced", "probe", "exposure", "trustProbes"} {
 		if lacks(field) {
 			older = withoutField(older, field)
 		}

@@ -1929,6 +1929,32 @@ type DownstreamResponse struct {
 // GetImpact returns DownstreamResponse.Impact, and is useful for accessing the field via an interface.
 func (v *DownstreamResponse) GetImpact() DownstreamAnswer { return v.Impact }
 
+// EndpointNeedsNeeds includes the requested fields of the GraphQL type Needs.
+// The GraphQL type's documentation follows.
+//
+// What needs a data store or column, or what a job or an endpoint needs.
+type EndpointNeedsNeeds struct {
+	// The needs, sorted by the name of the job or endpoint. Tests and objects in a database come last.
+	Needs []Need `json:"needs"`
+	// Whether no limit was reached and all regions responded.
+	Complete bool `json:"complete"`
+}
+
+// GetNeeds returns EndpointNeedsNeeds.Needs, and is useful for accessing the field via an interface.
+func (v *EndpointNeedsNeeds) GetNeeds() []Need { return v.Needs }
+
+// GetComplete returns EndpointNeedsNeeds.Complete, and is useful for accessing the field via an interface.
+func (v *EndpointNeedsNeeds) GetComplete() bool { return v.Complete }
+
+// EndpointNeedsResponse is returned by EndpointNeeds on success.
+type EndpointNeedsResponse struct {
+	// Returns the statements, tests and database objects that need a data store or column, or what a job or endpoint needs.
+	Needs EndpointNeedsNeeds `json:"needs"`
+}
+
+// GetNeeds returns EndpointNeedsResponse.Needs, and is useful for accessing the field via an interface.
+func (v *EndpointNeedsResponse) GetNeeds() EndpointNeedsNeeds { return v.Needs }
+
 // FiltersCatalog includes the requested fields of the GraphQL type Catalog.
 // The GraphQL type's documentation follows.
 //
@@ -3148,6 +3174,8 @@ type LineageAnswerEdgesLineageEdge struct {
 	Activity string `json:"activity"`
 	// For a dormant or one-off edge, when the last run that used it started. Otherwise null.
 	LastRunAt time.Time `json:"lastRunAt"`
+	// What a probe found out about the edge. Null if none has examined it, or if it is not seen but known in another way.
+	Probe string `json:"probe"`
 	// Where the edge was reported from, with one entry per job and origin.
 	Sources []LineageAnswerEdgesLineageEdgeSourcesFlowSource `json:"sources"`
 }
@@ -3172,6 +3200,9 @@ func (v *LineageAnswerEdgesLineageEdge) GetActivity() string { return v.Activity
 
 // GetLastRunAt returns LineageAnswerEdgesLineageEdge.LastRunAt, and is useful for accessing the field via an interface.
 func (v *LineageAnswerEdgesLineageEdge) GetLastRunAt() time.Time { return v.LastRunAt }
+
+// GetProbe returns LineageAnswerEdgesLineageEdge.Probe, and is useful for accessing the field via an interface.
+func (v *LineageAnswerEdgesLineageEdge) GetProbe() string { return v.Probe }
 
 // GetSources returns LineageAnswerEdgesLineageEdge.Sources, and is useful for accessing the field via an interface.
 func (v *LineageAnswerEdgesLineageEdge) GetSources() []LineageAnswerEdgesLineageEdgeSourcesFlowSource {
@@ -6436,6 +6467,15 @@ func (v *SQLChainSqlChainStepsSqlChainStep) GetAssumes() []string { return v.Ass
 // GetDialect returns SQLChainSqlChainStepsSqlChainStep.Dialect, and is useful for accessing the field via an interface.
 func (v *SQLChainSqlChainStepsSqlChainStep) GetDialect() string { return v.Dialect }
 
+// ServiceFacetsResponse is returned by ServiceFacets on success.
+type ServiceFacetsResponse struct {
+	// Returns one node, or null if there is no node with that name or ID.
+	Node *Facets `json:"node"`
+}
+
+// GetNode returns ServiceFacetsResponse.Node, and is useful for accessing the field via an interface.
+func (v *ServiceFacetsResponse) GetNode() *Facets { return v.Node }
+
 // SetAliasResponse is returned by SetAlias on success.
 type SetAliasResponse struct {
 	// Makes one name an alias of another, or changes an alias. An alias cycle is rejected.
@@ -6518,6 +6558,15 @@ type SetPolicyResponse struct {
 
 // GetAnswer returns SetPolicyResponse.Answer, and is useful for accessing the field via an interface.
 func (v *SetPolicyResponse) GetAnswer() Change { return v.Answer }
+
+// SetPolicyTrustingProbesResponse is returned by SetPolicyTrustingProbes on success.
+type SetPolicyTrustingProbesResponse struct {
+	// Adds or replaces a tag's policy. Requires the admin role.
+	Answer Change `json:"answer"`
+}
+
+// GetAnswer returns SetPolicyTrustingProbesResponse.Answer, and is useful for accessing the field via an interface.
+func (v *SetPolicyTrustingProbesResponse) GetAnswer() Change { return v.Answer }
 
 // SetRegionResponse is returned by SetRegion on success.
 type SetRegionResponse struct {
@@ -7678,8 +7727,8 @@ func (v *TagSuggestionsResponse) GetAnswer() TagSuggestionsAnswer { return v.Ans
 //
 // Nodes with defined tags.
 type TaggedAnswer struct {
-	// A page of tagged nodes. Nodes that definitely have the tag come first. Within each group, the nodes nearest to the
-	// tag's origin come first.
+	// A page of tagged nodes. Nodes that definitely have the tag come first, and those in which a probe has not seen the
+	// values come last. Within each group, the nodes nearest to the tag's origin come first.
 	Places []TaggedAnswerPlacesTaggedNode `json:"places"`
 	// The number of places on all pages.
 	TotalCount int `json:"totalCount"`
@@ -7750,6 +7799,52 @@ type TaskWithSQLResponse struct {
 
 // GetNode returns TaskWithSQLResponse.Node, and is useful for accessing the field via an interface.
 func (v *TaskWithSQLResponse) GetNode() Node { return v.Node }
+
+// TracedServicesResponse is returned by TracedServices on success.
+type TracedServicesResponse struct {
+	// Returns services and their dependencies: other services, tables, topics and caches. Statistics are stored per day for
+	// 30 days, so the time range covers whole days in UTC.
+	ServiceMap TracedServicesServiceMap `json:"serviceMap"`
+}
+
+// GetServiceMap returns TracedServicesResponse.ServiceMap, and is useful for accessing the field via an interface.
+func (v *TracedServicesResponse) GetServiceMap() TracedServicesServiceMap { return v.ServiceMap }
+
+// TracedServicesServiceMap includes the requested fields of the GraphQL type ServiceMap.
+// The GraphQL type's documentation follows.
+//
+// Services and their dependencies, based on traces.
+type TracedServicesServiceMap struct {
+	// The services, sorted by name.
+	Services []TracedServicesServiceMapServicesServiceTraffic `json:"services"`
+	// Whether all regions responded.
+	Complete bool `json:"complete"`
+	// The regions that did not respond.
+	Gaps []Gap `json:"gaps"`
+}
+
+// GetServices returns TracedServicesServiceMap.Services, and is useful for accessing the field via an interface.
+func (v *TracedServicesServiceMap) GetServices() []TracedServicesServiceMapServicesServiceTraffic {
+	return v.Services
+}
+
+// GetComplete returns TracedServicesServiceMap.Complete, and is useful for accessing the field via an interface.
+func (v *TracedServicesServiceMap) GetComplete() bool { return v.Complete }
+
+// GetGaps returns TracedServicesServiceMap.Gaps, and is useful for accessing the field via an interface.
+func (v *TracedServicesServiceMap) GetGaps() []Gap { return v.Gaps }
+
+// TracedServicesServiceMapServicesServiceTraffic includes the requested fields of the GraphQL type ServiceTraffic.
+// The GraphQL type's documentation follows.
+//
+// A service and the requests, messages and jobs that it has handled.
+type TracedServicesServiceMapServicesServiceTraffic struct {
+	// The service. Its `parent` is the application.
+	Service Node `json:"service"`
+}
+
+// GetService returns TracedServicesServiceMapServicesServiceTraffic.Service, and is useful for accessing the field via an interface.
+func (v *TracedServicesServiceMapServicesServiceTraffic) GetService() Node { return v.Service }
 
 // TrackQualityResponse is returned by TrackQuality on success.
 type TrackQualityResponse struct {
@@ -8453,6 +8548,14 @@ func (v *__DownstreamInput) GetOf() NodeRef { return v.Of }
 
 // GetLimit returns __DownstreamInput.Limit, and is useful for accessing the field via an interface.
 func (v *__DownstreamInput) GetLimit() int { return v.Limit }
+
+// __EndpointNeedsInput is used internally by genqlient
+type __EndpointNeedsInput struct {
+	Of NodeRef `json:"of"`
+}
+
+// GetOf returns __EndpointNeedsInput.Of, and is useful for accessing the field via an interface.
+func (v *__EndpointNeedsInput) GetOf() NodeRef { return v.Of }
 
 // __FindAnyInput is used internally by genqlient
 type __FindAnyInput struct {
@@ -9326,6 +9429,14 @@ func (v *__SQLChainInput) GetOf() NodeRef { return v.Of }
 // GetDepth returns __SQLChainInput.Depth, and is useful for accessing the field via an interface.
 func (v *__SQLChainInput) GetDepth() int { return v.Depth }
 
+// __ServiceFacetsInput is used internally by genqlient
+type __ServiceFacetsInput struct {
+	Of NodeRef `json:"of"`
+}
+
+// GetOf returns __ServiceFacetsInput.Of, and is useful for accessing the field via an interface.
+func (v *__ServiceFacetsInput) GetOf() NodeRef { return v.Of }
+
 // __SetAliasInput is used internally by genqlient
 type __SetAliasInput struct {
 	From RegionalName `json:"from"`
@@ -9541,6 +9652,30 @@ func (v *__SetPolicyInput) GetWhy() string { return v.Why }
 
 // GetId returns __SetPolicyInput.Id, and is useful for accessing the field via an interface.
 func (v *__SetPolicyInput) GetId() string { return v.Id }
+
+// __SetPolicyTrustingProbesInput is used internally by genqlient
+type __SetPolicyTrustingProbesInput struct {
+	Tag        string   `json:"tag"`
+	Groups     []string `json:"groups"`
+	Identities []string `json:"identities"`
+	Why        string   `json:"why"`
+	Id         string   `json:"id"`
+}
+
+// GetTag returns __SetPolicyTrustingProbesInput.Tag, and is useful for accessing the field via an interface.
+func (v *__SetPolicyTrustingProbesInput) GetTag() string { return v.Tag }
+
+// GetGroups returns __SetPolicyTrustingProbesInput.Groups, and is useful for accessing the field via an interface.
+func (v *__SetPolicyTrustingProbesInput) GetGroups() []string { return v.Groups }
+
+// GetIdentities returns __SetPolicyTrustingProbesInput.Identities, and is useful for accessing the field via an interface.
+func (v *__SetPolicyTrustingProbesInput) GetIdentities() []string { return v.Identities }
+
+// GetWhy returns __SetPolicyTrustingProbesInput.Why, and is useful for accessing the field via an interface.
+func (v *__SetPolicyTrustingProbesInput) GetWhy() string { return v.Why }
+
+// GetId returns __SetPolicyTrustingProbesInput.Id, and is useful for accessing the field via an interface.
+func (v *__SetPolicyTrustingProbesInput) GetId() string { return v.Id }
 
 // __SetRegionInput is used internally by genqlient
 type __SetRegionInput struct {
@@ -11468,6 +11603,7 @@ fragment described on Node {
 		name
 		value
 		possible
+		exposure
 	}
 }
 fragment job on Process {
@@ -11718,6 +11854,53 @@ func Downstream(
 	return data_, err_
 }
 
+// The query executed by EndpointNeeds.
+const EndpointNeeds_Operation = `
+query EndpointNeeds ($of: NodeRef!) {
+	needs(of: $of, direction: UPSTREAM, limit: 10000) {
+		needs {
+			dataStore {
+				namespace
+				name
+				aliases
+			}
+			uses
+			columns {
+				name
+				uses
+			}
+			statement
+		}
+		complete
+	}
+}
+`
+
+func EndpointNeeds(
+	ctx_ context.Context,
+	client_ graphql.Client,
+	of NodeRef,
+) (data_ *EndpointNeedsResponse, err_ error) {
+	req_ := &graphql.Request{
+		OpName: "EndpointNeeds",
+		Query:  EndpointNeeds_Operation,
+		Variables: &__EndpointNeedsInput{
+			Of: of,
+		},
+	}
+
+	data_ = &EndpointNeedsResponse{}
+	resp_ := &graphql.Response{Data: data_}
+
+	err_ = client_.MakeRequest(
+		ctx_,
+		req_,
+		resp_,
+	)
+
+	return data_, err_
+}
+
 // The query executed by Filters.
 const Filters_Operation = `
 query Filters {
@@ -11787,6 +11970,7 @@ fragment described on Node {
 		name
 		value
 		possible
+		exposure
 	}
 }
 fragment typed on Node {
@@ -13093,6 +13277,7 @@ query Lineage ($of: NodeRef!, $direction: Direction!, $granularity: Granularity!
 			crossRegion
 			activity
 			lastRunAt
+			probe
 			sources {
 				origin
 				process {
@@ -13908,6 +14093,7 @@ query Policies {
 			groups
 			identities
 			why
+			trustProbes
 		}
 	}
 }
@@ -15773,6 +15959,41 @@ func SQLChain(
 	return data_, err_
 }
 
+// The query executed by ServiceFacets.
+const ServiceFacets_Operation = `
+query ServiceFacets ($of: NodeRef!) {
+	node(of: $of) {
+		__typename
+		facets
+	}
+}
+`
+
+func ServiceFacets(
+	ctx_ context.Context,
+	client_ graphql.Client,
+	of NodeRef,
+) (data_ *ServiceFacetsResponse, err_ error) {
+	req_ := &graphql.Request{
+		OpName: "ServiceFacets",
+		Query:  ServiceFacets_Operation,
+		Variables: &__ServiceFacetsInput{
+			Of: of,
+		},
+	}
+
+	data_ = &ServiceFacetsResponse{}
+	resp_ := &graphql.Response{Data: data_}
+
+	err_ = client_.MakeRequest(
+		ctx_,
+		req_,
+		resp_,
+	)
+
+	return data_, err_
+}
+
 // The mutation executed by SetAlias.
 const SetAlias_Operation = `
 mutation SetAlias ($from: RegionalName!, $to: RegionalName!, $why: String!, $id: ID) {
@@ -16149,6 +16370,50 @@ func SetPolicy(
 	}
 
 	data_ = &SetPolicyResponse{}
+	resp_ := &graphql.Response{Data: data_}
+
+	err_ = client_.MakeRequest(
+		ctx_,
+		req_,
+		resp_,
+	)
+
+	return data_, err_
+}
+
+// The mutation executed by SetPolicyTrustingProbes.
+const SetPolicyTrustingProbes_Operation = `
+mutation SetPolicyTrustingProbes ($tag: String!, $groups: [String!]!, $identities: [String!]!, $why: String!, $id: ID) {
+	answer: setPolicy(tag: $tag, groups: $groups, identities: $identities, why: $why, clientMutationId: $id, trustProbes: true) {
+		version
+		changed
+	}
+}
+`
+
+// Earlier releases do not have the argument.
+func SetPolicyTrustingProbes(
+	ctx_ context.Context,
+	client_ graphql.Client,
+	tag string,
+	groups []string,
+	identities []string,
+	why string,
+	id string,
+) (data_ *SetPolicyTrustingProbesResponse, err_ error) {
+	req_ := &graphql.Request{
+		OpName: "SetPolicyTrustingProbes",
+		Query:  SetPolicyTrustingProbes_Operation,
+		Variables: &__SetPolicyTrustingProbesInput{
+			Tag:        tag,
+			Groups:     groups,
+			Identities: identities,
+			Why:        why,
+			Id:         id,
+		},
+	}
+
+	data_ = &SetPolicyTrustingProbesResponse{}
 	resp_ := &graphql.Response{Data: data_}
 
 	err_ = client_.MakeRequest(
@@ -16932,6 +17197,8 @@ query Tagged ($tag: String, $of: NodeRef, $first: Int!) {
 				possible
 				from
 				why
+				exposure
+				probe
 			}
 			path {
 				__typename
@@ -17038,6 +17305,48 @@ func TaskWithSQL(
 	}
 
 	data_ = &TaskWithSQLResponse{}
+	resp_ := &graphql.Response{Data: data_}
+
+	err_ = client_.MakeRequest(
+		ctx_,
+		req_,
+		resp_,
+	)
+
+	return data_, err_
+}
+
+// The query executed by TracedServices.
+const TracedServices_Operation = `
+query TracedServices {
+	serviceMap(from: "2000-01-01T00:00:00Z") {
+		services {
+			service {
+				id
+				region
+				namespace
+				name
+			}
+		}
+		complete
+		gaps {
+			region
+			reason
+		}
+	}
+}
+`
+
+func TracedServices(
+	ctx_ context.Context,
+	client_ graphql.Client,
+) (data_ *TracedServicesResponse, err_ error) {
+	req_ := &graphql.Request{
+		OpName: "TracedServices",
+		Query:  TracedServices_Operation,
+	}
+
+	data_ = &TracedServicesResponse{}
 	resp_ := &graphql.Response{Data: data_}
 
 	err_ = client_.MakeRequest(

@@ -54,6 +54,8 @@ bindings:
   SearchOrder: {type: string}
   SqlConditionKind: {type: string}
   Activity: {type: string}
+  Exposure: {type: string}
+  ProbeVerdict: {type: string}
   NodeKind: {type: string}
   NotificationDeliveryState: {type: string}
   NotificationEvent: {type: string}

@@ -69,7 +69,12 @@ type Test struct {
 type Tag struct {
 	Name, Value, Why string
 	Possible         bool
+	// Exposure and Probe are values of the GraphQL enums, or empty.
+	Exposure, Probe string
 }
+
+// Facets has those of a node.
+type Facets struct{ Facets json.RawMessage }
 
 // A Notice is a text of the catalog that is shown with a node.
 type Notice struct{ Name, Text, Owner, Until string }
@@ -138,4 +143,5 @@ type LineageFilter struct {
 	ShowUnimportant bool     `json:"showUnimportant,omitempty"`
 	ActiveOnly      bool     `json:"activeOnly,omitempty"`
 	Environments    []string `json:"environments,omitempty"`
+	SkipUnseen      bool     `json:"skipUnseen,omitempty"`
 }

@@ -20,6 +20,8 @@ type Scope struct {
 	HasStores bool
 	// ByColumn is set if it needs the flows between columns.
 	ByColumn bool
+	// Probes is set if it shows where probes have seen values.
+	Probes bool
 	// Root is the node that was asked about, or zero.
 	Root graph.ID
 	// OtherRoots has the further nodes, if several were asked about together.

@@ -39,11 +39,13 @@ type hitKey struct {
 // hit records that a lead concerns a node, which may be zero. It never returns nil.
 func (f *finder) hit(l *Lead, node graph.ID, name string, use mention.Use, line int) *hit {
 	isUnnamed := !node.IsZero() && node.Kind() == graph.DataStoreKind && !mention.CanName(name)
-	if !f.ByColumn && f.isAboutColumns(l) || f.isReplaced(l) && !isUnnamed {
+	if !f.ByColumn && f.isAboutColumns(l) || f.isReplaced(l) && !isUnnamed || l.OfProbe && !f.Probes {
 		return &hit{}
 	}
 	key := hitKey{job: l.Job}
 	switch {
+	case l.OfProbe: // each endpoint of a service has the same
+		key.reason = l.Subject + l.Reason
 	case l.Job.IsZero() && l.File.Source == "":
 		key.lead = l
 	case l.Job.IsZero(), f.separately && l.Precise:

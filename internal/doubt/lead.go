@@ -41,6 +41,8 @@ type Lead struct {
 	TriedReads []graph.ID `json:",omitempty"`
 	// ColumnsOnly is set if all its tables are known.
 	ColumnsOnly bool
+	// OfProbe is set if it only concerns the results of a probe.
+	OfProbe bool `json:",omitempty"`
 	// Unresolved is set if all that it lacks is the tables of some columns. Mentions.Columns then has the columns that it concerns.
 	Unresolved bool
 	// Field narrows Unresolved to a nested field, unless it is nil.

@@ -14,7 +14,7 @@ import (
 // not tell. They concern these and the operation's own endpoint, but not the rest of the service.
 func OfUnclearUses(service graph.Name, c *graph.Content) []Lead {
 	return slices.Concat(ofUnclearTag(service, c, mention.UnclearTag), ofUnclearTag(service, c, mention.MaskedTag),
-		ofCutTag(service, c))
+		ofCutTag(service, c), ofUnprobedTag(service, c))
 }
 
 // ofCutTag returns the lead for an operation whose statements are cut off. It concerns all tables of their databases.

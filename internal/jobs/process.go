@@ -188,7 +188,7 @@ func (x *Examination) readMember(p *process, m *member) {
 				r.records = append(r.records, &c.Record)
 				x.readDerived(p, r, c, !isWithdrawn(&c.Record) || r.deleted != 0 && len(r.history.scripts) > 0)
 			}
-		case graph.System(origin) != "trace":
+		case graph.System(origin) != "trace" && graph.System(origin) != "probe":
 			x.readReport(p, c)
 		}
 	}

@@ -71,3 +71,7 @@ func SplitUnresolved(value string) []string {
 
 // EditsTag marks a report whose withheld SQL may update or delete rows. It has no value, and is never stored.
 const EditsTag = "sql-edits-rows"
+
+// UnprobedTag marks an endpoint's service if the results of probes are for other versions than the running one. Its
+// value is that version.
+const UnprobedTag = "version-not-probed"

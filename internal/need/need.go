@@ -44,7 +44,7 @@ func UnitOf(k graph.Key) Unit {
 		return Unit{k.Subject, pageSystem}
 	case hasHash && (system == traced.System || system == apiSystem):
 		return Unit{k.Subject, k.Origin[:len(system)+len("/")+len(hash)]}
-	case hasHash && system == traced.MarkedSystem:
+	case hasHash && (system == traced.MarkedSystem || system == traced.ProbeSystem):
 		return Unit{k.Subject, traced.System + "/" + hash}
 	}
 	return Unit{Task: k.Subject}

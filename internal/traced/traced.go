@@ -1,5 +1,5 @@
 // Package traced has what the receiver of traces and the readers of its reports must agree on: the origin of an
-// operation's contribution, and how the template of a statement is read.
+// operation's contribution, how the template of a statement is read, and the results of probes.
 package traced
 
 import (

@@ -150,6 +150,7 @@ func newNodeFilter(f *LineageFilter) walk.NodeFilter {
 		Platforms: f.Platforms, Owners: f.Owners, Tags: f.Tags, Origins: f.Origins,
 		PassThrough: f.PassThrough == nil || *f.PassThrough, Deleted: deletedMode(f.ThroughDeleted),
 		ActiveOnly: f.ActiveOnly != nil && *f.ActiveOnly, Environments: f.Environments,
+		SkipUnseen: f.SkipUnseen != nil && *f.SkipUnseen,
 	}
 }
 

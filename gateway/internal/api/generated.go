@@ -71,7 +71,7 @@ type MutationResolver interface {
 	RemoveFilter(ctx context.Context, name string, clientMutationID *string) (*CatalogChange, error)
 	SetNotice(ctx context.Context, name string, match catalog.Pattern, text string, owner string, until *string, clientMutationID *string) (*CatalogChange, error)
 	ApplyCatalogFile(ctx context.Context, file string, prune bool) (*AppliedCatalogFile, error)
-	SetPolicy(ctx context.Context, tag string, groups []string, identities []string, why string, clientMutationID *string) (*CatalogChange, error)
+	SetPolicy(ctx context.Context, tag string, groups []string, identities []string, why string, clientMutationID *string, trustProbes bool) (*CatalogChange, error)
 	RemovePolicy(ctx context.Context, tag string, clientMutationID *string) (*CatalogChange, error)
 	RemoveNotice(ctx context.Context, name string, clientMutationID *string) (*CatalogChange, error)
 	FlagFlow(ctx context.Context, kind FlowFlagKind, from *NodeRef, to NodeRef, why *string, clientMutationID *string) (*CatalogChange, error)
@@ -526,6 +526,11 @@ input LineageFilter {
   activeOnly: Boolean
   "Include only nodes in these environments. ` + "`" + `production` + "`" + ` selects nodes that have no environment."
   environments: [String!]
+  """
+  Omit the edges through services that ` + "`" + `headwater probe` + "`" + ` has examined without seeing the values, and nodes that are
+  reachable only through them. These are the edges whose ` + "`" + `probe` + "`" + ` is NOT_SEEN or UNDECIDED. Default: false.
+  """
+  skipUnseen: Boolean
 }
 
 "The fields that data stores, columns and jobs have in common."
@@ -676,6 +681,32 @@ type Tag {
   level: String @filtered
   "An explanation of why the node has the tag. Null if the tag is not defined."
   why: String @filtered
+  "How the tagged values get to the node. Null if the tag is set on the node itself."
+  exposure: Exposure @filtered
+  "What probes found out about the services on the path. Null if none of them has been probed."
+  probe: ProbeVerdict @filtered
+}
+
+"How tagged values get to a node."
+enum Exposure {
+  "They are in a response, a page or a chart."
+  SHOWS
+  "They are stored in the node, possibly in another form."
+  COPIES
+  "A service loads them while it produces the node. They may not be in it."
+  LOADS
+  "Every path includes a table-level edge, so they may not reach the node."
+  POSSIBLE
+}
+
+"What ` + "`" + `headwater probe` + "`" + ` found out about an edge through a service."
+enum ProbeVerdict {
+  "The values of the source were found in the target."
+  SEEN
+  "The test data could not tell."
+  UNDECIDED
+  "The values would have been recognized, but were not found. Requests that the tests do not make may differ."
+  NOT_SEEN
 }
 
 "What a reader claims about an edge."
@@ -729,8 +760,8 @@ type FlowFlag {
 "Nodes with defined tags."
 type Tagged {
   """
-  A page of tagged nodes. Nodes that definitely have the tag come first. Within each group, the nodes nearest to the
-  tag's origin come first.
+  A page of tagged nodes. Nodes that definitely have the tag come first, and those in which a probe has not seen the
+  values come last. Within each group, the nodes nearest to the tag's origin come first.
   """
   places: [TaggedNode!]! @filtered
   "The number of places on all pages."
@@ -4090,6 +4121,8 @@ type Mutation {
     why: String! = ""
     "Makes the change safe to retry; see Mutation. Default: a new ID."
     clientMutationId: ID
+    "See Policy."
+    trustProbes: Boolean! = false
   ): CatalogChange! @requires(right: ADMINISTER) @unfiltered
   "Removes a tag's policy, so that all readers can see nodes with that tag. Requires the admin role."
   removePolicy(
@@ -4538,6 +4571,8 @@ type LineageEdge {
   activity: Activity! @filtered
   "For a dormant or one-off edge, when the last run that used it started. Otherwise null."
   lastRunAt: DateTime @filtered
+  "What a probe found out about the edge. Null if none has examined it, or if it is not seen but known in another way."
+  probe: ProbeVerdict @filtered
 }
 
 "A system or person that reports an edge."
@@ -4668,6 +4703,8 @@ type Hidden {
   unimportant: Int! @filtered
   "Nodes that do not match the filter in the query."
   filtered: Int! @filtered
+  "Nodes next to the answer that ` + "`" + `filter.skipUnseen` + "`" + ` left out. What lies beyond them is not counted."
+  unseen: Int! @filtered
 }
 
 "The shortest paths between two nodes."
@@ -4845,6 +4882,8 @@ type Policy {
   identities: [String!]!
   "The reason for the policy, or an empty string."
   why: String!
+  "Whether nodes stay visible if the tag reaches them only through edges whose ` + "`" + `probe` + "`" + ` is NOT_SEEN."
+  trustProbes: Boolean!
 }
 
 "A region in the Headwater catalog."
@@ -6844,6 +6883,8 @@ func (ec *executionContext) childFields_Hidden(ctx context.Context, field graphq
 		return ec.fieldContext_Hidden_unimportant(ctx, field)
 	case "filtered":
 		return ec.fieldContext_Hidden_filtered(ctx, field)
+	case "unseen":
+		return ec.fieldContext_Hidden_unseen(ctx, field)
 	}
 	return nil, fmt.Errorf("no field named %q was found under type Hidden", field.Name)
 }
@@ -7040,6 +7081,8 @@ func (ec *executionContext) childFields_LineageEdge(ctx context.Context, field g
 		return ec.fieldContext_LineageEdge_activity(ctx, field)
 	case "lastRunAt":
 		return ec.fieldContext_LineageEdge_lastRunAt(ctx, field)
+	case "probe":
+		return ec.fieldContext_LineageEdge_probe(ctx, field)
 	}
 	return nil, fmt.Errorf("no field named %q was found under type LineageEdge", field.Name)
 }
@@ -7558,6 +7601,8 @@ func (ec *executionContext) childFields_Policy(ctx context.Context, field graphq
 		return ec.fieldContext_Policy_identities(ctx, field)
 	case "why":
 		return ec.fieldContext_Policy_why(ctx, field)
+	case "trustProbes":
+		return ec.fieldContext_Policy_trustProbes(ctx, field)
 	}
 	return nil, fmt.Errorf("no field named %q was found under type Policy", field.Name)
 }
@@ -8564,6 +8609,10 @@ func (ec *executionContext) childFields_Tag(ctx context.Context, field graphql.C
 		return ec.fieldContext_Tag_level(ctx, field)
 	case "why":
 		return ec.fieldContext_Tag_why(ctx, field)
+	case "exposure":
+		return ec.fieldContext_Tag_exposure(ctx, field)
+	case "probe":
+		return ec.fieldContext_Tag_probe(ctx, field)
 	}
 	return nil, fmt.Errorf("no field named %q was found under type Tag", field.Name)
 }
@@ -10423,6 +10472,14 @@ func (ec *executionContext) field_Mutation_setPolicy_args(ctx context.Context, r
 		return nil, err
 	}
 	args["clientMutationId"] = arg4
+	arg5, err := graphql.ProcessArgField(ctx, rawArgs, "trustProbes",
+		func(ctx context.Context, v any) (bool, error) {
+			return ec.unmarshalNBoolean2bool(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["trustProbes"] = arg5
 	return args, nil
 }
 
@@ -22770,6 +22827,29 @@ func (ec *executionContext) fieldContext_Hidden_filtered(_ context.Context, fiel
 	return graphql.NewScalarFieldContext("Hidden", field, false, false, "Int")
 }
 
+func (ec *executionContext) _Hidden_unseen(ctx context.Context, field graphql.CollectedField, obj *Hidden) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Hidden_unseen(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Unseen, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v int) graphql.Marshaler {
+			return ec.marshalNInt2int(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Hidden_unseen(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Hidden", field, false, false, "Int")
+}
+
 func (ec *executionContext) _IdleJob_region(ctx context.Context, field graphql.CollectedField, obj *IdleJob) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -24643,6 +24723,29 @@ func (ec *executionContext) fieldContext_LineageEdge_lastRunAt(_ context.Context
 	return graphql.NewScalarFieldContext("LineageEdge", field, true, false, "DateTime")
 }
 
+func (ec *executionContext) _LineageEdge_probe(ctx context.Context, field graphql.CollectedField, obj *lineageEdge) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_LineageEdge_probe(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Probe(), nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *ProbeVerdict) graphql.Marshaler {
+			return ec.marshalOProbeVerdict2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐProbeVerdict(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_LineageEdge_probe(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("LineageEdge", field, true, false, "ProbeVerdict")
+}
+
 func (ec *executionContext) _LineageNode_node(ctx context.Context, field graphql.CollectedField, obj *lineageNode) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -26144,7 +26247,7 @@ func (ec *executionContext) _Mutation_setPolicy(ctx context.Context, field graph
 		},
 		func(ctx context.Context) (any, error) {
 			fc := graphql.GetFieldContext(ctx)
-			return ec.Resolvers.Mutation().SetPolicy(ctx, fc.Args["tag"].(string), fc.Args["groups"].([]string), fc.Args["identities"].([]string), fc.Args["why"].(string), fc.Args["clientMutationId"].(*string))
+			return ec.Resolvers.Mutation().SetPolicy(ctx, fc.Args["tag"].(string), fc.Args["groups"].([]string), fc.Args["identities"].([]string), fc.Args["why"].(string), fc.Args["clientMutationId"].(*string), fc.Args["trustProbes"].(bool))
 		},
 		nil,
 		func(ctx context.Context, selections ast.SelectionSet, v *CatalogChange) graphql.Marshaler {
@@ -30779,6 +30882,29 @@ func (ec *executionContext) _Policy_why(ctx context.Context, field graphql.Colle
 }
 func (ec *executionContext) fieldContext_Policy_why(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
 	return graphql.NewScalarFieldContext("Policy", field, false, false, "String")
+}
+
+func (ec *executionContext) _Policy_trustProbes(ctx context.Context, field graphql.CollectedField, obj *Policy) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Policy_trustProbes(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.TrustProbes, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v bool) graphql.Marshaler {
+			return ec.marshalNBoolean2bool(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Policy_trustProbes(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Policy", field, false, false, "Boolean")
 }
 
 func (ec *executionContext) _ProbableDuplicate_from(ctx context.Context, field graphql.CollectedField, obj *ProbableDuplicate) (ret graphql.Marshaler) {
@@ -41407,6 +41533,52 @@ func (ec *executionContext) fieldContext_Tag_why(_ context.Context, field graphq
 	return graphql.NewScalarFieldContext("Tag", field, false, false, "String")
 }
 
+func (ec *executionContext) _Tag_exposure(ctx context.Context, field graphql.CollectedField, obj *Tag) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Tag_exposure(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Exposure, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *Exposure) graphql.Marshaler {
+			return ec.marshalOExposure2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐExposure(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Tag_exposure(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Tag", field, false, false, "Exposure")
+}
+
+func (ec *executionContext) _Tag_probe(ctx context.Context, field graphql.CollectedField, obj *Tag) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Tag_probe(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Probe, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *ProbeVerdict) graphql.Marshaler {
+			return ec.marshalOProbeVerdict2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐProbeVerdict(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Tag_probe(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Tag", field, false, false, "ProbeVerdict")
+}
+
 func (ec *executionContext) _TagDefinition_name(ctx context.Context, field graphql.CollectedField, obj *TagDefinition) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -44706,7 +44878,7 @@ func (ec *executionContext) unmarshalInputLineageFilter(ctx context.Context, obj
 		asMap["showUnimportant"] = false
 	}
 
-	fieldsInOrder := [...]string{"namespaces", "regions", "dataStoreKinds", "processKinds", "platforms", "owners", "tags", "operators", "origins", "passThrough", "showUnimportant", "throughDeleted", "activeOnly", "environments"}
+	fieldsInOrder := [...]string{"namespaces", "regions", "dataStoreKinds", "processKinds", "platforms", "owners", "tags", "operators", "origins", "passThrough", "showUnimportant", "throughDeleted", "activeOnly", "environments", "skipUnseen"}
 	for _, k := range fieldsInOrder {
 		v, ok := asMap[k]
 		if !ok {
@@ -44811,6 +44983,13 @@ func (ec *executionContext) unmarshalInputLineageFilter(ctx context.Context, obj
 				return it, err
 			}
 			it.Environments = data
+		case "skipUnseen":
+			ctx := graphql.WithPathContext(ctx, graphql.NewPathWithField("skipUnseen"))
+			data, err := ec.unmarshalOBoolean2ᚖbool(ctx, v)
+			if err != nil {
+				return it, err
+			}
+			it.SkipUnseen = data
 		}
 	}
 	return it, nil
@@ -49409,6 +49588,11 @@ func (ec *executionContext) _Hidden(ctx context.Context, sel ast.SelectionSet, o
 			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
+		case "unseen":
+			out.Values[i] = ec._Hidden_unseen(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
 		default:
 			panic("unknown field " + strconv.Quote(field.Name))
 		}
@@ -50026,6 +50210,11 @@ func (ec *executionContext) _LineageEdge(ctx context.Context, sel ast.SelectionS
 			}
 		case "lastRunAt":
 			out.Values[i] = ec._LineageEdge_lastRunAt(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "probe":
+			out.Values[i] = ec._LineageEdge_probe(ctx, field, obj)
 			if out.Values[i] == graphql.RequiredNull {
 				out.Invalids++
 			}
@@ -52068,6 +52257,11 @@ func (ec *executionContext) _Policy(ctx context.Context, sel ast.SelectionSet, o
 			}
 		case "why":
 			out.Values[i] = ec._Policy_why(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "trustProbes":
+			out.Values[i] = ec._Policy_trustProbes(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
 				out.Invalids++
 			}
@@ -55646,6 +55840,16 @@ func (ec *executionContext) _Tag(ctx context.Context, sel ast.SelectionSet, obj 
 			}
 		case "why":
 			out.Values[i] = ec._Tag_why(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "exposure":
+			out.Values[i] = ec._Tag_exposure(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "probe":
+			out.Values[i] = ec._Tag_probe(ctx, field, obj)
 			if out.Values[i] == graphql.RequiredNull {
 				out.Invalids++
 			}
@@ -61603,6 +61807,22 @@ func (ec *executionContext) marshalODueBasis2ᚖheadwaterᚋgatewayᚋinternal�
 	return v
 }
 
+func (ec *executionContext) unmarshalOExposure2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐExposure(ctx context.Context, v any) (*Exposure, error) {
+	if v == nil {
+		return nil, nil
+	}
+	var res = new(Exposure)
+	err := res.UnmarshalGQL(v)
+	return res, graphql.ErrorOnPath(ctx, err)
+}
+
+func (ec *executionContext) marshalOExposure2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐExposure(ctx context.Context, sel ast.SelectionSet, v *Exposure) graphql.Marshaler {
+	if v == nil {
+		return graphql.Null
+	}
+	return v
+}
+
 func (ec *executionContext) unmarshalOFloat2ᚖfloat64(ctx context.Context, v any) (*float64, error) {
 	if v == nil {
 		return nil, nil
@@ -61864,6 +62084,22 @@ func (ec *executionContext) unmarshalOPhrase2headwaterᚋgatewayᚋinternalᚋap
 }
 
 func (ec *executionContext) marshalOPhrase2headwaterᚋgatewayᚋinternalᚋapiᚐJSON(ctx context.Context, sel ast.SelectionSet, v JSON) graphql.Marshaler {
+	if v == nil {
+		return graphql.Null
+	}
+	return v
+}
+
+func (ec *executionContext) unmarshalOProbeVerdict2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐProbeVerdict(ctx context.Context, v any) (*ProbeVerdict, error) {
+	if v == nil {
+		return nil, nil
+	}
+	var res = new(ProbeVerdict)
+	err := res.UnmarshalGQL(v)
+	return res, graphql.ErrorOnPath(ctx, err)
+}
+
+func (ec *executionContext) marshalOProbeVerdict2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐProbeVerdict(ctx context.Context, sel ast.SelectionSet, v *ProbeVerdict) graphql.Marshaler {
 	if v == nil {
 		return graphql.Null
 	}

@@ -94,6 +94,9 @@ func (w *jsonWriter) float(v float64) { w.buf = strconv.AppendFloat(w.buf, v, 'f
 func (w *jsonWriter) serviceUse(u ServiceUse) { w.string(string(u)) }
 func (w *jsonWriter) changeKind(k ChangeKind) { w.string(string(k)) }
 
+func (w *jsonWriter) probeVerdict(v *ProbeVerdict) { writeEnum(w, v) }
+func (w *jsonWriter) exposure(e *Exposure)         { writeEnum(w, e) }
+
 func (w *jsonWriter) authority(a *Authority) { writeEnum(w, a) }
 func (w *jsonWriter) facts(list []Fact)      { writeLeaves(w, list, func(f Fact) { w.string(string(f)) }) }
 

@@ -146,7 +146,7 @@ func (q *query) CombinedLineage(ctx context.Context, refs []*NodeRef, direction 
 	}
 	sel := selected(ctx)
 	walkQuery.After, walkQuery.NodesOnly = deref(after), !sel.has("edges", "groups") && !sel.at("hidden").has("temporary")
-	walkQuery.OmitSources = !sel.at("edges").has("sources", "activity", "lastRunAt") && !sel.has("groups")
+	walkQuery.OmitSources = !sel.at("edges").has("sources", "activity", "lastRunAt", "probe") && !sel.has("groups")
 	walkQuery.ListPassed = wantsDoubts(ctx)
 	at, err := parseAt(asOf, atLeast, of...)
 	if err != nil {
@@ -184,7 +184,9 @@ func (q *query) CombinedLineage(ctx context.Context, refs []*NodeRef, direction 
 		return nil, fmt.Errorf("lineage of %s: %w", root.Name, err)
 	}
 	l := &lineage{Changed: answer.Changed, Revision: formatRevisions(answer.Marks),
-		Hidden: &Hidden{Filtered: answer.Filtered, Temporary: answer.Temporary, Unimportant: answer.Unimportant}}
+		Hidden: &Hidden{
+			Filtered: answer.Filtered, Temporary: answer.Temporary, Unimportant: answer.Unimportant, Unseen: answer.Unseen,
+		}}
 	if sel.has("revision") || sel.has("changed") && (after != nil || answer.Truncated != nil) { // cursors have the revisions
 		s.dependOnRevisions(ctx, answer.Marks)
 	}

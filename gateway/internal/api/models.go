@@ -572,6 +572,8 @@ type Hidden struct {
 	Unimportant int `json:"unimportant"`
 	// Nodes that do not match the filter in the query.
 	Filtered int `json:"filtered"`
+	// Nodes next to the answer that `filter.skipUnseen` left out. What lies beyond them is not counted.
+	Unseen int `json:"unseen"`
 }
 
 // A job that is dormant or one-off.
@@ -688,6 +690,9 @@ type LineageFilter struct {
 	ActiveOnly *bool `json:"activeOnly"`
 	// Include only nodes in these environments. `production` selects nodes that have no environment.
 	Environments []string `json:"environments"`
+	// Omit the edges through services that `headwater probe` has examined without seeing the values, and nodes that are
+	// reachable only through them. These are the edges whose `probe` is NOT_SEEN or UNDECIDED. Default: false.
+	SkipUnseen *bool `json:"skipUnseen"`
 }
 
 // A run and the data stores that it used. For a failed or unfinished run, these are the data stores that it intended to
@@ -1043,6 +1048,8 @@ type Policy struct {
 	Identities []string `json:"identities"`
 	// The reason for the policy, or an empty string.
 	Why string `json:"why"`
+	// Whether nodes stay visible if the tag reaches them only through edges whose `probe` is NOT_SEEN.
+	TrustProbes bool `json:"trustProbes"`
 }
 
 // Two data stores in the same region that are probably duplicates. To merge them, call `setAlias` with `from` and `to`.
@@ -1816,6 +1823,10 @@ type Tag struct {
 	Level *string `json:"level"`
 	// An explanation of why the node has the tag. Null if the tag is not defined.
 	Why *string `json:"why"`
+	// How the tagged values get to the node. Null if the tag is set on the node itself.
+	Exposure *Exposure `json:"exposure"`
+	// What probes found out about the services on the path. Null if none of them has been probed.
+	Probe *ProbeVerdict `json:"probe"`
 }
 
 // A tag that Headwater tracks. Tags without a definition stay on the nodes where producers set them.
@@ -1916,8 +1927,8 @@ type TagSettings struct {
 
 // Nodes with defined tags.
 type Tagged struct {
-	// A page of tagged nodes. Nodes that definitely have the tag come first. Within each group, the nodes nearest to the
-	// tag's origin come first.
+	// A page of tagged nodes. Nodes that definitely have the tag come first, and those in which a probe has not seen the
+	// values come last. Within each group, the nodes nearest to the tag's origin come first.
 	Places []*TaggedNode `json:"places"`
 	// The number of places on all pages.
 	TotalCount int `json:"totalCount"`
@@ -2606,6 +2617,56 @@ func (e *DueBasis) UnmarshalGQL(v any) error {
 }
 
 func (e DueBasis) MarshalGQL(w io.Writer) {
+	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
+}
+
+// How tagged values get to a node.
+type Exposure string
+
+const (
+	// They are in a response, a page or a chart.
+	ExposureShows Exposure = "SHOWS"
+	// They are stored in the node, possibly in another form.
+	ExposureCopies Exposure = "COPIES"
+	// A service loads them while it produces the node. They may not be in it.
+	ExposureLoads Exposure = "LOADS"
+	// Every path includes a table-level edge, so they may not reach the node.
+	ExposurePossible Exposure = "POSSIBLE"
+)
+
+var AllExposure = []Exposure{
+	ExposureShows,
+	ExposureCopies,
+	ExposureLoads,
+	ExposurePossible,
+}
+
+func (e Exposure) IsValid() bool {
+	switch e {
+	case ExposureShows, ExposureCopies, ExposureLoads, ExposurePossible:
+		return true
+	}
+	return false
+}
+
+func (e Exposure) String() string {
+	return string(e)
+}
+
+func (e *Exposure) UnmarshalGQL(v any) error {
+	str, ok := v.(string)
+	if !ok {
+		return fmt.Errorf("enums must be strings")
+	}
+
+	*e = Exposure(str)
+	if !e.IsValid() {
+		return fmt.Errorf("%s is not a valid Exposure", str)
+	}
+	return nil
+}
+
+func (e Exposure) MarshalGQL(w io.Writer) {
 	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
 }
 
@@ -3469,6 +3530,53 @@ func (e *NotificationStatus) UnmarshalGQL(v any) error {
 }
 
 func (e NotificationStatus) MarshalGQL(w io.Writer) {
+	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
+}
+
+// What `headwater probe` found out about an edge through a service.
+type ProbeVerdict string
+
+const (
+	// The values of the source were found in the target.
+	ProbeVerdictSeen ProbeVerdict = "SEEN"
+	// The test data could not tell.
+	ProbeVerdictUndecided ProbeVerdict = "UNDECIDED"
+	// The values would have been recognized, but were not found. Requests that the tests do not make may differ.
+	ProbeVerdictNotSeen ProbeVerdict = "NOT_SEEN"
+)
+
+var AllProbeVerdict = []ProbeVerdict{
+	ProbeVerdictSeen,
+	ProbeVerdictUndecided,
+	ProbeVerdictNotSeen,
+}
+
+func (e ProbeVerdict) IsValid() bool {
+	switch e {
+	case ProbeVerdictSeen, ProbeVerdictUndecided, ProbeVerdictNotSeen:
+		return true
+	}
+	return false
+}
+
+func (e ProbeVerdict) String() string {
+	return string(e)
+}
+
+func (e *ProbeVerdict) UnmarshalGQL(v any) error {
+	str, ok := v.(string)
+	if !ok {
+		return fmt.Errorf("enums must be strings")
+	}
+
+	*e = ProbeVerdict(str)
+	if !e.IsValid() {
+		return fmt.Errorf("%s is not a valid ProbeVerdict", str)
+	}
+	return nil
+}
+
+func (e ProbeVerdict) MarshalGQL(w io.Writer) {
 	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
 }
 

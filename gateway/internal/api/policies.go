@@ -11,14 +11,16 @@ import (
 // Policies implements the GraphQL field Catalog.policies.
 func (c *catalogState) Policies() (list []*Policy) {
 	for p := range c.state.Policies() {
-		list = append(list, &Policy{Tag: p.Tag, Groups: slices.Clone(p.Groups), Identities: slices.Clone(p.Identities), Why: p.Why})
+		list = append(list, &Policy{Tag: p.Tag, Groups: slices.Clone(p.Groups), Identities: slices.Clone(p.Identities), Why: p.Why,
+			TrustProbes: p.TrustProbes})
 	}
 	return list
 }
 
 // SetPolicy implements the GraphQL field Mutation.setPolicy.
-func (m *mutation) SetPolicy(ctx context.Context, tag string, groups, identities []string, why string, id *string) (*CatalogChange, error) {
-	p := catalog.Policy{Tag: tag, Groups: groups, Identities: identities, Why: why}
+func (m *mutation) SetPolicy(ctx context.Context, tag string, groups, identities []string, why string, id *string,
+	trustProbes bool) (*CatalogChange, error) {
+	p := catalog.Policy{Tag: tag, Groups: groups, Identities: identities, Why: why, TrustProbes: trustProbes}
 	return m.change(ctx, id, catalog.SetPolicy{Policy: p, Key: rand.Text()})
 }
 

@@ -169,7 +169,7 @@ func (w *watch) read(ctx context.Context) (*watchedState, error) {
 	}
 	h := sha256.New()
 	_, _ = fmt.Fprintln(h, answer.Root, answer.Nodes, answer.Edges, answer.Truncated != nil, answer.Filtered, answer.Temporary, missing)
-	_, _ = fmt.Fprintln(h, answer.Unimportant, details)
+	_, _ = fmt.Fprintln(h, answer.Unimportant, answer.Unseen, details)
 	h.Sum(state.sum[:0])
 	state.revision = formatRevisions(answer.Marks)
 	state.dependencies, _ = s.finish()

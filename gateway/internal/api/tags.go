@@ -133,6 +133,7 @@ func (l *nodeList) addMarks(list []*Tag, id graph.ID) []*Tag {
 func newTag(v *sharedView, x *tags.Index, id graph.ID, m *tags.Mark) *Tag {
 	d, _ := x.Config.Definition(m.Name)
 	t := &Tag{Name: m.Name, Value: optional(m.Value), Level: optional(d.Level), Possible: m.Possible, Why: new(m.Why())}
+	t.Exposure, t.Probe = optional(exposures[m.Exposure()]), optional(verdicts[m.Verdict])
 	if source, ok := v.restricted.ConcealNow(m.Source); ok && m.Propagated() {
 		t.From = new(source.String())
 	}
@@ -266,7 +267,7 @@ func (q *query) Tagged(ctx context.Context, tag *string, of *NodeRef, first int,
 		})
 	}
 	answer.Complete, _, answer.Gaps = a.completeness(false, gaps)
-	b := basis{complete: answer.Complete, gaps: gapValues(answer.Gaps), Scope: doubt.Scope{ByColumn: true}}
+	b := basis{complete: answer.Complete, gaps: gapValues(answer.Gaps), Scope: doubt.Scope{ByColumn: true, Probes: true}}
 	if of != nil { // whether it has the tag depends on all that is upstream
 		if b, err = q.basisOfTags(ctx, a, shown[0], b); err != nil {
 			return nil, fmt.Errorf("tagged nodes: %w", err)
@@ -317,7 +318,7 @@ func taggedPlaces(x *tags.Index, ids, shown []graph.ID, name string) (places []t
 		}
 	}
 	slices.SortFunc(places, func(a, b taggedPlace) int {
-		return cmp.Or(graph.CompareBools(a.Possible, b.Possible), cmp.Compare(a.Hops, b.Hops), a.shown.Compare(b.shown), strings.Compare(a.Name, b.Name))
+		return cmp.Or(tags.CompareCertainty(a.Mark, b.Mark), cmp.Compare(a.Hops, b.Hops), a.shown.Compare(b.shown), strings.Compare(a.Name, b.Name))
 	})
 	return places
 }

@@ -16,7 +16,7 @@ import (
 // basisOfWalk returns what the answer to a walk rests on: the flows of all nodes that are nearer than its depth. It adds a doubt if
 // the lineage goes on beyond that.
 func (s *session) basisOfWalk(ctx context.Context, v view.View, q *walk.LineageQuery, a *walk.Answer) (b basis, _ error) {
-	b.Root, b.ByColumn = a.Root, q.Granularity == graph.Columns
+	b.Root, b.ByColumn, b.Probes = a.Root, q.Granularity == graph.Columns, true
 	ctx, cancel := s.readContext(ctx)
 	defer cancel()
 	for _, dir := range []graph.Direction{graph.Upstream, graph.Downstream} {
@@ -77,6 +77,7 @@ func nodesBeyond(
 	var known map[graph.ID]bool
 	isKnown := func(id graph.ID) bool { return known[id] || known[id.Base()] }
 	o := walk.WalkOptions{Direction: dir, Granularity: q.Granularity, Depth: 1, Kinds: q.Kinds, Origins: q.Filter.Origins}
+	o.SkipUnseen = q.Filter.SkipUnseen
 	for _, probe := range [][]graph.ID{last[:min(len(last), firstProbe)], last[min(len(last), firstProbe):]} {
 		if len(probe) == 0 {
 			break

@@ -1310,6 +1310,8 @@ func hiddenField(ctx context.Context, f graphql.CollectedField) fieldWriter[*Hid
 		return func(w *jsonWriter, v *Hidden) { w.int(v.Unimportant) }
 	case "filtered":
 		return func(w *jsonWriter, v *Hidden) { w.int(v.Filtered) }
+	case "unseen":
+		return func(w *jsonWriter, v *Hidden) { w.int(v.Unseen) }
 	}
 	panic("no field Hidden." + f.Name) // unreachable: such a query is invalid
 }
@@ -1486,6 +1488,8 @@ func lineageEdgeField(ctx context.Context, f graphql.CollectedField) fieldWriter
 		return func(w *jsonWriter, v *lineageEdge) { w.activity(v.Activity()) }
 	case "lastRunAt":
 		return func(w *jsonWriter, v *lineageEdge) { w.time(v.LastRunAt()) }
+	case "probe":
+		return func(w *jsonWriter, v *lineageEdge) { w.probeVerdict(v.Probe()) }
 	}
 	panic("no field LineageEdge." + f.Name) // unreachable: such a query is invalid
 }
@@ -2678,6 +2682,10 @@ func tagField(ctx context.Context, f graphql.CollectedField) fieldWriter[*Tag] {
 		return func(w *jsonWriter, v *Tag) { w.optionalString(v.Level) }
 	case "why":
 		return func(w *jsonWriter, v *Tag) { w.optionalString(v.Why) }
+	case "exposure":
+		return func(w *jsonWriter, v *Tag) { w.exposure(v.Exposure) }
+	case "probe":
+		return func(w *jsonWriter, v *Tag) { w.probeVerdict(v.Probe) }
 	}
 	panic("no field Tag." + f.Name) // unreachable: such a query is invalid
 }

@@ -45,6 +45,9 @@ var leafMethods = map[string]string{
 	"headwater/gateway/internal/api.FixStage":  "fixStage",
 	"headwater/gateway/internal/api.NeedKind":  "needKind",
 	"[]headwater/gateway/internal/api.NeedUse": "needUses",
+
+	"*headwater/gateway/internal/api.ProbeVerdict": "probeVerdict",
+	"*headwater/gateway/internal/api.Exposure":     "exposure",
 }
 
 // fieldWriter returns the statements that return the writer of a field.

@@ -19,7 +19,9 @@ func protectFirst(steps []step) {
 			return changesRule
 		case catalog.Policy:
 			old, exists := s.old.(catalog.Policy)
-			if exists && (exceeds(wanted.Groups, old.Groups) || exceeds(wanted.Identities, old.Identities)) {
+			hasMoreReaders := exceeds(wanted.Groups, old.Groups) || exceeds(wanted.Identities, old.Identities)
+			hidesLess := wanted.TrustProbes && !old.TrustProbes
+			if exists && (hasMoreReaders || hidesLess) {
 				return grants
 			}
 			return restricts

@@ -145,7 +145,8 @@ func reasonToDoubt(f *graph.Facts) problem.Value {
 func isDoubtful(f *graph.Facts) bool {
 	isNarrow := func(t graph.Tag) bool {
 		return doubt.IsFieldTag(t) || t.Name == mention.UnclearTag || t.Name == mention.UnknownTablesTag ||
-			t.Name == mention.StarTag || t.Name == mention.MaskedTag || t.Name == mention.CutTag
+			t.Name == mention.StarTag || t.Name == mention.MaskedTag || t.Name == mention.CutTag ||
+			t.Name == mention.UnprobedTag
 	}
 	return !reasonToDoubt(f).IsZero() || unresolvedColumnsOf(f) != "" || slices.ContainsFunc(f.Tags, isNarrow)
 }

@@ -30,7 +30,7 @@ type line struct {
 }
 
 var (
-	warning = regexp.MustCompile(`^(doubt|incomplete|truncated|accepted|hidden|examined|note): |^\d+ more; `)
+	warning = regexp.MustCompile(`^(doubt|incomplete|truncated|accepted|hidden|examined|note): |^(only loads|possible) \(|^\d+ more; `)
 	server  = regexp.MustCompile(`(?m)^( +(\w+))://(\S+?[^:\s]) `)
 )
 

@@ -1,0 +1,300 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"net/http"
+	"slices"
+	"strings"
+
+	"headwater/graph"
+	"headwater/ingest/application"
+	"headwater/internal/apiclient"
+	"headwater/internal/probe"
+	"headwater/internal/traced"
+)
+
+// A tracedService is one that a server has traces of.
+type tracedService struct {
+	application.Service
+	server client
+	// traffic has that of its endpoints, by name, once load has run.
+	traffic map[string]*application.Traffic
+}
+
+func (s *tracedService) String() string { return strings.TrimPrefix(s.Application+"/"+s.Name, "/") }
+
+func (s *tracedService) isProduction() bool { return !strings.Contains(s.Application, "@") }
+
+// inProduction returns the service without its environment.
+func (s *tracedService) inProduction() application.Service {
+	name, _, _ := strings.Cut(s.Application, "@")
+	process := application.Service{Application: name}.Process()
+	return application.Service{Application: application.Of(process), Name: s.Name}
+}
+
+func listServices(ctx context.Context, c client) (services []*tracedService, _ error) {
+	r, err := apiclient.TracedServices(ctx, c.api())
+	if err != nil {
+		return nil, fmt.Errorf("list the traced services: %w", err)
+	}
+	if gaps := r.ServiceMap.Gaps; len(gaps) > 0 {
+		return nil, fmt.Errorf("list the traced services: region %s did not answer: %s", gaps[0].Region, gaps[0].Reason)
+	}
+	for _, s := range r.ServiceMap.Services {
+		name := graph.Name{Namespace: s.Service.Namespace}
+		of := application.Service{Region: s.Service.Region, Application: application.Of(name), Name: s.Service.Name}
+		services = append(services, &tracedService{Service: of, server: c})
+	}
+	return services, nil
+}
+
+// findTested returns the service that --service names. Of several that fit, it takes the one outside production.
+func (c *probeCall) findTested(ctx context.Context) (*tracedService, error) {
+	all, err := listServices(ctx, c.traces)
+	if err != nil {
+		return nil, err
+	}
+	if len(all) == 0 {
+		return nil, fmt.Errorf("%w: the server has none of any service; %s", probe.ErrUntraced, c.tracingAdvice())
+	}
+	fitting := slices.DeleteFunc(slices.Clone(all), func(s *tracedService) bool {
+		return !slices.Contains([]string{"", s.Name, s.String(), "default/" + s.String()}, c.service)
+	})
+	if tests := slices.DeleteFunc(slices.Clone(fitting), (*tracedService).isProduction); len(tests) > 0 {
+		fitting = tests
+	}
+	switch {
+	case len(fitting) == 0:
+		return nil, fmt.Errorf("%w: the server has none of the service %s, only of %s; %s",
+			probe.ErrUntraced, c.service, serviceNames(all), c.tracingAdvice())
+	case slices.ContainsFunc(fitting, func(s *tracedService) bool { return s.String() != fitting[0].String() }):
+		return nil, wrongFlags("name the service with --service; the server has traces of " + serviceNames(fitting))
+	}
+	return fitting[0], fitting[0].load(ctx)
+}
+
+func serviceNames(services []*tracedService) string {
+	const most = 20
+	var names []string
+	for _, s := range services[:min(len(services), most)] {
+		names = append(names, s.String())
+	}
+	if len(services) > most {
+		names = append(names, "others")
+	}
+	return strings.Join(names, ", ")
+}
+
+// findTarget returns the service that gets the results: the tested one in production, or else the tested one itself.
+func (c *probeCall) findTarget(ctx context.Context, tested *tracedService) (*tracedService, error) {
+	all, err := listServices(ctx, c.server)
+	if err != nil {
+		return nil, err
+	}
+	wanted := tested.inProduction()
+	mapped := application.Service{Application: c.rename(wanted.Application), Name: c.rename(wanted.Name)}
+	choices := []application.Service{mapped, wanted}
+	if len(c.renames) == 0 {
+		choices = append(choices, tested.Service)
+	}
+	for _, choice := range choices {
+		for _, s := range all {
+			if s.Application == choice.Application && s.Name == choice.Name {
+				return s, s.load(ctx)
+			}
+		}
+	}
+	return nil, fmt.Errorf("%s has no traces of the service %s to add the results to; "+
+		"if it has another name there, add a rule with --map", c.server.server, &tracedService{Service: mapped})
+}
+
+// rename applies the rules of --map to the parts of a name.
+func (c *probeCall) rename(name string) string {
+	parts := strings.Split(name, ".")
+	for i, part := range parts {
+		parts[i] = cmp.Or(c.renames[strings.ToLower(part)], part)
+	}
+	return strings.Join(parts, ".")
+}
+
+func nodeRef(n graph.Name) apiclient.NodeRef {
+	ref := apiclient.NodeRef{Region: n.Region, Namespace: n.Namespace, Name: n.Name, Kind: "DATASTORE"}
+	if n.Kind == graph.ProcessKind {
+		ref.Kind = "PROCESS"
+	}
+	return ref
+}
+
+// load reads the traffic of the service.
+func (s *tracedService) load(ctx context.Context) error {
+	r, err := apiclient.ServiceFacets(ctx, s.server.api(), nodeRef(s.Process()))
+	var facets map[string]json.RawMessage
+	if err == nil && r.Node != nil && len(r.Node.Facets) > 0 {
+		err = json.Unmarshal(r.Node.Facets, &facets)
+	}
+	if err != nil {
+		return fmt.Errorf("read the endpoints of %s: %w", s, err)
+	}
+	s.traffic = map[string]*application.Traffic{}
+	for name, facet := range facets {
+		if t, ok := application.ParseTraffic(name, facet); ok && t.Operation.Kind == application.KindEndpoint {
+			s.traffic[t.Operation.Name] = &t
+		}
+	}
+	return nil
+}
+
+// version returns the one that has handled the last request, or an empty string.
+func (s *tracedService) version() string {
+	var last application.VersionUse
+	for _, t := range s.traffic {
+		for _, v := range t.Versions {
+			if v.Last.After(last.Last) {
+				last = v
+			}
+		}
+	}
+	return last.Version
+}
+
+// endpoints returns the endpoints with the columns that their statements load and write.
+func (s *tracedService) endpoints(ctx context.Context) (endpoints []probe.Endpoint, _ error) {
+	api := s.server.api()
+	for name, t := range s.traffic {
+		e := probe.Endpoint{Name: name}
+		if slices.ContainsFunc(t.Accesses, func(a application.Access) bool { return a.Statement != nil || a.Partial }) {
+			r, err := apiclient.EndpointNeeds(ctx, api, nodeRef(s.Endpoint(name)))
+			if err == nil && !r.Needs.Complete {
+				err = errors.New("the server's answer is incomplete")
+			}
+			if err != nil {
+				return nil, fmt.Errorf("find the columns that %s uses: %w", name, err)
+			}
+			for i := range r.Needs.Needs {
+				e.Uses = append(e.Uses, usesOfNeed(&r.Needs.Needs[i], t)...)
+			}
+		}
+		if len(t.Days) > 0 || t.Probes == nil { // otherwise only an earlier probe has named it
+			endpoints = append(endpoints, e)
+		}
+	}
+	return endpoints, nil
+}
+
+// usesOfNeed returns the uses of one statement of an endpoint, with the name that its traces have for the table.
+func usesOfNeed(n *apiclient.Need, t *application.Traffic) (uses []probe.Use) {
+	isNeeded := func(s application.Store) bool {
+		isName := func(name string) bool { return strings.EqualFold(name, s.Namespace+" "+s.Name) }
+		return s.Kind == "TABLE" &&
+			(isName(n.DataStore.Namespace+" "+n.DataStore.Name) || slices.ContainsFunc(n.DataStore.Aliases, isName))
+	}
+	var table string
+	var statement application.Access
+	for _, a := range t.Accesses {
+		if at := slices.IndexFunc(a.Stores, isNeeded); at >= 0 {
+			table = cmp.Or(table, a.Stores[at].Name)
+		}
+		if a.Statement != nil && traced.Parsable(a.Statement.SQL) == traced.Parsable(n.Statement) {
+			statement = a
+		}
+	}
+	if table == "" || strings.HasSuffix(strings.ToLower(table), "(unknown tables)") {
+		return nil
+	}
+	for _, c := range n.Columns {
+		has := func(use string) bool { return slices.Contains(c.Uses, use) }
+		if has("READS") || has("STAR") {
+			uses = append(uses, probe.Use{Table: table, Column: c.Name, Loads: true, Step: statement.ReadStep})
+		}
+		if inserts := slices.Contains(n.Uses, "INSERTS"); has("WRITES") || inserts && has("POSITION") {
+			uses = append(uses,
+				probe.Use{Table: table, Column: c.Name, Writes: true, Inserts: inserts, Step: statement.WriteStep})
+		}
+	}
+	return uses
+}
+
+// message returns what the server gets of a probe.
+func (c *probeCall) message(target *tracedService, s *probeSummary) *traced.Probe {
+	m := &traced.Probe{Application: target.Application, Service: target.Name, Version: s.Version}
+	m.Endpoints = map[string]traced.Result{}
+	for i := range s.Endpoints {
+		if e := &s.Endpoints[i]; e.IsExamined() {
+			m.Endpoints[target.endpointName(e.Name)] = e.Result(c.rename)
+		}
+	}
+	return m
+}
+
+// endpointName returns the name that the service has for an endpoint. Its routes may have been joined by language.
+func (s *tracedService) endpointName(name string) string {
+	method, path, _ := strings.Cut(name, " /")
+	_, rest, _ := strings.Cut(path, "/")
+	if joined := method + " /{lang}/" + rest; s.traffic[name] == nil && s.traffic[joined] != nil {
+		return joined
+	}
+	return name
+}
+
+// tablesLike returns the tables of the service that a name in a result means for an endpoint.
+func (s *tracedService) tablesLike(name, endpoint string) []application.Store {
+	own, all := map[application.Store]bool{}, map[application.Store]bool{}
+	for of, t := range s.traffic {
+		for _, a := range t.Accesses {
+			for _, store := range a.Stores {
+				store.Writes = false
+				all[store], own[store] = true, own[store] || of == endpoint
+			}
+		}
+	}
+	nameOf := func(s application.Store) string { return s.Name }
+	nearest := traced.Nearest(name, slices.Collect(maps.Keys(all)), nameOf)
+	if slices.ContainsFunc(nearest, func(s application.Store) bool { return own[s] }) {
+		return slices.DeleteFunc(nearest, func(s application.Store) bool { return !own[s] })
+	}
+	return nearest
+}
+
+// unmatched returns the endpoints and tables of a message that the service's traces do not have.
+func (s *tracedService) unmatched(m *traced.Probe) (names []string) {
+	tables := map[string]bool{}
+	for endpoint, r := range m.Endpoints {
+		if t := s.traffic[endpoint]; t == nil || len(t.Accesses) == 0 {
+			names = append(names, endpoint)
+			continue
+		}
+		for _, t := range r.Tables {
+			tables[t.Name] = true
+		}
+	}
+	for name := range tables {
+		if len(s.tablesLike(name, "")) == 0 {
+			names = append(names, name)
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
+func (c *probeCall) send(ctx context.Context, m *traced.Probe) error {
+	if len(m.Endpoints) == 0 {
+		return errors.New("there is nothing to send: no recorded request that uses the database has succeeded")
+	}
+	body, err := json.Marshal(map[string]any{"probe": m})
+	if err == nil {
+		err = c.region.do(ctx, http.MethodPost, "/api/v1/lineage?wait=settled", body, nil)
+	}
+	switch {
+	case errors.Is(err, errNotFound):
+		return fmt.Errorf("%s does not accept events; if it is a gateway, name the service's region with --send-to",
+			c.region.server)
+	case err != nil:
+		return fmt.Errorf("send the results: %w", err)
+	}
+	return nil
+}
