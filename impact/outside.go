@@ -70,22 +70,36 @@ func (r *Report) HasColumn(stored, column string) bool {
 	return ok || t.open || t.unknown
 }
 
-// changedStatements yields the words of each statement in the files of some changes, in lower case and without
-// comments and literals. The parser skips most DDL of objects other than tables, so there are no trees for it.
+// changedStatements yields the words of each statement in the files of some changes.
 func (r *Report) changedStatements(changes ...Change) iter.Seq[[]string] {
-	isSeparator := func(c rune) bool { return c != '_' && !unicode.IsLetter(c) && !unicode.IsDigit(c) }
+	isChanged := map[string]bool{}
+	for i := range changes {
+		isChanged[changes[i].Path] = true
+	}
 	return func(yield func([]string) bool) {
 		for _, f := range r.revision.files {
-			if !slices.ContainsFunc(changes, func(c Change) bool { return c.Path == f.Path }) {
+			if !isChanged[f.Path] {
 				continue
 			}
-			for text := range strings.SplitSeq(syntax.Template(f.SQL, f.Script.Dialect), ";") {
-				if !yield(strings.FieldsFunc(strings.ToLower(text), isSeparator)) {
+			for _, words := range f.statementWords() {
+				if !yield(words) {
 					return
 				}
 			}
 		}
 	}
+}
+
+// statementWords returns the words of each statement, in lower case and without comments and literals. The parser skips
+// most DDL of objects other than tables, so there are no trees for it. The result is cached, and must not be modified.
+func (f *analyzed) statementWords() [][]string {
+	f.splitOnce.Do(func() {
+		isSeparator := func(c rune) bool { return c != '_' && !unicode.IsLetter(c) && !unicode.IsDigit(c) }
+		for text := range strings.SplitSeq(syntax.Template(f.SQL, f.Script.Dialect), ";") {
+			f.words = append(f.words, strings.FieldsFunc(strings.ToLower(text), isSeparator))
+		}
+	})
+	return f.words
 }
 
 // The words before the name of an object that a statement defines or drops.

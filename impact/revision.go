@@ -40,6 +40,9 @@ type analyzed struct {
 	schemas *usedSchemas
 	// isMigration is set for a file that runs only once.
 	isMigration bool
+	// words caches the result of statementWords.
+	splitOnce sync.Once
+	words     [][]string
 }
 
 // analyze analyzes the SQL of a revision. other, unless nil, is one whose results count for the same SQL over the same columns.
