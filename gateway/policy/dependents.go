@@ -3,33 +3,25 @@ package policy
 import (
 	"encoding/json"
 	"maps"
+	"strconv"
 
 	"headwater/graph"
 	"headwater/ingest/metadata"
 )
 
-// withoutDependentNames returns the facets of a data store without the names and definitions of the dependents that
-// belong to other tables. These are no neighbours, so their hidden names would go unnoticed within that of a key.
-func withoutDependentNames(facets map[string][]byte) map[string][]byte {
-	var facet struct {
-		Objects []metadata.Dependent `json:"objects"`
-	}
+// withoutDependents returns the facets of a data store with its dependents withheld. They may belong to tables that are
+// no neighbours, whose hidden names would go unnoticed within that of a key. Package need lists what a reader may see
+// of them.
+func withoutDependents(facets map[string][]byte) map[string][]byte {
+	var list metadata.DependentList
 	text := facets[metadata.DependentsFacet]
-	if text == nil || json.Unmarshal(text, &facet) != nil {
+	if text == nil || json.Unmarshal(text, &list) != nil {
 		return facets
 	}
 	facets = maps.Clone(facets)
-	if len(facet.Objects) == 0 { // nothing is left that could be withheld, and so cast a doubt
+	facets[metadata.DependentsFacet] = []byte(strconv.Quote(graph.Withheld))
+	if len(list.Objects) == 0 { // nothing is withheld, so nothing must cast a doubt
 		delete(facets, metadata.DependentsFacet)
-		return facets
 	}
-	for i := range facet.Objects {
-		d := &facet.Objects[i]
-		d.Definition = ""
-		if !d.Own || d.Kind == "FOREIGN_KEY" {
-			d.Name = graph.Withheld
-		}
-	}
-	facets[metadata.DependentsFacet], _ = json.Marshal(facet) // it has just been decoded
 	return facets
 }

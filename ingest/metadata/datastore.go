@@ -118,8 +118,13 @@ type Dependent struct {
 	Definition string `json:"definition,omitempty"`
 }
 
-// DependentsFacet is the name of the facet of a data store whose member objects has its Dependents.
+// DependentsFacet is the name of the facet of a data store that has its Dependents, as a DependentList.
 const DependentsFacet = "dependents"
+
+// A DependentList is the value of a DependentsFacet.
+type DependentList struct {
+	Objects []Dependent `json:"objects,omitempty"`
+}
 
 // CatalogReporter is the Reporter of scans of databases. Their descriptions list all dependents, so one without any
 // removes them.
@@ -230,9 +235,7 @@ func (s *DataStore) delta(m ingest.Message) graph.Delta {
 		d.Observed = append(d.Observed, graph.Observation{Name: name, Facets: ingest.Marshal(TestsFacet, facet)})
 	}
 	if s.Dependents != nil || s.Reporter == CatalogReporter {
-		facet := struct {
-			Objects []Dependent `json:"objects,omitempty"`
-		}{s.Dependents}
+		facet := DependentList{Objects: s.Dependents}
 		d.Observed = append(d.Observed, graph.Observation{Name: name, Facets: ingest.Marshal(DependentsFacet, facet)})
 	}
 	d.Content.Writes = []graph.Dataset{w}

@@ -86,10 +86,7 @@ func (f *Finder) answerOrigins(ctx context.Context, stores map[Unit][]graph.ID) 
 		ids = append(ids, list...)
 	}
 	ids = graph.SortedSet(ids)
-	whole, inner := f.view, ids
-	if f.policy != nil {
-		whole, inner = f.policy.Unrestricted(ids...)
-	}
+	whole, inner := f.unrestricted(ids...)
 	found := map[graph.ID]string{}
 	err := f.eachNodeOf(ctx, whole, inner, view.WantBrief, func(n *view.Node) {
 		switch n.Facts.Kind {

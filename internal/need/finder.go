@@ -44,6 +44,14 @@ func NewFinder(v view.View, scripts *script.Loader) *Finder {
 	return f
 }
 
+// unrestricted returns the view that hides nothing, with the IDs that some nodes have in it.
+func (f *Finder) unrestricted(ids ...graph.ID) (view.View, []graph.ID) {
+	if f.policy == nil {
+		return f.view, ids
+	}
+	return f.policy.Unrestricted(ids...)
+}
+
 // Load reads what Sources needs to know about some units, in few requests.
 func (f *Finder) Load(ctx context.Context, units []Unit) error {
 	var tasks, services []graph.ID

@@ -35,10 +35,10 @@ func (f *Finder) EachStore(ctx context.Context, stores []graph.ID, each func(sto
 		}
 	})
 
-	// One hidden name withholds a whole facet, although the other objects tell what visible columns are needed for.
+	// A policy withholds the whole facet, although its objects tell what visible columns are needed for.
 	for i := 0; err == nil && i < len(withDependents); i++ {
 		n := withDependents[i]
-		whole, inner := f.policy.Unrestricted(n.ID)
+		whole, inner := f.unrestricted(n.ID)
 		err = f.eachNodeOf(ctx, whole, inner, view.WantObserved, func(all *view.Node) {
 			n.Observed = maps.Clone(n.Observed)
 			n.Observed[metadata.DependentsFacet] = f.withoutHiddenNames(all.Observed[metadata.DependentsFacet])
@@ -51,7 +51,7 @@ func (f *Finder) EachStore(ctx context.Context, stores []graph.ID, each func(sto
 // withoutHiddenNames returns a facet of dependents without the texts that the reader may not see. Finder.Shown removes
 // the hidden columns.
 func (f *Finder) withoutHiddenNames(text []byte) []byte {
-	var facet struct{ Objects []metadata.Dependent }
+	var facet metadata.DependentList
 	_ = json.Unmarshal(text, &facet) // a producer may have its own of that name
 	for i := range facet.Objects {
 		d := &facet.Objects[i]
@@ -130,7 +130,7 @@ func ofDependents(store *view.Node, path string) (needs []Need) {
 		doubt := phrase.New("DEPENDENTS_WITHHELD", "you do not have permission to see what depends on the table")
 		return []Need{{Kind: OtherObject, Name: graph.Withheld, Store: store.ID, Use: sql.UseRead, Doubt: doubt}}
 	}
-	var facet struct{ Objects []metadata.Dependent }
+	var facet metadata.DependentList
 	if json.Unmarshal(text, &facet) != nil {
 		return nil
 	}

@@ -61,10 +61,7 @@ func (f *Finder) loadTraffic(ctx context.Context, ids []graph.ID) error {
 		_, isLoaded := f.traffic.services[id]
 		return isLoaded || f.IsPast
 	})
-	whole, inner := f.view, ids
-	if f.policy != nil {
-		whole, inner = f.policy.Unrestricted(ids...)
-	}
+	whole, inner := f.unrestricted(ids...)
 	found := map[graph.ID]*service{}
 	err := f.eachNodeOf(ctx, whole, inner, view.WantObserved, func(n *view.Node) {
 		none := func(string) bool { return false }
@@ -158,10 +155,7 @@ func (f *Finder) TracedSince() (since time.Time) {
 
 // accessUses reports whether an access has a data store, or the global table that this is a member of.
 func (f *Finder) accessUses(ctx context.Context, of *service, a *application.Access, store graph.ID) (bool, error) {
-	whole, inner := f.view, []graph.ID{store}
-	if f.policy != nil {
-		whole, inner = f.policy.Unrestricted(store)
-	}
+	whole, inner := f.unrestricted(store)
 	table, isKnown := f.traffic.tables[store]
 	if !isKnown {
 		err := f.eachNodeOf(ctx, whole, inner, 0, func(n *view.Node) {
