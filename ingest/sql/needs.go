@@ -35,6 +35,7 @@ const (
 	UsePosition                 // columns are picked by position, as by a list of aliases or ORDER BY 2
 	UseCompare                  // it is a part of rows that are compared as a whole, as by DISTINCT
 	UseStar                     // a star, a whole row or a natural join takes it along
+	UseKey                      // it is in a constraint that an upsert names; only a caller that has the keys can tell
 
 	UseByName = UseRead | UseFilter | UseWrite
 )
@@ -207,6 +208,12 @@ func (r *resolver) finishNeeds() {
 			continue
 		}
 		add(f.Dependencies)
+		if fields, isAll := r.usedFields(f); isAll {
+			for _, name := range fields {
+				add(copiedFrom(f, name))
+			}
+			continue
+		}
 		for i := range f.Outputs {
 			add(f.Outputs[i].Sources)
 		}
