@@ -136,6 +136,9 @@ func describe(t *testing.T, l ingest.Listing) string {
 			facts := fmt.Sprint(d.Columns, " own=", d.Own, " possible=", d.Possible)
 			line("  needed by ", d.Kind, d.Name, facts, d.Definition)
 		}
+		for _, key := range table.UniqueKeys {
+			line("  unique key ", key.Name, fmt.Sprint(key.Columns))
+		}
 		if len(table.Partitions) > 0 {
 			line("  partitions ", table.Partitions...)
 		}

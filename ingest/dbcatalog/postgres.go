@@ -147,7 +147,7 @@ func (d *postgresDatabase) read(ctx context.Context) error {
 	}
 	for _, read := range []func(context.Context) error{
 		d.readRelations, d.readColumns, d.readPartitions, d.readNames, d.readRoutines, d.readTriggers, d.readParents, d.readDependents,
-		d.readForeignKeys, d.readRowUsers, d.readPartitionKeys,
+		d.readForeignKeys, d.readRowUsers, d.readPartitionKeys, d.readUniqueKeys,
 	} {
 		if err := read(ctx); err != nil {
 			return err

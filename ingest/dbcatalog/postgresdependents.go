@@ -126,6 +126,27 @@ func (d *postgresDatabase) readForeignKeys(ctx context.Context) error {
 		})
 }
 
+// readUniqueKeys adds the primary keys and the unique and exclusion constraints. Their columns are all that they or
+// their indexes depend on, such as those of INCLUDE.
+func (d *postgresDatabase) readUniqueKeys(ctx context.Context) error {
+	var table uint32
+	var key metadata.UniqueKey
+	return d.each(ctx, `
+		SELECT k.conrelid, k.conname, array(
+			SELECT a.attname::text FROM pg_attribute a WHERE a.attrelid = k.conrelid AND a.attnum > 0 AND a.attnum IN (
+				SELECT e.refobjsubid FROM pg_depend e WHERE e.refobjid = k.conrelid AND (
+					e.classid = 'pg_constraint'::regclass AND e.objid = k.oid
+					OR e.classid = 'pg_class'::regclass AND e.objid = k.conindid))
+			ORDER BY a.attnum)
+		FROM pg_constraint k JOIN pg_namespace n ON n.oid = k.connamespace
+		WHERE n.nspname = ANY($1) AND k.contype IN ('p', 'u', 'x') ORDER BY k.conname`,
+		d.schemas, []any{&table, &key.Name, &key.Columns}, func() {
+			if t := d.relations[table]; t != nil {
+				t.UniqueKeys = append(t.UniqueKeys, metadata.UniqueKey{Name: key.Name, Columns: slices.Clone(key.Columns)})
+			}
+		})
+}
+
 // readPartitionKeys adds the keys of each partitioned table and of its partitions, whose columns can't be dropped.
 func (d *postgresDatabase) readPartitionKeys(ctx context.Context) error {
 	var table uint32

@@ -58,6 +58,8 @@ type DataStore struct {
 	TestDetails []TestDetail `json:"testDetails,omitempty"`
 	// Dependents, unless nil, replace those that were reported before.
 	Dependents []Dependent `json:"dependents,omitzero"`
+	// UniqueKeys go with Dependents.
+	UniqueKeys []UniqueKey `json:"uniqueKeys,omitempty"`
 	// Schema has the columns instead; see SchemaColumns.
 	Schema Text `json:"schema,omitempty"`
 	// Location is the URL of the folder with its files, which becomes an alias.
@@ -123,7 +125,14 @@ const DependentsFacet = "dependents"
 
 // A DependentList is the value of a DependentsFacet.
 type DependentList struct {
-	Objects []Dependent `json:"objects,omitempty"`
+	Objects    []Dependent `json:"objects,omitempty"`
+	UniqueKeys []UniqueKey `json:"uniqueKeys,omitempty"`
+}
+
+// A UniqueKey is a constraint that an upsert can name. It is dropped with any of its columns, and so needs none.
+type UniqueKey struct {
+	Name    string   `json:"name"`
+	Columns []string `json:"columns"`
 }
 
 // CatalogReporter is the Reporter of scans of databases. Their descriptions list all dependents, so one without any
@@ -234,8 +243,8 @@ func (s *DataStore) delta(m ingest.Message) graph.Delta {
 		}
 		d.Observed = append(d.Observed, graph.Observation{Name: name, Facets: ingest.Marshal(TestsFacet, facet)})
 	}
-	if s.Dependents != nil || s.Reporter == CatalogReporter {
-		facet := DependentList{Objects: s.Dependents}
+	if s.Dependents != nil || s.UniqueKeys != nil || s.Reporter == CatalogReporter {
+		facet := DependentList{Objects: s.Dependents, UniqueKeys: s.UniqueKeys}
 		d.Observed = append(d.Observed, graph.Observation{Name: name, Facets: ingest.Marshal(DependentsFacet, facet)})
 	}
 	d.Content.Writes = []graph.Dataset{w}
