@@ -25,7 +25,9 @@ func (p *parser) onConflict(in *Insert) {
 		}
 	} else if p.take("ON", "CONSTRAINT") {
 		in.OnConstraint = true
-		p.name()
+		if parts := p.name().Parts; len(parts) > 0 {
+			in.Constraint = parts[len(parts)-1].Text
+		}
 	}
 	p.take("DO")
 	if p.take("NOTHING") || !p.take("UPDATE") {

@@ -134,7 +134,13 @@ func (p *parser) routineBody(start int32, b *Block) Body {
 			p.next()
 			return p.routineAs(start, b, language)
 		case p.is("BEGIN"), p.is("RETURN"), p.is("DECLARE"):
-			return p.routineAs(start, b, language)
+			isReturn := p.is("RETURN")
+			b.IsStandard = p.isAhead(1, "ATOMIC")
+			body := p.routineAs(start, b, language)
+			if f, ok := body.(*CreateFunction); ok {
+				f.IsStandard = isReturn
+			}
+			return body
 		case p.startsQuery(p.i), p.is("INSERT"), p.is("UPDATE"), p.is("DELETE"), p.is("MERGE"), p.is("CALL"),
 			p.is("REPLACE"), p.is("IF"), p.is("WHILE"):
 			if p.is("SET") || p.is("RETURNS") {

@@ -99,8 +99,14 @@ func (s *Script) EffectOf(o *Other) *Effect {
 	if e := p.schemaCopy(); e != nil {
 		return e
 	}
-	if e := p.unfollowed(unfollowedStatements); e != nil || !slices.Contains(effectVerbs, o.Verb) {
+	if e := p.unfollowed(unfollowedStatements); e != nil {
+		if container := p.unfollowed(unfollowedContainers); container != nil {
+			e.Name, e.OfDatabase = container.Name, container.OfDatabase
+		}
 		return e
+	}
+	if !slices.Contains(effectVerbs, o.Verb) {
+		return nil
 	}
 	return p.effect()
 }

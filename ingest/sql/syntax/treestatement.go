@@ -38,6 +38,7 @@ type (
 		UpdateWhere  Expr
 		Conflict     []Name // the names in the target of ON CONFLICT and in its condition; Inspect does not visit them
 		OnConstraint bool   // ON CONFLICT names a constraint instead
+		Constraint   string // the name of that constraint
 		Returning    []SelectItem
 		OutputInto   *Table // T-SQL's OUTPUT … INTO t (columns), with the columns in its Alias; Inspect does not visit it
 		When         Expr   // condition in a MultiInsert, or nil
@@ -186,12 +187,16 @@ type (
 		Handlers    int   // how many of Statements, at the end, run only after an exception
 		BranchAt    []int // for IF and CASE, the indexes in Statements at which the branches after the first begin
 		HasElse     bool  // whether the last of these is that of ELSE
+		IsStandard  bool  // whether it is a routine whose body is BEGIN ATOMIC … END, without AS
 	}
 
 	// A CreateFunction is a function whose body is an expression, a query, or
 	// code in another language (then both are nil).
 	CreateFunction struct {
 		Span
+		// IsStandard is set if the body is RETURN and an expression, without AS.
+		IsStandard bool
+
 		Name   Name
 		Params []Ident
 		Body   Expr

@@ -12,6 +12,7 @@ import (
 // unfollowedStatements and unfollowedActions have one pattern on each line, for the start of a statement or of an
 // action of ALTER. Words in capitals match themselves, [WORDS] may be missing, and !WORDS must not come next. "table"
 // matches the name of a table that the statement changes, "name" any other name, and "…" anything up to the next word.
+// "schema" and "database" match the name of one in which it may change any table.
 // A symbol matches itself, A|B matches either, and a final @dialect limits the pattern to that dialect.
 var (
 	unfollowedStatements = indexPatterns(`
@@ -74,6 +75,17 @@ var (
 		SET ( … SYSTEM_VERSIONING = ON ( … HISTORY_TABLE = table
 		UNION
 		UPDATE COLUMNS`)
+
+	// unfollowedContainers finds, in those statements that fill a whole schema or database, the name of that.
+	unfollowedContainers = indexPatterns(`
+		CREATE [OR] [REPLACE] [TRANSIENT] DATABASE [IF] [NOT] [EXISTS] database
+		CREATE [OR] [REPLACE] [TRANSIENT] SCHEMA [IF] [NOT] [EXISTS] schema CLONE
+		IMPORT FOREIGN SCHEMA … INTO schema
+		RECOVER|UNDROP DATABASE database
+		RESTORE DATABASE name AS database
+		RESTORE DATABASE database
+		SYNC SCHEMA schema
+		UNDROP SCHEMA [IF] [NOT] [EXISTS] schema`)
 )
 
 // indexPatterns returns the elements of the patterns in a text, by their first word.
@@ -149,7 +161,7 @@ func (p *parser) unfollowed(patterns map[string][][]string) *Effect {
 
 // matchPattern consumes what matches a pattern. The result has its words and its tables, or is nil.
 func (p *parser) matchPattern(pattern []string) *Effect {
-	var tables []Name
+	e := Effect{Verb: ChangesTables}
 	words := make([]string, 0, 8)
 	for i, element := range pattern {
 		word := strings.Trim(element, "[]")
@@ -169,13 +181,18 @@ func (p *parser) matchPattern(pattern []string) *Effect {
 			if strings.EqualFold(strings.Trim(p.textOf(p.tok()), `'"`), element[1:]) {
 				return nil
 			}
+		case element == "schema" || element == "database":
+			if !p.identAhead(0) {
+				return nil
+			}
+			e.Name, e.OfDatabase = p.name(), element == "database"
 		case element == "table" || element == "name":
 			if !p.identAhead(0) {
 				return nil
 			}
 			name := p.name()
 			if element == "table" {
-				tables = append(tables, name)
+				e.Tables = append(e.Tables, name)
 			}
 		case p.take(word):
 			words = append(words, word)
@@ -183,5 +200,6 @@ func (p *parser) matchPattern(pattern []string) *Effect {
 			return nil
 		}
 	}
-	return &Effect{Verb: ChangesTables, Tables: tables, Text: strings.Join(words, " ")}
+	e.Text = strings.Join(words, " ")
+	return new(e)
 }
