@@ -136,3 +136,34 @@ func TestAWithheldUpdateDoubtsAChangeOfData(t *testing.T) {
 		admin.await(fmt.Sprintf(query, "app.users"), `"certain":true`)
 	})
 }
+
+func TestWithheldSQLHasNeedsAndFixes(t *testing.T) {
+	t.Parallel()
+	forEachDeployment(t, func(t *testing.T, c *policyCluster) {
+		c.sendFolder("eu", map[string]string{
+			"tables.sql": "create table app.users (age int, adult int, mail text); create table app.log (n int);",
+			"mark.sql": "update app.users set adult = 1 where age > 17 and mail <> 'zqx';\n" +
+				"delete from app.users where age = 200;",
+			"count.sql": "insert into app.log (n) select 1 from (select adult, mail from app.users) zqx",
+		})
+		admin, reader := c.as("admin"), c.as("reader")
+		admin.want(defineTags, "changed")
+		admin.change(`kind: TAG, of: {namespace: "mysql://db:3306", name: "app.users", column: "mail"}, value: "pii"`)
+		admin.want(`mutation { setPolicy(tag: "pii", groups: "privacy") { changed } }`, "true")
+
+		const needs = `{ needs(of: {name: "app.users", column: "age"}) { needs { uses statement line doubt } } }`
+		reader.await(needs, `[{"uses":["FILTERS"],"statement":null,"line":null,"doubt":null},`+
+			`{"uses":["FILTERS"],"statement":"delete from app.users where age = 200","line":null,"doubt":null}]`)
+		const impact = `{ impact(of: {name: "app.users", column: "adult"}, change: DROP) { certain
+			fixes { reason doubt needs { statement columns { name } } } affected { reason lines { text } } } }`
+		for _, want := range []string{`"certain":true`, `"names app.users#adult","doubt":null`,
+			`"writes app.users#adult","doubt":null`} {
+			reader.await(impact, want)
+		}
+		all := c.ask("reader", impact) +
+			c.ask("reader", `{ needs(of: {name: "app.users"}) { needs { statement columns { name } } } }`)
+		if strings.Contains(all, "mail") || strings.Contains(all, "zqx") {
+			t.Errorf("withheld SQL is shown: %s", all)
+		}
+	})
+}

@@ -84,6 +84,8 @@ type Options struct {
 	Past bool
 	// OneDate is set if only one table of a dated series changes, although the root is the series.
 	OneDate bool
+	// Date is the partition of that table, if it is known. Only what names it is affected without a doubt.
+	Date string
 }
 
 // A Result is what a change affects.

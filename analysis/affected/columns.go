@@ -137,6 +137,9 @@ func (s *search) inspectUnit(ctx context.Context, root *view.Node, in *inspectio
 		more, err = s.inspectFields(ctx, in.uses, in.outerUses, altered)
 		found = append(found, more...)
 	}
+	for i := 0; err == nil && i < len(found); i++ {
+		err = s.settleDate(ctx, in.inputs[0].unit(), &found[i].step)
+	}
 	if len(found) > 0 {
 		in.findings = found
 	}
@@ -279,7 +282,10 @@ func (s *search) inspect(ctx context.Context, root *view.Node, inputs []reader, 
 	case code == nil || s.scripts.IsService(task) || slices.ContainsFunc(inputs, func(r reader) bool { return !code.Reads(r.store) }):
 		if s.Change == Retype { // the search follows the flows
 			s.noteUnchecked(root, inputs, stored)
-			return finding{}, nil
+			return finding{}, s.fixBlockingRoutine(ctx, task)
+		}
+		if f, isSettled, err := s.inspectWithheld(ctx, task, own, stored); isSettled || err != nil {
+			return f, err
 		}
 		f := s.inspectFlows(inputs, own, stored, code == nil && s.scripts.IsReport(task))
 		if !f.fails {
@@ -291,7 +297,7 @@ func (s *search) inspect(ctx context.Context, root *view.Node, inputs []reader, 
 		return f, nil
 	case s.Change == Retype:
 		s.noteUnchecked(root, nil, ofOtherVersions(code, own, stored))
-		if err := s.fixBlockingView(ctx, root, inputs); err != nil {
+		if err := cmp.Or(s.fixBlockingView(ctx, root, inputs), s.fixBlockingRoutine(ctx, task)); err != nil {
 			return finding{}, err
 		}
 		return s.withNeeds(ctx, inspectTypes(ctx, code, own, root.Column, s.To), s.needs.JobSource(task, code), own), nil

@@ -89,6 +89,11 @@ func (s *search) breakReaders(ctx context.Context, marks []mark) error {
 			failures = append(failures, failure{reader: r, step: step{prev: prev, cause: InputGone}})
 		}
 	}
+	for i := range failures {
+		if err := s.settleDate(ctx, failures[i].unit(), &failures[i].step); err != nil {
+			return err
+		}
+	}
 	if err := s.explainGone(ctx, failures); err != nil {
 		return err
 	}
@@ -109,6 +114,10 @@ func (s *search) fail(ctx context.Context, failures []failure) error {
 
 // failJobs breaks all that failing jobs write. Of that, what has no rows of its own is missing to its readers, and the rest is stale.
 func (s *search) failJobs(ctx context.Context, failures []failure) error {
+	failures, err := s.spareRoutines(ctx, failures)
+	if err != nil {
+		return err
+	}
 	var processes []graph.ID
 	for _, f := range failures {
 		if f.task.Kind() == graph.ProcessKind {

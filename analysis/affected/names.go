@@ -112,6 +112,9 @@ func namedIn(source *need.Source, a alteration, n *need.Need) finding {
 	if n.Columns[0].Name == "*" {
 		return fails(a, NamesColumn, mayRead(a), n.Doubt)
 	}
+	if source.Withheld {
+		return fails(a, NamesColumn, namesColumn(a), n.Doubt)
+	}
 	return fails(a, NamesColumn, namesColumn(a), n.Doubt).quoting(source.Code, n.At)
 }
 

@@ -46,6 +46,10 @@ func namesColumn(a alteration) phrase.Phrase {
 	return phrase.New("NAMES", "names {0}", inputColumn(a.column))
 }
 
+func dependsOnColumn(path string) phrase.Phrase {
+	return phrase.New("DEPENDS_ON", "depends on {0}", inputColumn(path))
+}
+
 func writesColumn(a alteration) phrase.Phrase {
 	return phrase.New("WRITES", "writes {0}", inputColumn(a.column))
 }

@@ -44,6 +44,8 @@ type search struct {
 	// fixes has the units that need what is altered, and waiting the jobs whose input is missing.
 	fixes   map[need.Unit]*Fix
 	waiting map[need.Unit]bool
+	// functions are those that have broken, and whose callers have not been looked for.
+	functions []brokenFunction
 	// copies are the columns that broken units fill with values of altered ones.
 	copies []graph.ID
 	// containers caches the results of containerOf.
@@ -124,7 +126,10 @@ func (s *search) run(ctx context.Context) error {
 			return err
 		}
 	}
-	for len(s.next) > 0 {
+	for len(s.next)+len(s.functions) > 0 {
+		if err := s.breakCallers(ctx); err != nil {
+			return err
+		}
 		var gone, whole, columns []mark
 		for _, m := range s.next {
 			switch {

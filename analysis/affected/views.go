@@ -14,6 +14,9 @@ import (
 	"headwater/internal/phrase"
 )
 
+var followsRename = phrase.New("VIEW_FOLLOWS",
+	"PostgreSQL updates views after a rename, so this breaks only if its definition is run again")
+
 // viewsOf returns the script of a task that defines views and moves no data, as a migration does, or else nil. Its views live
 // in the database, each on its own: if one breaks, the others and the script's tables stay as they are.
 func (s *search) viewsOf(ctx context.Context, task graph.ID) (*script.Script, error) {
@@ -70,8 +73,7 @@ func (s *search) spareViews(ctx context.Context, failures []failure, written map
 			continue
 		}
 		if delete(written, f.task); follows {
-			f.step.doubt = cmp.Or(f.step.doubt, phrase.New("VIEW_FOLLOWS",
-				"PostgreSQL updates views after a rename, so this breaks only if its definition is run again"))
+			f.step.doubt = cmp.Or(f.step.doubt, followsRename)
 		}
 	}
 	return nil
@@ -93,11 +95,15 @@ func (s *search) fixBlockingView(ctx context.Context, root *view.Node, inputs []
 	if len(needs) == 0 {
 		return nil
 	}
-	fix := step{prev: s.result.nodes[r.store].step, task: r.task, cause: WrongType, doubt: needs[0].Doubt}
-	fix.reason = phrase.New("BLOCKS_RETYPE",
-		"has a view that uses {0}, so PostgreSQL refuses to change its type", inputColumn(root.Name.Column))
+	s.addBlockingFix(r, phrase.New("BLOCKS_RETYPE",
+		"has a view that uses {0}, so PostgreSQL refuses to change its type", inputColumn(root.Name.Column)), needs)
+	return nil
+}
+
+// addBlockingFix adds a fix for a job that is in the way of a new type, and does not break.
+func (s *search) addBlockingFix(r reader, reason phrase.Phrase, needs []need.Need) {
+	fix := step{prev: s.result.nodes[r.store].step, task: r.task, cause: WrongType, reason: reason, doubt: needs[0].Doubt}
 	fix.node = &state{Entry: Entry{ID: r.task}}
 	fix.doubted = fix.node
 	s.addFix(&failure{reader: r, step: fix, needs: needs}, &fix)
-	return nil
 }

@@ -63,7 +63,11 @@ func (s *search) writers(ctx context.Context, stores []graph.ID, keywords ...str
 		if s.scripts.IsService(l.to) || len(keywords) > 0 && !slices.ContainsFunc(keywords, func(k string) bool { return strings.Contains(text, k) }) {
 			continue
 		}
-		code, err := s.scripts.Script(ctx, l.to)
+		analyze := s.scripts.Script
+		if len(keywords) == 0 && s.Change != Retype { // the callers then show only the needs
+			analyze = s.needs.JobScript
+		}
+		code, err := analyze(ctx, l.to)
 		if err != nil {
 			return nil, err
 		}
@@ -72,7 +76,8 @@ func (s *search) writers(ctx context.Context, stores []graph.ID, keywords ...str
 		}
 
 		// Its lineage comes from SQL, so a missing text has been withheld. A new type only matters to what it reads.
-		if text == "" && s.SQL != nil && s.Change != Retype {
+		isUnknown := text == "" && (code == nil || len(code.Writes(l.from)) == 0)
+		if isUnknown && s.SQL != nil && s.Change != Retype {
 			s.result.unchecked = append(s.result.unchecked, link{from: l.from, to: l.to, task: l.to})
 		}
 	}
@@ -93,7 +98,7 @@ func (s *search) breakTableWriters(ctx context.Context, at *step) error {
 		if s.Fixes {
 			f.needs = s.needs.JobSource(w.task, w.code).Needs(ctx, w.store, "", need.AnyUse)
 		}
-		s.failWriter(w, f)
+		err = cmp.Or(err, s.failWriter(ctx, w, f))
 	}
 	return err
 }
@@ -109,11 +114,12 @@ func (s *search) breakWriters(ctx context.Context, root *view.Node, altered map[
 		source, own := s.needs.JobSource(w.task, w.code), altered[w.store]
 		if s.Change == Retype {
 			f = inspectTypes(ctx, w.code, own, root.Column, s.To)
+			err = cmp.Or(err, s.fixBlockingRoutine(ctx, w.task))
 		} else {
 			f = s.inspectWrites(ctx, source, own)
 		}
 		if f.fails {
-			s.failWriter(w, s.withNeeds(ctx, f, source, own))
+			err = cmp.Or(err, s.failWriter(ctx, w, s.withNeeds(ctx, f, source, own)))
 		}
 	}
 	return cmp.Or(err, s.breakForms(ctx, altered), ctx.Err())
@@ -161,8 +167,14 @@ func (s *search) breakForms(ctx context.Context, altered map[graph.ID][]alterati
 }
 
 // failWriter records that a job breaks which writes what is altered.
-func (s *search) failWriter(w writer, f finding) {
+func (s *search) failWriter(ctx context.Context, w writer, f finding) error {
 	f.step.task = w.task
+	if err := s.settleDate(ctx, need.Unit{Task: w.task}, &f.step); err != nil {
+		return err
+	}
+	if breaks, err := s.checkRoutines(ctx, w.task, &f.step); !breaks || err != nil {
+		return err
+	}
 	s.failed = append(s.failed, &f.step)
 
 	// Whether the job gets an entry of its own is only known in the end.
@@ -172,6 +184,7 @@ func (s *search) failWriter(w writer, f finding) {
 	if !s.activeOnly || s.stateOf(Flow{w.store, w.task, w.task}).IsActive() {
 		s.addFix(&failure{reader: reader{task: w.task, store: w.store, onlyWrites: true}, step: f.step, needs: f.needs}, &at)
 	}
+	return nil
 }
 
 // inspectWrites returns a failure if a script fills a dropped or renamed column, or names it where it changes its table.
@@ -186,7 +199,7 @@ func (s *search) inspectWrites(ctx context.Context, source *need.Source, altered
 			return script.InPlace(t) && (&catalog{Schemas: need.Schemas{Code: source.Code}}).has(t.Dependencies, store, a.column)
 		}
 		byRows := phrase.New("CHANGES_ROWS_BY", "chooses which rows to modify using {0}", inputColumn(a.column))
-		for _, n := range source.Needs(ctx, store, a.column, sql.UseByName|sql.UseCount) {
+		for _, n := range source.Needs(ctx, store, a.column, sql.UseByName|sql.UseCount|sql.UseKey) {
 			var f finding
 			switch {
 			case s.Change == Rename && n.Doubt == need.ByConstraint:
@@ -196,6 +209,8 @@ func (s *search) inspectWrites(ctx context.Context, source *need.Source, altered
 				f = fails(a, NamesColumn, byRows, n.Doubt)
 			case n.Use&sql.UseByName != 0:
 				f = namedIn(source, a, &n)
+			case s.Change == Drop && n.Use&sql.UseKey != 0:
+				f = fails(a, NamesColumn, dependsOnColumn(a.column), n.Doubt)
 			case s.Change == Drop && slices.ContainsFunc(writes, fillsByPosition):
 				f = fails(a, ColumnCount, writesColumn(a), n.Doubt)
 			}

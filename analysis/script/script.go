@@ -33,6 +33,8 @@ type Loader struct {
 	reports      map[graph.ID]*report // nil for a subject without SQL
 	// hiddenEdits has the subjects with a mention.EditsTag.
 	hiddenEdits map[graph.ID]bool
+	// withheld has the subjects with SQL that the reader may not see.
+	withheld map[graph.ID]bool
 	// usual has the subjects that LoadUnusual has skipped.
 	usual   map[graph.ID]bool
 	schemas map[graph.ID][]string
@@ -64,8 +66,12 @@ func NewLoader(v view.View, deriver *derive.Deriver) *Loader {
 	return &Loader{
 		view: v, deriver: deriver, reports: map[graph.ID]*report{}, schemas: map[graph.ID][]string{}, tables: map[graph.ID]graph.ID{},
 		ofDashboards: map[graph.ID]bool{}, usual: map[graph.ID]bool{}, hiddenEdits: map[graph.ID]bool{},
+		withheld: map[graph.ID]bool{},
 	}
 }
+
+// Over returns a new loader like l, over another view.
+func (l *Loader) Over(v view.View) *Loader { return NewLoader(v, l.deriver) }
 
 // Load reads the SQL of several subjects in one request, so that Script and Text need none for them.
 func (l *Loader) Load(ctx context.Context, subjects []graph.ID) error {
@@ -84,9 +90,11 @@ func (l *Loader) Load(ctx context.Context, subjects []graph.ID) error {
 		if graph.System(v.Record.Origin) == "dashboard" {
 			l.ofDashboards[v.Record.Subject.ID()] = true
 		}
-		if c := v.Content; c != nil && c.SQL == graph.Withheld &&
-			slices.Contains(c.Facts.Tags, graph.Tag{Name: mention.EditsTag}) {
-			l.hiddenEdits[v.Record.Subject.ID()] = true
+		if c := v.Content; c != nil && c.SQL == graph.Withheld {
+			l.withheld[v.Record.Subject.ID()] = true
+			if slices.Contains(c.Facts.Tags, graph.Tag{Name: mention.EditsTag}) {
+				l.hiddenEdits[v.Record.Subject.ID()] = true
+			}
 		}
 		origin, isDerived := graph.SourceOrigin(v.Record.Origin)
 		if v.Content == nil || !isDerived && (v.Content.SQL == "" || v.Content.SQL == graph.Withheld) {
@@ -127,6 +135,11 @@ func (l *Loader) Load(ctx context.Context, subjects []graph.ID) error {
 // HidesEdits reports whether a subject that has been loaded has withheld SQL that may update or delete rows.
 func (l *Loader) HidesEdits(subject graph.ID) bool { return l.hiddenEdits[subject] }
 
+// IsWithheld reports whether a subject that has been loaded has SQL, and the reader may see none of it.
+func (l *Loader) IsWithheld(subject graph.ID) bool {
+	return l.withheld[subject] && l.reports[subject] == nil
+}
+
 // An API is the SQL by which a service answers one of its endpoints.
 type API struct {
 	Endpoint graph.ID
@@ -163,6 +176,24 @@ func (l *Loader) APIs(ctx context.Context, service graph.ID, stores ...graph.ID)
 			return nil, err
 		}
 		apis = append(apis, API{endpoint, code, r.Record.Origin})
+	}
+	return apis, nil
+}
+
+// APIsMatching returns those APIs of a service that has been loaded whose text passes a test, without their endpoints.
+func (l *Loader) APIsMatching(ctx context.Context, service graph.ID, matches func(sql string) bool) (apis []API, _ error) {
+	if !l.IsService(service) {
+		return nil, nil
+	}
+	for _, r := range l.reports[service].apis {
+		if !matches(r.Content.SQL) {
+			continue
+		}
+		code, err := l.analyze(ctx, r)
+		if err != nil {
+			return nil, err
+		}
+		apis = append(apis, API{Script: code, Origin: r.Record.Origin})
 	}
 	return apis, nil
 }
@@ -242,6 +273,7 @@ func (l *Loader) analyze(ctx context.Context, r *report) (*Script, error) {
 	})
 	s := &Script{Analysis: trace.Analysis(), Defaults: trace.Defaults(), nodes: map[*sql.Table]graph.ID{}, schemas: l.schemas, tables: l.tables}
 	s.Compiled, s.settings = r.Content.Facts.Kind == dbtKind, r.settings
+	s.Subject = r.Record.Subject
 	s.reported = graph.System(r.Record.Origin) != task.Origin
 	for _, t := range s.Tables {
 		s.nodes[t] = resolve(trace.Name(t))
@@ -287,6 +319,8 @@ type Script struct {
 	Defaults sql.Defaults
 	// Compiled is set if dbt has made the text from a template, whose lines are others.
 	Compiled bool
+	// Subject is the name of what runs it.
+	Subject graph.Name
 
 	settings []graph.Tag
 	reported bool // by a run
@@ -352,6 +386,9 @@ func (s *Script) IsRendered(write *sql.Target) bool {
 	return s.reported && write.Mode != "VIEW" || slices.ContainsFunc(write.Partitions, func(b sql.Bound) bool { return b.Constant }) ||
 		!Creates(write) && s.writesSelectedDay(write)
 }
+
+// IsOfRun reports whether the SQL is what a run has reported, and so may have other dates in the next one.
+func (s *Script) IsOfRun() bool { return s.reported }
 
 // Day matches days as schedulers write them into SQL.
 var Day = regexp.MustCompile(`\b(19|20)\d\d-?\d\d-?\d\d`)

@@ -8,6 +8,7 @@ import (
 	"headwater/analysis/script"
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/ingest/metadata"
 	"headwater/ingest/sql"
 )
 
@@ -27,6 +28,14 @@ type Finder struct {
 	policy   restrictedView
 	resolved map[*script.Script]*resolved
 	traffic  traffic
+	// services has all that there are, or is nil until Callers needs them.
+	services []graph.ID
+	// keys caches the results of uniqueKeys.
+	keys map[graph.ID][]metadata.UniqueKey
+	// allScripts is a loader over the unrestricted view, or nil until it is needed. withheld has the scripts that it
+	// has loaded, with the test for their hidden texts.
+	allScripts *script.Loader
+	withheld   map[*script.Script]func(text string) bool
 }
 
 // A restrictedView hides some nodes. It withholds the traffic of a service as a whole if one statement has a hidden
@@ -40,6 +49,7 @@ type restrictedView interface {
 // NewFinder returns a finder over a view, with the loader of that view.
 func NewFinder(v view.View, scripts *script.Loader) *Finder {
 	f := &Finder{view: v, scripts: scripts, resolved: map[*script.Script]*resolved{}, traffic: newTraffic()}
+	f.keys, f.withheld = map[graph.ID][]metadata.UniqueKey{}, map[*script.Script]func(string) bool{}
 	f.policy, _ = v.(restrictedView)
 	return f
 }
@@ -81,7 +91,7 @@ func (f *Finder) Sources(ctx context.Context, u Unit, store graph.ID) (sources [
 	case f.scripts.IsService(u.Task): // its text is that of any of its APIs
 		return nil, false, nil
 	}
-	code, err := f.scripts.Script(ctx, u.Task)
+	code, err := f.JobScript(ctx, u.Task)
 	if code == nil {
 		return nil, false, err
 	}
@@ -94,14 +104,16 @@ func (f *Finder) Sources(ctx context.Context, u Unit, store graph.ID) (sources [
 
 // JobSource returns the source for the script of a job.
 func (f *Finder) JobSource(task graph.ID, code *script.Script) *Source {
-	return f.newSource(code, Need{Unit: Unit{Task: task}, Kind: Job})
+	s := f.newSource(code, Need{Unit: Unit{Task: task}, Kind: Job})
+	s.inSQL, s.Withheld = f.withheld[code], f.withheld[code] != nil
+	return s
 }
 
 func (f *Finder) newSource(code *script.Script, template Need) *Source {
 	if f.resolved[code] == nil {
 		f.resolved[code] = &resolved{}
 	}
-	return &Source{Code: code, template: template, resolved: f.resolved[code]}
+	return &Source{Code: code, finder: f, template: template, resolved: f.resolved[code]}
 }
 
 // A Use is a unit with a data store that it reads or writes.
@@ -201,7 +213,7 @@ func (f *Finder) Find(ctx context.Context, uses []Use, column string) (needs []N
 		if err != nil {
 			return nil, err
 		}
-		if !isAll {
+		if !isAll || column != "" && mayBeConcealed(sources, u.Store, column) {
 			withoutSQL = append(withoutSQL, u)
 		}
 		for _, s := range sources {

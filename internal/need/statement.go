@@ -22,6 +22,9 @@ type Source struct {
 	// Retiring is set if only versions of a service that seem to have stopped have run it. It is a doubt.
 	Retiring phrase.Phrase
 
+	finder *Finder
+	// inSQL is set for a job with withheld SQL. It reports whether the reader must not see a part of that either.
+	inSQL func(text string) bool
 	// template has the members that all needs of the source share.
 	template Need
 	// isPartial is set if the SQL may name any further column of its tables.
@@ -80,7 +83,8 @@ func (s *Source) Needs(ctx context.Context, store graph.ID, column string, uses 
 	}
 	var certain, doubted []Need
 	var lastCertain, lastDoubted *sql.Statement
-	for _, n := range s.resolved.analysis.Needs {
+	all, knowsKeys := s.withKeyNeeds(ctx, store)
+	for _, n := range all {
 		isColumn := column == "" || n.Column == "*" || strings.EqualFold(n.Column, column)
 		switch {
 		case !isColumn || n.Use&uses == 0:
@@ -94,13 +98,15 @@ func (s *Source) Needs(ctx context.Context, store graph.ID, column string, uses 
 	// What the analysis has not seen may name the column too.
 	switch {
 	case uses&sql.UseByName == 0:
+	case s.inSQL != nil && s.resolved.variable != "":
+		doubted = append(doubted, s.unknown(store, IncompleteSQL))
 	case s.isPartial || s.Withheld && s.resolved.variable != "":
 		doubted = append(doubted, s.unknown(store, cutSQL))
 	case s.resolved.variable != "":
 		doubted = append(doubted, s.unknown(store, s.resolved.variable))
 	case column != "" && s.skips(column):
 		doubted = append(doubted, s.unknown(store, notParsed))
-	case len(certain) == 0 && s.namesConstraintOf(store):
+	case len(certain) == 0 && !knowsKeys:
 		doubted = append(doubted, s.unknown(store, ByConstraint))
 	}
 	return append(certain, doubted...)
@@ -111,6 +117,9 @@ func (s *Source) extend(list []Need, previous *sql.Statement, store graph.ID, n 
 	if len(list) == 0 || previous != n.Statement {
 		list = append(list, s.newNeed(store, n.Statement.Span, doubt))
 		s.locate(&list[len(list)-1], n.Span)
+		if s.isHarmless(n.Statement) {
+			list[len(list)-1].Statement = n.Statement.In(s.Code.Text)
+		}
 	}
 	last := &list[len(list)-1]
 	if isFirstName := n.Use&sql.UseByName != 0 && n.Column != "" && !last.hasNamedColumn(); isFirstName {
@@ -178,15 +187,6 @@ func (s *Source) skips(column string) bool {
 		}
 	}
 	return false
-}
-
-// namesConstraintOf reports whether an upsert names a constraint of a data store, which is dropped with any of its
-// columns.
-func (s *Source) namesConstraintOf(store graph.ID) bool {
-	return slices.ContainsFunc(s.Code.Writes(store), func(t *sql.Target) bool {
-		insert, ok := t.Statement.Tree.Body.(*syntax.Insert)
-		return ok && insert.OnConstraint
-	})
 }
 
 // mentions reports whether the source has a table that is a data store.

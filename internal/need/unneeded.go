@@ -42,7 +42,8 @@ func (f *Finder) KeepUnneeded(ctx context.Context, columns map[graph.ID][]string
 		if err != nil {
 			return err
 		}
-		if !isAll {
+		isConcealed := func(column string) bool { return mayBeConcealed(sources, u.Store, column) }
+		if !isAll || slices.ContainsFunc(columns[u.Store], isConcealed) {
 			withoutSQL = append(withoutSQL, u)
 		}
 		counted := AnyUse

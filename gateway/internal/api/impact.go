@@ -96,6 +96,9 @@ func (q *query) Impact(ctx context.Context, of NodeRef, change affected.Change, 
 	asked := root.Name.DataStore()
 	asked.Name, _, _ = strings.Cut(deref(of.Name), "#")
 	o.OneDate = dated.IsPart(asked, root.Name)
+	if _, date, _ := dated.Split(asked); o.OneDate {
+		o.Date = date.Partition
+	}
 	analysisCtx, cancel := s.readContextFor(ctx, walkShare)
 	defer cancel()
 	result, err := affected.Analyze(analysisCtx, analyzed, o)

@@ -278,7 +278,7 @@ func needUses(use sql.Use) []NeedUse {
 		name NeedUse
 		use  sql.Use
 	}{
-		{NeedUseReads, sql.UseRead}, {NeedUseFilters, sql.UseFilter}, {NeedUseWrites, sql.UseWrite},
+		{NeedUseReads, sql.UseRead}, {NeedUseFilters, sql.UseFilter | sql.UseKey}, {NeedUseWrites, sql.UseWrite},
 		{NeedUseInserts, sql.UseInsert}, {NeedUsePosition, sql.UseCount | sql.UsePosition},
 		{NeedUseStar, sql.UseStar | sql.UseCompare},
 	} {
