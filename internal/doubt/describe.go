@@ -98,7 +98,7 @@ func (f *finder) describe(h *hit, job *view.Node) Doubt {
 		nearest := max(0, slices.IndexFunc(h.nodes, func(id graph.ID) bool { return id.Base() == f.Root.Base() }))
 		cause = l.causeOf(h.names[nearest], h.use)
 	}
-	nodes := graph.SortedSet(h.nodes)
+	nodes := graph.SortedSet(slices.Concat(h.nodes, h.endpoints))
 	if f.withheld {
 		return f.withhold(l.Kind, nodes, f.originOf(l))
 	}

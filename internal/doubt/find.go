@@ -239,7 +239,7 @@ func (f *finder) lookUpName(n *view.Node, id graph.ID, name string, use mention.
 			} else if l.Precise && !f.isRoot(n.ID) {
 				continue // a job on the way counts by the tables that the lead mentions
 			} else if does := l.usesOf(id) & use; does != 0 && (!l.Unresolved || f.needsColumnOf(&l.Mentions, n, does)) {
-				f.hit(l, n.ID, n.Name.Name, does, 0).isSure = true
+				f.hitKnown(l, n, does)
 			}
 		}
 		for _, m := range p.byName[table.Name] {

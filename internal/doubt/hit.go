@@ -14,6 +14,8 @@ type hit struct {
 	lead  *Lead
 	nodes []graph.ID
 	names []string
+	// endpoints are further nodes that it concerns, and that its message does not name.
+	endpoints []graph.ID
 	// use is what it may do with them, and line where it first names one.
 	use  mention.Use
 	line int
@@ -39,7 +41,8 @@ type hitKey struct {
 // hit records that a lead concerns a node, which may be zero. It never returns nil.
 func (f *finder) hit(l *Lead, node graph.ID, name string, use mention.Use, line int) *hit {
 	isUnnamed := !node.IsZero() && node.Kind() == graph.DataStoreKind && !mention.CanName(name)
-	if !f.ByColumn && f.isAboutColumns(l) || f.isReplaced(l) && !isUnnamed {
+	isMoot := !f.ByColumn && f.isAboutColumns(l) || f.isReplaced(l) && !isUnnamed
+	if isMoot && (len(l.Filled) == 0 || node.IsZero()) { // the lead of a file does not have the filled tables
 		return &hit{}
 	}
 	key := hitKey{job: l.Job}

@@ -50,6 +50,8 @@ type Lead struct {
 	Mentions      mention.Set
 	// Databases are those of which it may read any table.
 	Databases []Database `json:",omitempty"`
+	// Filled are the databases and schemas of which it may write any table.
+	Filled []Database `json:",omitempty"`
 	// Platforms are those of its source: on others, a mere word is no table. If Confined is set it can use no others at all, and no
 	// database but Database unless that is empty.
 	Platforms []string
@@ -167,7 +169,7 @@ type Part struct {
 	byName   map[mention.Word][]posting
 	byNode   map[graph.ID][]*Lead
 	byColumn map[mention.Word][]*Lead
-	// ofDatabases has the leads with Databases. The operations of a service have equal ones, of which it has the first.
+	// ofDatabases has the leads with Databases or Filled. The operations of a service have equal ones, of which it has the first.
 	ofDatabases []*Lead
 	// columnsOnly has the jobs of which all tables are known, and precise those with a precise lead.
 	columnsOnly, precise map[graph.ID]bool
@@ -222,7 +224,7 @@ func (p *Part) indexed() *Part {
 				}
 			}
 			isEqual := func(o *Lead) bool { return o.Subject == l.Subject && slices.Equal(o.Databases, l.Databases) }
-			if len(l.Databases) > 0 && !slices.ContainsFunc(p.ofDatabases, isEqual) {
+			if len(l.Filled) > 0 || len(l.Databases) > 0 && !slices.ContainsFunc(p.ofDatabases, isEqual) {
 				p.ofDatabases = append(p.ofDatabases, l)
 			}
 			for _, word := range l.Mentions.Columns {

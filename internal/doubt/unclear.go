@@ -41,7 +41,7 @@ func (d Database) has(table graph.Name) bool {
 	return table.Namespace == d.Namespace && strings.EqualFold(name[:min(len(name), len(d.Prefix))], d.Prefix)
 }
 
-// lookUpDatabases finds the leads that may read any table in the database of a node.
+// lookUpDatabases finds the leads that may read or write any table in the database of a node.
 func (f *finder) lookUpDatabases(n *view.Node, use mention.Use) {
 	hasNode := func(d Database) bool { return d.has(n.Name) || slices.ContainsFunc(n.Aliases, d.has) }
 	for _, p := range f.parts {
@@ -49,8 +49,24 @@ func (f *finder) lookUpDatabases(n *view.Node, use mention.Use) {
 			if use&mention.Reads != 0 && slices.ContainsFunc(l.Databases, hasNode) {
 				f.hit(l, n.ID, n.Name.Name, mention.Reads, 0)
 			}
+			if use&mention.Writes != 0 && slices.ContainsFunc(l.Filled, hasNode) {
+				f.hit(l, n.ID, n.Name.Name, mention.Writes, 0)
+			}
 		}
 	}
+}
+
+// hitKnown records that a lead is known to use a node. An operation does not read its own endpoint in the way that it
+// reads a table, so the doubt for what lies behind the endpoint names only the service.
+func (f *finder) hitKnown(l *Lead, n *view.Node, use mention.Use) {
+	isAnswer := n.Facts.Kind == "ENDPOINT" || n.Facts.Kind == "PAGE"
+	isOwn := isAnswer && l.Detail.HasCode(problem.TraceUseUnclear)
+	if !isOwn || use != mention.Reads || f.separately {
+		f.hit(l, n.ID, n.Name.Name, use, 0).isSure = true
+		return
+	}
+	h := f.hit(l, graph.ID{}, "", 0, 0)
+	h.isSure, h.endpoints = true, append(h.endpoints, n.ID)
 }
 
 func ofUnclearTag(service graph.Name, c *graph.Content, tag string) []Lead {
@@ -75,5 +91,20 @@ func ofUnclearTag(service graph.Name, c *graph.Content, tag string) []Lead {
 	l = l.Because(problem.TraceUseUnclear.New(enumerate(slices.Compact(names)).String()))
 	l.Reads = graph.SortedSet(l.Reads)
 	l.Writes = l.Reads
+	if isOnlyCutQuery(c, listed) {
+		l.Reads = slices.DeleteFunc(slices.Clone(l.Reads), func(id graph.ID) bool {
+			return slices.ContainsFunc(c.Writes, func(d graph.Dataset) bool { return d.Name.ID() == id })
+		})
+	}
 	return []Lead{l}
+}
+
+// isOnlyCutQuery reports whether some unclear data stores of an operation are the unknown tables of statements that are
+// cut off, and that only read. Nothing can then flow on from its endpoint.
+func isOnlyCutQuery(c *graph.Content, listed []string) bool {
+	isCut := func(t graph.Tag) bool {
+		return t.Name == mention.CutTag && slices.Equal(mention.SplitUnresolved(t.Value), listed)
+	}
+	isListed := func(d graph.Dataset) bool { return slices.Contains(listed, d.Name.Name) }
+	return listed != nil && slices.ContainsFunc(c.Facts.Tags, isCut) && !slices.ContainsFunc(c.Writes, isListed)
 }

@@ -12,6 +12,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
+	"headwater/ingest/derive"
 	"headwater/ingest/redact"
 	"headwater/internal/accept"
 	"headwater/internal/doubt"
@@ -66,6 +67,12 @@ func (l *Finder) leadOf(
 	}
 	if lead.Reason != "" {
 		lead.Checksum = checksumOfJob(&lead, scripts)
+		deriver, _ := l.Deriver.(*derive.Deriver)
+		for i := 0; deriver != nil && i < len(scripts); i++ {
+			for _, n := range deriver.FilledContainers(contributions[0].Record.Subject, scripts[i]) {
+				lead.Filled = append(lead.Filled, doubt.Database{Namespace: n.Namespace, Prefix: n.Name})
+			}
+		}
 	}
 	if lead.Reason == "" && len(lead.Writes) == 0 {
 		return l.leadOfFailures(ctx, v, id, contributions)

@@ -63,3 +63,45 @@ func TestEndpointsBreakForTheColumnsThatTheyName(t *testing.T) {
 	s.expect("traced:[map[callsPerDay:1 node:map[name:POST /notes] observedDays:1]]",
 		`{ usage(of: {name: "lib.public.notes"}) { traced { node { name } callsPerDay observedDays } } }`)
 }
+
+// taskInLibrary returns the request that defines a task whose SQL runs in the schema lib.public of a server.
+func taskInLibrary(namespace, id, server, sql string) request {
+	database := object{"namespace": server, "schema": "lib.public"}
+	task := object{"task": object{"namespace": namespace, "id": id, "sql": sql, "database": database}}
+	return request{"POST", "/api/v1/lineage/batch?wait=applied", encode([]object{task})}
+}
+
+func TestEndpointsBreakWithTheFunctionsThatTheyCall(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	s.send(taskInLibrary("postgres://db:5432", "lib.public.fee_of(integer)", "postgres://db:5432",
+		"create function fee_of(int) returns int language sql as $$ select fee from rates where id = $1 $$"))
+	spans, _ := spansOf(t, 1, `
+lib/desk server $GET http.route=/fees
+  lib/desk client $DB=db db.query.text="select day, fee_of(id) from loans"`, `
+lib/desk server $GET http.route=/far
+  lib/desk client $DB=far db.query.text="select day, fee_of(id) from loans"`, deskTraces[3])
+	s.send(spans...)
+	s.flushTraces()
+	s.expect("affected:[map[effect:BREAKS node:map[name:lib.public.fee_of(integer)]] "+
+		"map[effect:BREAKS node:map[name:GET /fees]]]",
+		`{ impact(of: {name: "lib.public.rates"}, change: DROP) { affected { effect node { name } } } }`)
+}
+
+func TestTruncatedSQLDoesNotReadItsOwnEndpoint(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	spans, _ := spansOf(t, 1, `
+lib/desk server $POST http.route=/loans
+  lib/desk client $DB=db db.query.text="insert into loans (id, fee) values (?, ?), (?,"`, `
+lib/desk server $GET http.route=/fees
+  lib/desk client $DB=db db.query.text="select id from loans where (fee > ? and"`)
+	s.send(spans...)
+	s.flushTraces()
+	doubts := ask[struct {
+		Impact struct{ Doubts []struct{ Message string } }
+	}](t, s.url, `{ impact(of: {name: "lib.public.loans#fee"}, change: DROP) { doubts { message } } }`).Impact.Doubts
+	if got := fmt.Sprint(doubts); len(doubts) != 2 || strings.Contains(got, " /") {
+		t.Errorf("got the doubts %s, want two that name no endpoint", got)
+	}
+}
