@@ -66,6 +66,8 @@ type File struct {
 	// Step is the position, from 1, of a migration whose name does not say when it runs. It is 0 for other files.
 	// One file may have several steps. Same is then set for each that both revisions have.
 	Step int
+	// OfMigration is set for SQL from a program that is a migration, and has not been read as a Step.
+	OfMigration bool
 }
 
 // A Table is a table that no SQL defines.
@@ -118,6 +120,8 @@ const (
 	// ColumnRequired is a column that is added as NOT NULL without a default, becomes NOT NULL, or is NOT NULL and
 	// loses its default. Change.Broken has the INSERT statements that leave it out.
 	ColumnRequired Kind = "column required"
+	// ColumnReplaced is a column that is dropped and then added again. Statements still run, but its values are lost.
+	ColumnReplaced Kind = "column replaced"
 	// ColumnMissing is a name in SQL that has changed, for which none of its tables has a column.
 	ColumnMissing Kind = "column missing"
 	// SettingChanged is a change of how data is stored or removed, rather than computed.
@@ -140,6 +144,8 @@ type Change struct {
 	To string `json:"to,omitempty"`
 	// Inferred is set for a renaming: the SQL only shows that one name is gone and another one has the same meaning.
 	Inferred bool `json:"inferred,omitempty"`
+	// New is set for a required column that did not exist before. There is no ColumnAdded for it.
+	New bool `json:"new,omitempty"`
 	// Was and Now are the old and new expression, type or rule about rows. One of them is empty for a rule that was added or
 	// removed.
 	Was string `json:"was,omitempty"`

@@ -15,6 +15,9 @@ func (f *File) runsOnce() bool {
 	if f.Step > 0 || f.Table != "" {
 		return f.Step > 0
 	}
+	if f.OfMigration {
+		return true
+	}
 	name := strings.ToLower(f.Path)
 	base := path.Base(name)
 	if path.Ext(base) != ".sql" {
@@ -39,6 +42,13 @@ func (f *File) isRollback() bool {
 
 // hasRun reports whether a file is a step that both revisions have.
 func (f *analyzed) hasRun() bool { return f.Step > 0 && f.Same }
+
+// HasRun reports whether a file is a migration, or the rollback of one, that the change leaves as it is.
+func (r *Report) HasRun(file string) bool {
+	return !r.revision.edits.files[file] && slices.ContainsFunc(r.revision.byPath[file], func(f *analyzed) bool {
+		return f.Step == 0 && (f.isMigration || f.isRollback())
+	})
+}
 
 // isEdited reports whether a file may have statements that only its own revision runs.
 func (c *comparison) isEdited(f *analyzed) bool {
@@ -122,7 +132,10 @@ func (c *comparison) compareMigrations() {
 		for _, o := range added {
 			p.apply(o)
 		}
-		c.replaceInferred(p.changes())
+		o := p.changes()
+		c.replaceInferred(o)
+		c.changes = append(c.changes, slices.DeleteFunc(o.lost, c.isRefilled)...)
+		c.mergeNewRequired()
 	}
 	c.explainWrites()
 }
@@ -171,6 +184,36 @@ func (c *comparison) replaceInferred(o *outcome) {
 		return isDecided && slices.Contains(structural, x.Kind)
 	})
 	c.changes = append(c.changes, o.changes...)
+}
+
+// isRefilled reports whether a change is the loss of a table's rows, and a new statement inserts rows again, as
+// migrations do that rebuild a table from a copy.
+func (c *comparison) isRefilled(x Change) (found bool) {
+	c.eachWrite(x.Table, func(w write, _ Reader) {
+		found = found || c.isAdded[w.target.Statement] && len(w.target.Inputs) > 0
+	})
+	return found && x.Kind == RowsChanged
+}
+
+// mergeNewRequired makes one change of the two for a new column that requires a value. Its addition is not harmless.
+func (c *comparison) mergeNewRequired() {
+	identity := func(x *Change) string { return key(c.new.resolve(x.Table), x.Column) }
+	required := map[string]*Change{}
+	for i := range c.changes {
+		if x := &c.changes[i]; x.Kind == ColumnRequired {
+			required[identity(x)] = x
+		}
+	}
+	merged := map[string]bool{}
+	for i := range c.changes {
+		x := &c.changes[i]
+		if same := required[identity(x)]; same != nil && x.Kind == ColumnAdded {
+			same.New, same.Now, merged[identity(x)] = true, x.Now, true
+		}
+	}
+	c.changes = slices.DeleteFunc(c.changes, func(x Change) bool {
+		return x.Kind == ColumnAdded && merged[identity(&x)]
+	})
 }
 
 // eachWrite calls visit for the statements that write a table at the new revision.

@@ -1,6 +1,7 @@
 package impact
 
 import (
+	"slices"
 	"strings"
 
 	"headwater/internal/columntype"
@@ -15,6 +16,15 @@ type outcome struct {
 	altered map[string]bool
 	// defaulted has the keys of the required columns that have a default.
 	defaulted map[string]bool
+	// lost has the changes for the tables and columns that are created again after they are dropped. One that is
+	// created first, under another name, is usually filled from the one that it replaces.
+	lost []Change
+}
+
+// addLost adds a change to lost.
+func (o *outcome) addLost(c Change, at sourceLine) {
+	c.Path, c.Line = at.file.Path, at.line
+	o.lost = append(o.lost, c)
 }
 
 func (o *outcome) add(c Change, at sourceLine) {
@@ -37,6 +47,10 @@ func (p *replay) changes() *outcome {
 			replaces[now] = true
 			if t.isMigrated && now.isComplete && now.was == "" {
 				o.compareReplaced(t, now, resolve(t.was))
+				if len(t.columns) > 0 && slices.Contains(p.all[t.firstLater:], now) {
+					const how = "lost, since the table is dropped and created again"
+					o.addLost(Change{Kind: RowsChanged, Table: now.name, Now: how}, t.at)
+				}
 			}
 		case t.isDropped:
 			o.decided[key(resolve(t.was), "")] = true
@@ -55,6 +69,9 @@ func (p *replay) changes() *outcome {
 		if !t.isDropped {
 			o.add(Change{Kind: TableAdded, Table: t.name}, t.at)
 		}
+	}
+	if p.repeatsHistory {
+		o.lost = nil
 	}
 	return o
 }
@@ -110,6 +127,10 @@ func (o *outcome) compareColumns(t *replayedTable, name string) {
 		}
 		if successor := t.find(c.was.name); successor != nil {
 			replaced[successor] = c.was
+			isLater := c.firstLater > 0 && slices.Contains(t.columns[c.firstLater:], successor)
+			if isLater && successor.was == nil {
+				o.addLost(Change{Kind: ColumnReplaced, Table: t.name, Column: c.was.name}, c.namedAt)
+			}
 		} else {
 			o.add(Change{Kind: ColumnRemoved, Table: t.name, Column: c.was.name, Was: c.was.typ}, c.namedAt)
 		}

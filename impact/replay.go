@@ -18,6 +18,8 @@ type replay struct {
 	gone map[string]bool
 	// existing returns a table that no file creates as the database has it, or nil. It is nil during the history.
 	existing func(name string) *Table
+	// repeatsHistory is set if the new statements may have run before, in migrations that they replace.
+	repeatsHistory bool
 }
 
 // A sourceLine is a line of a file.
@@ -38,6 +40,8 @@ type replayedTable struct {
 	isMigrated bool
 	// at is the new statement that has created, renamed or dropped it, if any.
 	at sourceLine
+	// firstLater is the index in replay.all of the first table that is created after this one is dropped.
+	firstLater int
 }
 
 type replayedColumn struct {
@@ -45,6 +49,8 @@ type replayedColumn struct {
 	// was is its state before the new statements, or nil if these have added it.
 	was       *columnState
 	isDropped bool
+	// firstLater is the index of the first column of its table that is added after this one is dropped.
+	firstLater int
 	// The new statements that have last set its name or dropped it, set its type, and set its constraints.
 	namedAt, typedAt, constrainedAt sourceLine
 }
@@ -57,6 +63,7 @@ type columnState struct {
 // beginChange makes the current state the one that later statements are compared with. Former names are forgotten,
 // unless the change may repeat a part of the history.
 func (p *replay) beginChange(repeatsHistory bool) {
+	p.repeatsHistory = repeatsHistory
 	p.all = slices.DeleteFunc(p.all, func(t *replayedTable) bool { return t.isDropped })
 	if !repeatsHistory {
 		clear(p.gone)
@@ -162,12 +169,12 @@ func (p *replay) apply(o *operation) {
 	switch o.Verb {
 	case "DROP":
 		p.remove(t, o.at)
-		t.isDropped = true
+		t.isDropped, t.firstLater = true, len(p.all)
 	case "RENAME":
 		p.remove(t, o.at)
 		t.name = o.at.file.nameOf(o.To)
 		if replaced := p.tables[p.revision.resolve(t.name)]; replaced != nil {
-			replaced.isDropped, replaced.at = true, o.at
+			replaced.isDropped, replaced.at, replaced.firstLater = true, o.at, len(p.all)
 		}
 		p.tables[p.revision.resolve(t.name)] = t
 	default:
@@ -184,6 +191,7 @@ func (p *replay) create(o *operation) {
 			return
 		}
 		old.isDropped, old.isMigrated, old.at = true, old.isMigrated || isMigration, o.at
+		old.firstLater = len(p.all)
 	}
 	t := p.add(o.table)
 	t.at, t.isCreated, t.isMigrated = o.at, true, isMigration
@@ -217,7 +225,7 @@ func (t *replayedTable) alter(o *operation, s sql.SchemaColumn) {
 	}
 	if o.Verb == "DROP COLUMN" {
 		t.gone[columnKey(c.name)] = true
-		c.isDropped, c.namedAt = true, o.at
+		c.isDropped, c.namedAt, c.firstLater = true, o.at, len(t.columns)
 		return
 	}
 

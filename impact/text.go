@@ -29,6 +29,11 @@ func (c *Change) Describe(quote func(string) string) string {
 		text = "type of " + quote(c.Column) + ": " + orUnknown(c.Was, quote) + " → " + orUnknown(c.Now, quote)
 	case ColumnRequired:
 		text = quote(c.Column) + " now requires a value"
+		if c.New {
+			text = "new column " + quote(c.Column) + " requires a value"
+		}
+	case ColumnReplaced:
+		text = quote(c.Column) + " dropped and added again, which loses its values"
 	case ExpressionChanged:
 		text = quote(c.Column) + " computed differently: " + quote(was) + " → " + quote(now)
 	case ColumnMissing:

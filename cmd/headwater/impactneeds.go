@@ -33,18 +33,22 @@ type needCheck struct {
 	namespace, table string
 	// isOneDate is set if that is a dated series, of which one table changes.
 	isOneDate bool
+	// dated is the name of that table on the server, if the server resolves it.
+	dated string
 	// isColumnKnown is set if the column is new, or the server shows it.
 	isColumnKnown bool
 	fixes         *apiclient.FixesResponse
 	needs         *apiclient.NeedsResponse
 	broken        []impact.Outside
+	// downstream has the columns that the data flow into, which the answer with the fixes lacks for what breaks.
+	downstream *apiclient.DownstreamResponse
 }
 
-// findBroken returns what changes break outside of the repository. It has an entry for each change for which the server
-// has told that. One of an earlier release tells it for none.
+// findBroken finds what changes break outside of the repository. It returns a check for each change for which the
+// server has told that. One of an earlier release tells it for none.
 func (g *serverGraph) findBroken(
 	ctx context.Context, r *impact.Report, ids map[question]string,
-) (map[*impact.Change][]impact.Outside, error) {
+) (map[*impact.Change]*needCheck, error) {
 	var checks []*needCheck
 	for i := range r.Changes {
 		c := &r.Changes[i]
@@ -52,15 +56,13 @@ func (g *serverGraph) findBroken(
 		mayBreak := c.Kind == impact.ColumnRequired || impactChanges[c.Kind] != "" && ids[q] != ""
 		if table := ids[question{q.table, ""}]; mayBreak && table != "" {
 			k := &needCheck{change: c, report: r, namespace: g.namespace, table: table, isOneDate: g.isDate[q.table]}
-			k.isColumnKnown = ids[q] != "" || slices.ContainsFunc(r.Changes, func(other impact.Change) bool {
-				return other.Kind == impact.ColumnAdded && other.Table == c.Table && other.Column == c.Column
-			})
+			k.isColumnKnown, k.dated = ids[q] != "" || c.New, g.dated[q.table]
 			checks = append(checks, k)
 		}
 	}
 
 	// Ask about many changes in each request.
-	broken := map[*impact.Change][]impact.Outside{}
+	broken := map[*impact.Change]*needCheck{}
 	for batch := range slices.Chunk(checks, checksAtOnce) {
 		var b apiclient.Batch
 		for _, k := range batch {
@@ -79,14 +81,14 @@ func (g *serverGraph) findBroken(
 				k.addNeeds()
 				a := &k.needs.Needs
 				g.addGaps(r, k.change.Table, a.Truncated, a.Gaps, a.Doubts)
-				broken[k.change] = k.broken
+				broken[k.change] = k
 				continue
 			}
 			k.addFixes()
 			a := &k.fixes.Impact
 			g.addGaps(r, questionsOf(k.change)[0].String(), a.Truncated, a.Gaps, a.Doubts)
 			if a.Fixes != nil {
-				broken[k.change] = k.broken
+				broken[k.change] = k
 			}
 		}
 	}
@@ -104,8 +106,27 @@ func (k *needCheck) ask(ctx context.Context, b *apiclient.Batch, ids map[questio
 		to = c.Now
 	}
 	of := apiclient.NodeRef{ID: ids[questionsOf(c)[0]]}
+	if k.downstream, err = apiclient.Downstream(ctx, b, of, maxDownstream); err != nil {
+		return err
+	}
+	if k.dated != "" { // the ID is that of the whole series
+		of = apiclient.NodeRef{Namespace: k.namespace, Name: k.dated, Column: c.Column}
+	}
 	k.fixes, err = apiclient.Fixes(ctx, b, of, impactChanges[c.Kind], to, maxFixes)
 	return err
+}
+
+// affected returns the nodes that the data flow into, without those that the change does nothing to.
+func (k *needCheck) affected() *downstreamAnswer {
+	isAffected := map[string]bool{}
+	for _, n := range k.fixes.Impact.Affected {
+		isAffected[n.Node.ID] = true
+	}
+	a := downstreamAnswer(k.downstream.Impact)
+	a.Affected = slices.DeleteFunc(a.Affected, func(n apiclient.DownstreamAnswerAffected) bool {
+		return !isAffected[n.Node.ID]
+	})
+	return &a
 }
 
 // addFixes adds the fixes that the repository can't have made. The server has its old SQL, so what breaks there, or
@@ -124,8 +145,9 @@ func (k *needCheck) addFixes() {
 		// The database refuses a change that these objects depend on, unless it has CASCADE.
 		isGuarded := slices.Contains([]string{"FOREIGN_KEY", "GENERATED_COLUMN", "POLICY", "DATABASE_OBJECT"}, n.Kind)
 		isUnlikely := f.Stage != "FIRST" || slices.ContainsFunc(unlikelyDoubts, f.HasDoubt)
+		needsDate := k.dated != "" && f.Doubt == ""
 		switch about := questionsOf(k.change)[0].String(); {
-		case isTable && k.isOneDate:
+		case isTable && k.isOneDate && !needsDate:
 			k.report.AddGap(about + " is one date of a series, and may still be in use")
 		case f.Doubt != "" && isUnlikely:
 			k.report.AddGap(fmt.Sprintf("%s may need %s: %s", f.Title(), about, f.Doubt))
@@ -139,7 +161,7 @@ func (k *needCheck) addFixes() {
 
 // reasonOf returns the reason for a fix, with its doubt.
 func (k *needCheck) reasonOf(f apiclient.Fix) string {
-	if f.Doubt == "" && k.isOneDate {
+	if f.Doubt == "" && k.isOneDate && k.dated == "" {
 		f.Doubt = "only one date of the table changes"
 	}
 	return strings.TrimSuffix(f.Reason+"; in doubt: "+f.Doubt, "; in doubt: ")

@@ -31,6 +31,8 @@ type serverGraph struct {
 	complete bool
 	// isDate has the tables that the server knows as one date of a series.
 	isDate map[string]bool
+	// dated has the names that these have on the server, if it resolves them to their series.
+	dated map[string]string
 }
 
 // A question is about a column, or a table if column is "".
@@ -97,6 +99,12 @@ func (g *serverGraph) addOutside(ctx context.Context, r *impact.Report) error {
 		if c.Kind == impact.ColumnRequired && ids[question{c.Table, ""}] != "" {
 			continue // it concerns only writers
 		}
+		if k := broken[c]; k != nil && k.downstream != nil {
+			a := k.affected()
+			g.addGaps(r, list[0].String(), a.Truncated, a.Gaps, nil)
+			c.AddDownstream(g.outside(a, c, r))
+			continue
+		}
 		if ids[list[0]] != "" {
 			list = list[:1]
 		}
@@ -138,8 +146,8 @@ func (g *serverGraph) addOutside(ctx context.Context, r *impact.Report) error {
 			add(g.outside(a, c, r))
 		}
 	}
-	for c, list := range broken {
-		for _, o := range list {
+	for c, k := range broken {
+		for _, o := range k.broken {
 			c.AddBroken(o)
 		}
 	}
@@ -160,6 +168,9 @@ func (g *serverGraph) find(ctx context.Context, questions []question) (map[quest
 	for batch := range slices.Chunk(tables, batchSize) {
 		found, err := g.findTables(ctx, batch, names)
 		if err != nil {
+			return nil, err
+		}
+		if err := g.findDates(ctx, batch, names, found); err != nil {
 			return nil, err
 		}
 		for i, table := range batch {
@@ -222,6 +233,36 @@ func (g *serverGraph) findTables(ctx context.Context, tables []string, names map
 		}
 	}
 	return found, nil
+}
+
+// findDates adds to g.dated those among some tables that are dates of a series. found is the result of findTables.
+func (g *serverGraph) findDates(ctx context.Context, tables []string, names map[string]string, found []string) error {
+	var b apiclient.Batch
+	answers, full := map[string]*apiclient.NodeIDResponse{}, map[string]string{}
+	for i, table := range tables {
+		series, _, _ := dated.Replace(names[table])
+		if !g.isDate[table] || len(found[i]) < len(series) {
+			continue
+		}
+		full[table] = found[i][:len(found[i])-len(series)] + names[table]
+		answer, err := apiclient.NodeID(ctx, &b, apiclient.NodeRef{Namespace: g.namespace, Name: full[table]})
+		if err != nil {
+			return err
+		}
+		answers[table] = answer
+	}
+	if err := b.Send(ctx, g.api()); err != nil {
+		return err
+	}
+	if g.dated == nil {
+		g.dated = map[string]string{}
+	}
+	for table, answer := range answers {
+		if answer.Node.ID != "" {
+			g.dated[table] = full[table]
+		}
+	}
+	return nil
 }
 
 // match returns the name of the one node that a table can be, or "".

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -34,7 +35,7 @@ func (r *Revision) AddDoubts(ctx context.Context, report *impact.Report, o Optio
 	var doubts []string
 	for _, u := range unread {
 		names, line := mayRead(&u.Mentions, parts)
-		if len(names) == 0 || listed[u.Where] {
+		if len(names) == 0 || listed[u.Where] || r.isSpent(report, u.Where) {
 			continue
 		}
 		if len(names) > 3 {
@@ -57,6 +58,17 @@ func (r *Revision) AddDoubts(ctx context.Context, report *impact.Report, o Optio
 	}
 	report.Gaps = append(report.Gaps, doubts...)
 	return nil
+}
+
+// lastingReader matches the definition of an object that goes on reading tables after its migration has run.
+var lastingReader = regexp.MustCompile(
+	`(?is)\b(create|alter)\b[^;(]*\b(view|function|procedure|proc|package|trigger|rule|policy|event|task)\b`)
+
+// isSpent reports whether a file is a migration that has run, and has left nothing that reads tables. The texts have
+// the migrations of a tool only if none of them has changed.
+func (r *Revision) isSpent(report *impact.Report, file string) bool {
+	text := r.texts[file]
+	return (report.HasRun(file) || scan.IsMigration(file, text)) && !lastingReader.MatchString(text)
 }
 
 // A part is a table of which some columns change, or the rows if one of the columns is empty.

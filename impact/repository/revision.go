@@ -114,7 +114,9 @@ func (g *Git) readRevision(ctx context.Context, files, other map[string]string, 
 	}
 	owners := scan.Owners(scanned(files))
 	for i := range r.Files {
-		if f := &r.Files[i]; len(f.Owners) == 0 {
+		f := &r.Files[i]
+		f.OfMigration = scan.IsMigration(f.Path, files[f.Path])
+		if len(f.Owners) == 0 {
 			f.Owners = owners(f.Path)
 		}
 	}

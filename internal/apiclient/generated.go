@@ -2107,6 +2107,9 @@ func (v *FindTablesSearchNodeConnection) GetNodes() []Node { return v.Nodes }
 type FixesAnswer struct {
 	// The node that changes.
 	Root Node `json:"root"`
+	// The affected nodes. Nodes that break come first, then nodes that change, each group sorted nearest first. Inactive
+	// nodes come last. Nodes hidden by filters in the Headwater catalog are included.
+	Affected []FixesAnswerAffected `json:"affected"`
 	// What has to be edited for a drop, a rename or a new type, beginning with what fails at once. The other nodes in
 	// `affected` need no edit: they fail or go stale only until these are fixed. Empty for a change of data.
 	Fixes []Fix `json:"fixes"`
@@ -2123,6 +2126,9 @@ type FixesAnswer struct {
 // GetRoot returns FixesAnswer.Root, and is useful for accessing the field via an interface.
 func (v *FixesAnswer) GetRoot() Node { return v.Root }
 
+// GetAffected returns FixesAnswer.Affected, and is useful for accessing the field via an interface.
+func (v *FixesAnswer) GetAffected() []FixesAnswerAffected { return v.Affected }
+
 // GetFixes returns FixesAnswer.Fixes, and is useful for accessing the field via an interface.
 func (v *FixesAnswer) GetFixes() []Fix { return v.Fixes }
 
@@ -2137,6 +2143,19 @@ func (v *FixesAnswer) GetCertain() bool { return v.Certain }
 
 // GetDoubts returns FixesAnswer.Doubts, and is useful for accessing the field via an interface.
 func (v *FixesAnswer) GetDoubts() []Doubt { return v.Doubts }
+
+// FixesAnswerAffected includes the requested fields of the GraphQL type Affected.
+// The GraphQL type's documentation follows.
+//
+// A node that a change affects.
+type FixesAnswerAffected struct {
+	// The affected node, usually a data store. It is a job if that job breaks and has no outputs, or if the job populates
+	// the changed column.
+	Node Node `json:"node"`
+}
+
+// GetNode returns FixesAnswerAffected.Node, and is useful for accessing the field via an interface.
+func (v *FixesAnswerAffected) GetNode() Node { return v.Node }
 
 // FixesResponse is returned by Fixes on success.
 type FixesResponse struct {
@@ -11937,6 +11956,12 @@ query Fixes ($of: NodeRef!, $change: ImpactChange!, $to: String, $limit: Int!) {
 		root {
 			__typename
 			namespace
+		}
+		affected {
+			node {
+				__typename
+				id
+			}
 		}
 		fixes {
 			stage

@@ -97,6 +97,9 @@ func Read(ctx context.Context, files, other map[string]string, o Options) (steps
 	return r.steps, r.used
 }
 
+// IsProgram reports whether a file looks like a migration of Django or Alembic.
+func IsProgram(file, text string) bool { return mayBeDjango(file, text) || mayBeAlembic(file, text) }
+
 // changedFiles returns the sorted paths of the files that differ between two revisions.
 func changedFiles(files, other map[string]string) (changed []string) {
 	for file, text := range files {
