@@ -23,6 +23,8 @@ type Unread struct {
 	Job *UnreadJob `json:"job,omitempty"`
 	// WrittenColumns, unless empty, are the only columns of the written tables whose lineage may be incomplete.
 	WrittenColumns []mention.Word `json:"writtenColumns,omitempty"`
+	// Filled are the schemas and databases of which it may write any table.
+	Filled []Container `json:"filled,omitempty"`
 	// Qualifier is set if all that is not known is the schema or the database of the mentioned tables.
 	Qualifier *Qualifier `json:"qualifier,omitempty"`
 	// Detail has the code and the arguments of Reason, if they are known.
@@ -44,6 +46,12 @@ type UnreadJob struct {
 	Name      string `json:"name"`
 	// Complete is set if the parts with this job cover all that its problems can change. The rest has no doubt.
 	Complete bool `json:"complete,omitzero"`
+}
+
+// A Container has the tables of a namespace whose names begin with a prefix.
+type Container struct {
+	Namespace string `json:"namespace"`
+	Prefix    string `json:"prefix"`
 }
 
 // A Qualifier is a schema or a database that is not known. It causes a doubt only where a table has a namesake.

@@ -167,3 +167,16 @@ func TestWithheldSQLHasNeedsAndFixes(t *testing.T) {
 		}
 	})
 }
+
+func TestAFileThatRestoresADatabaseDoubtsItsTables(t *testing.T) {
+	t.Parallel()
+	forEachDeployment(t, func(t *testing.T, c *policyCluster) {
+		c.sendFolder("eu", map[string]string{
+			"restore.sql": "restore database raw from 's3://backups/raw';",
+			"load.sql":    "insert into ods.trips (x) select x from raw.trips;",
+			"sums.sql":    "insert into mart.sums (x) select x from dwd.rides;",
+		})
+		c.wantCertain(false, "up ods.trips")
+		c.wantCertain(true, "up mart.sums", "down raw.trips")
+	})
+}

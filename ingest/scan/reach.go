@@ -17,6 +17,8 @@ import (
 type reach struct {
 	// reads are the tables that may lack readers, and writes those that may lack sources.
 	reads, writes []graph.Name
+	// filled are the schemas and databases of which any table may lack sources.
+	filled []ingest.Container
 	// mentioned has the further tables that the problem may hide.
 	mentioned mention.Set
 	// columnsOnly is set if it hides no table. The lists of columns then narrow reads and writes, unless they are nil.
@@ -98,6 +100,7 @@ func (s *scanner) unreadOfReaches(j *job, isTask bool) (list []ingest.Unread) {
 				mentionsOfNames(r.writes, mention.Writes),
 				mentionsOfNames(r.unqualified, mention.Reads|mention.Writes))...)
 			u.Causes = s.causes(&u, r.shared, nil)
+			u.Filled = r.filled
 			if isTask {
 				u.Extent = ingest.UnreadInPart
 				u.Job = &ingest.UnreadJob{Namespace: j.Namespace, Name: j.ID, Complete: isComplete}

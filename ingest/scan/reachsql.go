@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 
 	"headwater/graph"
 	"headwater/ingest"
@@ -132,6 +133,12 @@ func (c analyzedScript) limitSyntaxProblems(j *job) {
 			broken[p] = append(broken[p], i)
 		}
 	}
+	filled := sync.OnceValue(func() (list []ingest.Container) {
+		for _, n := range new(derive.Deriver).FilledContainers(graph.Name{}, c.script.Content()) {
+			list = append(list, ingest.Container{Namespace: n.Namespace, Prefix: n.Name})
+		}
+		return list
+	})
 	for _, u := range c.analysis.Unresolved {
 		if u.IsUnfollowed() {
 			var r reach
@@ -139,6 +146,9 @@ func (c analyzedScript) limitSyntaxProblems(j *job) {
 				if n, ok := c.names.DataStore(t); ok {
 					r.writes = append(r.writes, n)
 				}
+			}
+			if len(u.Candidates) == 0 {
+				r.filled = filled()
 			}
 			j.limit(ingest.Problem{Where: j.File, Line: lineOf(int(u.Start))}.Because(u.Why()), r)
 		}

@@ -85,6 +85,9 @@ func OfUnread(source string, u *ingest.Unread) Lead {
 		Because(u.Why())
 	l.WrittenColumns, l.Qualifier, l.Precise = u.WrittenColumns, u.Qualifier, u.Job != nil && u.Job.Complete
 	l.Partial = u.Job != nil && !u.Job.Complete
+	for _, c := range u.Filled {
+		l.Filled = append(l.Filled, Database(c))
+	}
 	switch u.Extent {
 	case ingest.UnreadInPart, ingest.UnreadColumns:
 		l.Kind, l.ColumnsOnly = PartlyUnderstood, u.Extent == ingest.UnreadColumns
