@@ -130,7 +130,7 @@ var layout = map[string][]string{
 	"internal/traced": {},
 	"internal/need": {
 		"analysis/script", "graph", "graph/plan", "graph/view", "ingest/application", "ingest/metadata", "ingest/sql",
-		"ingest/sql/syntax", "ingest/task", "internal/phrase", "internal/traced",
+		"ingest/sql/syntax", "ingest/task", "internal/identity/dated", "internal/phrase", "internal/traced",
 	},
 
 	// Reports on the whole graph.

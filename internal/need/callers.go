@@ -12,7 +12,6 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/ingest/application"
-	"headwater/ingest/naming"
 	"headwater/ingest/sql/syntax"
 	"headwater/internal/phrase"
 )
@@ -97,10 +96,11 @@ func (c call) isIn(code *script.Script) (found bool) {
 
 // hasDatabase reports whether one of some data stores is in the database of the function.
 func (f *Finder) hasDatabase(ctx context.Context, stores []graph.ID, c call) (found bool, _ error) {
+	database, _, _ := strings.Cut(c.table.Name, ".")
 	whole, inner := f.unrestricted(stores...)
 	err := f.eachNodeOf(ctx, whole, inner, view.WantBrief, func(n *view.Node) {
-		isSame := strings.EqualFold(naming.Parts(n.Name.Name)[0], naming.Parts(c.table.Name)[0])
-		found = found || n.Name.Namespace == c.table.Namespace && isSame
+		its, _, _ := strings.Cut(n.Name.Name, ".")
+		found = found || n.Name.Namespace == c.table.Namespace && strings.EqualFold(its, database)
 	})
 	return found, err
 }

@@ -12,7 +12,6 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
-	"headwater/ingest/derive"
 	"headwater/ingest/redact"
 	"headwater/internal/accept"
 	"headwater/internal/doubt"
@@ -67,7 +66,7 @@ func (l *Finder) leadOf(
 	}
 	if lead.Reason != "" {
 		lead.Checksum = checksumOfJob(&lead, scripts)
-		deriver, _ := l.Deriver.(*derive.Deriver)
+		deriver, _ := l.Deriver.(containerFinder)
 		for i := 0; deriver != nil && i < len(scripts); i++ {
 			for _, n := range deriver.FilledContainers(contributions[0].Record.Subject, scripts[i]) {
 				lead.Filled = append(lead.Filled, doubt.Database{Namespace: n.Namespace, Prefix: n.Name})
@@ -184,4 +183,9 @@ func (l *Finder) deriveAttempt(
 		return name, ok
 	})
 	return derivation.Confine(derived, c.Writable), failed
+}
+
+// A containerFinder is a deriver that knows which whole schemas and databases the SQL of a content may fill.
+type containerFinder interface {
+	FilledContainers(subject graph.Name, c *graph.Content) (prefixes []graph.Name)
 }
