@@ -3,6 +3,7 @@ package demo
 import (
 	"bytes"
 	"context"
+	_ "embed"
 	"errors"
 	"fmt"
 	"io"
@@ -11,6 +12,11 @@ import (
 
 	"headwater/demo/shop"
 )
+
+// probeResults is a sample of what headwater probe sends. A real probe needs a database.
+//
+//go:embed probe.json
+var probeResults []byte
 
 // sendApplications sends what the applications send and a query log, each to its region, and waits until it can be queried.
 func (p *Platform) sendApplications(ctx context.Context, now time.Time) error {
@@ -37,6 +43,11 @@ func (p *Platform) sendApplications(ctx context.Context, now time.Time) error {
 			return fmt.Errorf("load the sample applications of %s: %w", name, err)
 		}
 	}
+	results := shop.Request{Region: shop.Apps, Path: "/api/v1/lineage?wait=settled", ContentType: "application/json"}
+	results.Body = probeResults
+	if err := p.send(ctx, results); err != nil {
+		return fmt.Errorf("send the sample results of a probe: %w", err)
+	}
 	return nil
 }
 
@@ -53,7 +64,7 @@ func (p *Platform) send(ctx context.Context, r shop.Request) (err error) {
 	}
 	defer func() { err = errors.Join(err, res.Body.Close()) }()
 	answer, err := io.ReadAll(res.Body)
-	if err == nil && res.StatusCode != http.StatusOK {
+	if err == nil && res.StatusCode >= http.StatusMultipleChoices {
 		err = fmt.Errorf("%s: %s %s", r.Path, res.Status, answer)
 	}
 	return err

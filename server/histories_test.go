@@ -204,6 +204,14 @@ var historySteps = map[string]func(*history, *protectedTable){
 		run := storyRun{job: h.word("team take"), reads: t.name, writes: "team." + h.word(marker), days: h.next()}
 		h.deliver("team", h.region(), run)
 	},
+	"probed service": func(h *history, t *protectedTable) {
+		service, field := h.word("desk"), h.word(marker)
+		h.send(t.region, fmt.Sprintf(`{"service": %q, "request": "GET /list", "uses": [{"read": "db %s"}]}`,
+			service, t.name))
+		h.send(t.region, fmt.Sprintf(`{"probe": {"service": %q, "endpoints": {"GET /list": {
+			"seen": [{"from": {"table": %q, "column": %q}, "to": {"column": %q}}],
+			"tables": [{"name": %[2]q, "loaded": {"id": 0, %[3]q: 5}}]}}}}`, service, t.name, t.column, field))
+	},
 	"reported texts": func(h *history, t *protectedTable) {
 		table := h.word("dm.note")
 		h.send(h.region(), storyRun{

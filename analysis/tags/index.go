@@ -47,6 +47,7 @@ type Mark struct {
 	// loaded is set if the path has a guess about a service, and unlikely if that is an unlikely one. displayed is set
 	// if the node displays data.
 	loaded, unlikely, displayed bool
+	load                        load
 	// Hops is the length of the path.
 	Hops int32
 	// Since is the last change of the source or of a flow on the path, in nanoseconds since 1970. The mark is at least that old.

@@ -49,7 +49,6 @@ type arrival struct {
 	Mark
 	// mixed is set if a flow on the path does not keep fields, so that the tagged values may be in only some of them.
 	mixed bool
-	load  load
 }
 
 // A propagation is the state of one call of Propagate: a breadth-first search for each rank.

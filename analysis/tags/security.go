@@ -244,7 +244,7 @@ func (row *securityRow) describe(x *Index, nodes map[graph.ID]*securityNode) (_ 
 	}
 	d, _ := x.Config.Definition(row.tag)
 	verb, certainty := row.mark.verb(), "certain"
-	if row.mark.Possible {
+	if row.mark.Possible || row.mark.Verdict.IsUnseen() {
 		certainty = "possible"
 	}
 	reason := fmt.Sprintf("This node %s %s data from %s upstream", verb, row.tag, report.Plural(hops, "hop"))

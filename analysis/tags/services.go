@@ -85,6 +85,7 @@ func (l load) mayFill(f *flow, to *store) bool {
 // passThroughService sets the fields of the arrival next that depend on services. It follows a along a flow.
 func passThroughService(a, next *arrival, f *flow, from, to *store) {
 	next.Verdict, next.loaded, next.displayed = max(a.Verdict, f.verdict), a.loaded || f.isGuess, to.displays
+	next.load = load{}
 	switch {
 	case !f.isGuess && f.verdict != traced.Seen:
 	case to.answers && from.answers:

@@ -22,7 +22,7 @@ var layout = map[string][]string{
 	"graph":       {"graph/codec", "internal/startext"},
 	"graph/plan":  {"internal/fieldpath", "internal/jobs/variation", "internal/mention", "internal/identity/dated", "internal/jobs/calendar", "graph", "graph/codec", "internal/columntype"},
 	"graph/view":  {"internal/fieldpath", "graph", "graph/plan", "internal/columntype"},
-	"graph/walk":  {"internal/fieldpath", "internal/jobs/jobstate", "graph", "graph/view"},
+	"graph/walk":  {"internal/traced", "internal/fieldpath", "internal/jobs/jobstate", "graph", "graph/view"},
 
 	// The paths of nested fields.
 	"internal/fieldpath": {"graph", "internal/startext"},
@@ -42,7 +42,7 @@ var layout = map[string][]string{
 
 	// Ways in. SQL knows no graph.
 	"ingest":             {"internal/accept", "graph", "internal/mention"},
-	"ingest/application": {"internal/arrival", "internal/cluster/tracelink", "graph", "graph/view", "ingest", "ingest/derive", "ingest/naming", "ingest/redact", "ingest/sql"},
+	"ingest/application": {"internal/traced", "internal/arrival", "internal/cluster/tracelink", "graph", "graph/view", "ingest", "ingest/derive", "ingest/naming", "ingest/redact", "ingest/sql"},
 	"ingest/openlineage": {"internal/mention", "internal/jobs/skipped", "graph", "ingest", "ingest/naming", "internal/budget"},
 	"ingest/jobname":     {"ingest/openlineage", "graph", "graph/plan", "graph/view", "ingest", "ingest/sql/syntax"},
 	"ingest/naming":      {"internal/identity/dated", "graph", "ingest/redact"},
@@ -62,7 +62,7 @@ var layout = map[string][]string{
 	"ingest/task/shell":             {"ingest/redact", "internal/budget"},
 	"ingest/declared":               {"graph"},
 	"ingest/scan":                   {"ingest/internal/migration", "internal/columntype", "ingest/internal/namescope", "internal/parallel", "internal/accept", "graph", "ingest", "ingest/dashboard", "ingest/dashboard/tool", "ingest/dbt", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/task/parser", "ingest/task/shell", "ingest/internal/connector", "ingest/internal/procedures", "ingest/internal/program", "ingest/internal/routines", "ingest/internal/models", "ingest/internal/jinja", "ingest/internal/sqlmesh", "ingest/internal/dataform", "internal/usertext", "internal/budget", "internal/mention", "internal/doubt"},
-	"ingest/dbcatalog":              {"internal/parallel", "ingest/internal/pgsession", "ingest/internal/address", "graph", "ingest/internal/procedures", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/internal/routines", "ingest/internal/httpsql", "ingest/internal/clickhouse", "internal/mention", "internal/columntype"},
+	"ingest/dbcatalog":              {"internal/dbconn", "internal/parallel", "ingest/internal/pgsession", "ingest/internal/address", "graph", "ingest/internal/procedures", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/querylog", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/internal/routines", "ingest/internal/httpsql", "ingest/internal/clickhouse", "internal/mention", "internal/columntype"},
 	"ingest/internal/otlp":          {},
 	"ingest/internal/address":       {"ingest/internal/pgsession", "ingest/naming", "ingest/redact"},
 	"ingest/internal/connector":     {"ingest/internal/address", "ingest/naming"},
@@ -127,10 +127,21 @@ var layout = map[string][]string{
 	"analysis/backfill": {"internal/jobs/jobstate", "internal/jobs/runuse", "analysis/affected", "analysis/script", "graph", "graph/view", "ingest/derive", "ingest/sql", "ingest/sql/syntax"},
 
 	// What needs a table or a column.
-	"internal/traced": {},
+	"internal/traced": {"graph"},
 	"internal/need": {
 		"analysis/script", "graph", "graph/plan", "graph/view", "ingest/application", "ingest/metadata", "ingest/sql",
 		"ingest/sql/syntax", "ingest/task", "internal/identity/dated", "internal/phrase", "internal/traced",
+	},
+
+	// Where values go inside a service.
+	"internal/dbconn":          {},
+	"internal/probe/content":   {},
+	"internal/probe/database":  {"internal/dbconn"},
+	"internal/probe/match":     {"internal/columntype"},
+	"internal/probe/recording": {"internal/usertext"},
+	"internal/probe": {
+		"internal/columntype", "internal/probe/content", "internal/probe/database", "internal/probe/match",
+		"internal/probe/recording", "internal/traced",
 	},
 
 	// Reports on the whole graph.
@@ -177,7 +188,7 @@ var layout = map[string][]string{
 	"internal/service/scrub": {"graph", "graph/pebble", "graph/plan", "ingest/redact", "region/bus", "region/log"},
 
 	// Tags that follow the data.
-	"analysis/tags":   {"internal/identity/earlier", "internal/identity/nametext", "internal/identity/reported", "internal/fieldpath", "internal/columntype", "analysis/report", "graph", "graph/plan", "graph/view"},
+	"analysis/tags":   {"internal/traced", "internal/identity/earlier", "internal/identity/nametext", "internal/identity/reported", "internal/fieldpath", "internal/columntype", "analysis/report", "graph", "graph/plan", "graph/view"},
 	"gateway/tagging": {"internal/identity/dated", "ingest/naming", "internal/cachefile", "analysis/tags", "gateway/catalog", "gateway/feed", "graph", "graph/view", "gateway/internal/pattern", "gateway/border", "gateway/internal/derived", "internal/cluster/call", "internal/retry"},
 
 	// Searches by words.
@@ -260,10 +271,10 @@ var layout = map[string][]string{
 	"gateway/export":       {"gateway/feed", "gateway/internal/parquetfile", "graph"},
 	"gateway/notify":       {"internal/identity/reported", "internal/jobs/jobstate", "internal/doubt", "analysis/tags", "gateway/tagging", "analysis/cause", "analysis/change", "analysis/deadline", "analysis/health", "analysis/upstream", "gateway/catalog", "gateway/core", "graph", "graph/view", "gateway/internal/pattern", "internal/retry"},
 	"gateway/feed":         {"internal/parallel", "internal/cluster/idlist", "internal/cluster/call", "broker", "gateway/border", "gateway/catalog", "gateway/federation", "graph", "graph/plan", "graph/snapshot", "graph/view", "region/bus", "region/cdc", "internal/retry"},
-	"gateway/policy":       {"internal/identity/earlier", "internal/identity/reported", "internal/identity/dated", "ingest/naming", "internal/identity/nametext", "internal/mention", "internal/fieldpath", "access", "analysis/health", "analysis/report", "analysis/tags", "gateway/border", "gateway/catalog", "graph", "graph/plan", "graph/view", "graph/walk", "ingest/runs", "ingest/usage", "internal/columntype", "ingest/metadata"},
+	"gateway/policy":       {"internal/traced", "internal/identity/earlier", "internal/identity/reported", "internal/identity/dated", "ingest/naming", "internal/identity/nametext", "internal/mention", "internal/fieldpath", "access", "analysis/health", "analysis/report", "analysis/tags", "gateway/border", "gateway/catalog", "graph", "graph/plan", "graph/view", "graph/walk", "ingest/runs", "ingest/usage", "internal/columntype", "ingest/metadata"},
 	"gateway/federation":   {"internal/fieldpath", "gateway/border", "graph", "graph/plan", "graph/view", "graph/walk", "internal/cluster/call"},
 	"gateway/api":          {"access", "analysis/affected", "gateway/catalog", "gateway/internal/api", "graph", "ingest/derive", "ingest/sql"},
-	"gateway/internal/api": {"internal/problem", "internal/need", "analysis/script", "internal/identity/sametable", "internal/identity/reported", "internal/service/catalogfile", "internal/service/inventory", "internal/cluster/call", "internal/accept", "internal/phrase", "internal/fieldpath", "internal/cluster/undo", "internal/jobs/jobstate", "gateway/internal/transport", "graph/snapshot", "analysis/change", "gateway/search", "gateway/policy", "analysis/tags", "gateway/tagging", "access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage", "gateway/internal/pattern", "internal/doubt", "internal/mention", "internal/identity/dated", "gateway/internal/runlineage", "internal/jobs/runuse", "internal/columntype"},
+	"gateway/internal/api": {"internal/traced", "internal/problem", "internal/need", "analysis/script", "internal/identity/sametable", "internal/identity/reported", "internal/service/catalogfile", "internal/service/inventory", "internal/cluster/call", "internal/accept", "internal/phrase", "internal/fieldpath", "internal/cluster/undo", "internal/jobs/jobstate", "gateway/internal/transport", "graph/snapshot", "analysis/change", "gateway/search", "gateway/policy", "analysis/tags", "gateway/tagging", "access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage", "gateway/internal/pattern", "internal/doubt", "internal/mention", "internal/identity/dated", "gateway/internal/runlineage", "internal/jobs/runuse", "internal/columntype"},
 	// It writes the files of exports.
 	"gateway/internal/parquetfile": {},
 	// GraphQL without a knowledge of the schema.

@@ -64,7 +64,7 @@ func RegionalEvents(now time.Time) ([]Event, error) {
 var applicationNamespaces = map[string][]string{
 	Apps: {
 		"https://www.shop.example", "service://shop/storefront", "service://shop/catalog", "service://shop/customers",
-		"service://shop/orders", "service://shop/recommendations", "service://shop/warehouse",
+		"service://shop/orders", "service://shop/recommendations", "service://shop/warehouse", "service://shop/support",
 	},
 	Lake:    {"https://office.shop.example", "service://shop/back-office"},
 	Reports: {"service://shop/data-service", "metabase://reports.shop.example"},

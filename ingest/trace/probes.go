@@ -70,13 +70,13 @@ func (r *Receiver) addProbe(ctx context.Context, body []byte, now time.Time) err
 			o.FirstSeen, o.NamesVersion = now, namesVersion
 			o.addSender(&o.usage, from)
 		}
-		if !o.isTraced() {
-			o.LastSeen = now
-		}
 		result := &probeResult{StoredResult: traced.StoredResult{Version: p.Version, Received: now}}
 		result.Result = p.Endpoints[name]
 		o.addSender(&result.usage, from)
 		o.addProbes(result)
+		if !o.isTraced() {
+			o.LastSeen = now
+		}
 	}
 	r.unreported.Store(true)
 	return nil

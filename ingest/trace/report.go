@@ -222,10 +222,10 @@ func (r *reporter) analyze(s *serviceFlows, o *operationFlows) {
 // update returns the update with everything that an operation does.
 func (r *reporter) update(s *serviceFlows, o *operationFlows) update {
 	process := r.process(s.service)
+	r.analyze(s, o)
 	b := newContentBuilder(r.inRegion(s.service), o)
 	traffic := application.Traffic{Operation: o.operation, Usage: o.report(), Addresses: o.addresses, URLs: o.urls, Marks: marksOf(o.marks)}
 	traffic.End = o.end.stored()
-	r.analyze(s, o)
 	for _, a := range o.sortedAccesses() {
 		w := o.accesses[a]
 		traffic.NeedsSchemas = traffic.NeedsSchemas || len(w.uses.schemas) > 0

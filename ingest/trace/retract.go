@@ -135,7 +135,7 @@ func (r summarizer) Summaries(q *undo.Retraction, result *undo.Result) map[graph
 			if concerns {
 				heads[key] = true
 			}
-			if concerns && remains {
+			if concerns && remains && q.Source != traced.ProbeSystem {
 				result.Warn("Endpoints that other traces have shown too keep their call counts, addresses and marks.")
 			}
 			if q.Token != "" && slices.ContainsFunc(o.Senders, isAnonymous) {

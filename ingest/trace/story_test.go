@@ -25,6 +25,7 @@ import (
 //
 //	trace [times=N]              send a trace, written as internal/spantext describes, once a second
 //	log                          send lines of a trace log
+//	probe                        send the results of a probe
 //	report                       show what is reported to the graph
 //	schema TABLE COLUMN…         report the columns of a table in postgres://db:5432
 //	define                       send the definition of a page
@@ -61,6 +62,11 @@ func TestStories(t *testing.T) {
 			case "log":
 				a := r.AddLog([]byte(d.Input), now)
 				return fmt.Sprintf("accepted %d, rejected %d %v", a.Accepted, a.Rejected, a.Errors)
+			case "probe":
+				if _, err := r.AddMessage([]byte(`{"probe": `+d.Input+"}"), now); err != nil {
+					return err.Error()
+				}
+				return ""
 			case "report":
 				sink.described.Reset()
 				r.evaluate(r.pending.due(now, true), now, true)
@@ -97,6 +103,7 @@ func TestStories(t *testing.T) {
 				return describeCalls(r)
 			case "restart":
 				r = NewReceiver(r.options)
+				close(r.restored)
 				if err := r.restore(t.Context()); err != nil {
 					return err.Error()
 				}
@@ -160,8 +167,8 @@ func describe(b *strings.Builder, d *graph.Delta) {
 		return
 	}
 	fmt.Fprintf(b, "%s (%s)", name(d.Subject), graph.System(d.Origin))
-	if strings.HasSuffix(d.Origin, "/coarse") {
-		b.WriteString(" coarse")
+	for _, part := range strings.Split(d.Origin+"/", "/")[2:] {
+		b.WriteString(strings.TrimRight(" "+part, " "))
 	}
 	if d.State == graph.Deleting || d.Subject.Kind == graph.DataStoreKind {
 		fmt.Fprintln(b, " ended")
@@ -173,7 +180,11 @@ func describe(b *strings.Builder, d *graph.Delta) {
 		lines := map[string]bool{}
 		for _, s := range list {
 			used[s.Name.DataStore()] = true
-			lines[fmt.Sprintf("  %s ← %s %s", name(to), name(s.Name), s.Kinds)] = true
+			line := fmt.Sprintf("  %s ← %s %s", name(to), name(s.Name), s.Kinds)
+			if s.Step > 0 {
+				line = fmt.Sprintf("%s (step %d)", strings.TrimRight(line, " "), s.Step)
+			}
+			lines[line] = true
 		}
 		for _, line := range slices.Sorted(maps.Keys(lines)) {
 			fmt.Fprintln(b, strings.TrimSpace("." + line)[1:])
@@ -192,7 +203,7 @@ func describe(b *strings.Builder, d *graph.Delta) {
 		}
 	}
 	for _, tag := range d.Content.Facts.Tags {
-		if tag.Name == mention.MaskedTag || tag.Name == mention.CutTag {
+		if tag.Name == mention.MaskedTag || tag.Name == mention.CutTag || tag.Name == mention.UnprobedTag {
 			fmt.Fprintf(b, "  %s: %s\n", tag.Name, tag.Value)
 		}
 	}

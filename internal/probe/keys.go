@@ -99,7 +99,7 @@ func (k *keys) checkSamples(t *target) {
 func (k *keys) safeName(field string) string {
 	return content.WithoutKeys(field, func(key string) bool {
 		if !slices.ContainsFunc(match.Words(key), k.isPrivate) {
-			return false
+			return looksRandom(key)
 		}
 		id, isChecked := k.index.Find(key)
 		return !isChecked || !k.texts[id] || k.isValue[id] || looksRandom(key)
@@ -108,8 +108,9 @@ func (k *keys) safeName(field string) string {
 
 // looksRandom reports whether a key is more like a token than like a name that a programmer has chosen.
 func looksRandom(key string) bool {
-	const maxWords, maxLetters = 5, 20
+	const maxWords, maxLetters = 3, 20
 	words := match.Words(key)
 	isLong := func(word string) bool { return len(word) > maxLetters }
-	return len(words) > maxWords && key[0] < utf8.RuneSelf || slices.ContainsFunc(words, isLong)
+	hasShortWords := len(words) > maxWords && len(key) < 3*len(words)
+	return hasShortWords || slices.ContainsFunc(words, isLong)
 }

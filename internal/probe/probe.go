@@ -16,6 +16,7 @@
 package probe
 
 import (
+	"bytes"
 	"cmp"
 	"hash/maphash"
 	"net/http"
@@ -61,6 +62,8 @@ type endpoint struct {
 	// fields are those of its responses, and inputs has the values of its requests by field.
 	fields map[string]*target
 	inputs map[string]map[string]bool
+	// keys has those of its responses, in case they are values. Those of markup are not among them.
+	keys target
 	// placeholders are the fields among these that are in its route.
 	placeholders []string
 	// requests counts all, and writes those that have not failed. examined has a hash of each different successful
@@ -95,6 +98,7 @@ func New(endpoints []Endpoint) *Probe {
 		own := &endpoint{
 			Endpoint: e, fields: map[string]*target{}, inputs: map[string]map[string]bool{}, examined: map[uint64]bool{},
 		}
+		own.keys = target{name: content.AnyKey, samples: map[match.Text]*request{}}
 		if r, ok := newRoute(own); ok {
 			p.endpoints, p.routes = append(p.endpoints, own), append(p.routes, r)
 			p.keys.addPublic(e.Name)
@@ -204,7 +208,8 @@ type responseReader struct {
 	endpoint *endpoint
 	request  *request
 	// isCut is set if a text has been dropped for lack of memory.
-	isCut bool
+	isCut    bool
+	isMarkup bool
 }
 
 // locationField is the field of a response that has the target of a redirect.
@@ -214,6 +219,7 @@ var seed = maphash.MakeSeed()
 
 func (p *Probe) readResponse(x *recording.Exchange, e *endpoint, in *request) {
 	r := &responseReader{Probe: p, endpoint: e, request: in}
+	r.isMarkup = strings.Contains(x.Response.Type, "ml") || bytes.HasPrefix(x.Response.Bytes, []byte("<"))
 	r.Text(locationField, content.Unescape(x.Location))
 	extent := content.Read(x.Response.Type, x.Response.Bytes, r)
 	switch {
@@ -234,7 +240,12 @@ func (p *Probe) readResponse(x *recording.Exchange, e *endpoint, in *request) {
 	}
 }
 
-func (r *responseReader) Key(key string) { r.keys.add(key) }
+func (r *responseReader) Key(key string) {
+	r.keys.add(key)
+	if !r.isMarkup && !match.IsTooShort(key) {
+		r.addSample(&r.endpoint.keys, key, r.request, maxSamples)
+	}
+}
 
 func (r *responseReader) Text(field, text string) {
 	if match.IsTooShort(text) {

@@ -12,7 +12,7 @@ import (
 
 // maxStaticBits is the evidence of a value of three words. No page has a longer one by chance, so an endpoint that
 // shows it without loading it has it from a cache.
-const maxStaticBits = 30
+const maxStaticBits = 38
 
 // A fieldText is one text of the fields with a name.
 type fieldText struct {
@@ -47,7 +47,7 @@ func (r *run) findControls() {
 // isStatic reports whether a hit in a target is on a text of the application's own.
 func (r *run) isStatic(t *target, h hit) bool {
 	// A program has constants that are named like its tables and routes, and stores them in several tables.
-	mayBeConstant := h.IsLetters() && (t.isColumn || h.Quality != match.Equal)
+	mayBeConstant := h.IsIdentifier && (t.isColumn || h.Quality != match.Equal)
 	if mayBeConstant && !slices.ContainsFunc(r.index.Words(h.Hit), r.keys.isPrivate) {
 		return true
 	}

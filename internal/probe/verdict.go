@@ -191,6 +191,10 @@ func (r *run) judge(e *endpoint) EndpointReport {
 	for _, name := range slices.Sorted(maps.Keys(e.fields)) {
 		j.judgeField(e.fields[name])
 	}
+	maps.DeleteFunc(e.keys.samples, func(key match.Text, _ *request) bool {
+		return !slices.ContainsFunc(match.Words(r.index.String(key)), r.keys.isPrivate)
+	})
+	j.judgeField(&e.keys)
 	for _, c := range r.candidates[e] {
 		if c.writes && e.writes > 0 {
 			j.judgeWrite(c)
@@ -288,7 +292,7 @@ func (j *judgement) judgeWrite(c *candidate) {
 			j.addFlow(traced.Place{Column: traced.RequestPrefix + j.keys.safeName(s.Column)}, c.place(), e)
 		default:
 			isSibling := s.candidate.table == c.table && s.candidate.writes
-			if isFilledByRequest || isWrittenBack || isSibling {
+			if !e.isBesideRequest && (isFilledByRequest || isWrittenBack || isSibling) {
 				e.isSeen, e.isOld = false, true
 			}
 			j.note(j.ofWrite[c], e, found)
@@ -308,7 +312,7 @@ func (j *judgement) note(r *ColumnReport, e *evidence, found map[*source]*eviden
 	case r.Verdict == Seen:
 	case e.isSeen:
 		*r = ColumnReport{Place: r.Place, Role: r.Role, Verdict: Seen, Samples: len(e.bits)}
-	case e.rival != nil && found[e.rival] != nil && found[e.rival].isSeen && len(e.bits) == 0:
+	case e.isExplained && found[e.rival].isSeen && len(e.bits) == 0:
 		// Another source explains these samples.
 	case e.isOld:
 		r.undecide(OldRows, "")

@@ -53,8 +53,11 @@ type evidence struct {
 	bits map[int32]float64
 	// isChanged is set unless all samples are equal to their values.
 	isChanged bool
-	// rival is another source that has the same values.
-	rival *source
+	// rival is another source that has the same values. isExplained is set if more than its name speaks for it.
+	rival       *source
+	isExplained bool
+	// isBesideRequest is set if a sample also has a value of the request.
+	isBesideRequest bool
 	// These are set if hits were dismissed: the request had the values, the application has them of its own, or they
 	// may have been in the written column before.
 	isEcho, isStatic, isOld bool
@@ -76,7 +79,14 @@ func (w *weigher) weigh() map[*source]*evidence {
 	w.found = map[*source]*evidence{}
 	var claims []claim
 	for _, text := range slices.Sorted(maps.Keys(w.target.samples)) {
-		claims = append(claims, w.claimsOn(text)...)
+		own := w.claimsOn(text)
+		hasRequest := slices.ContainsFunc(own, func(c claim) bool { return isRequest(c.source) })
+		for _, c := range own {
+			if len(c.rivals) == 1 && hasRequest {
+				w.evidenceOf(c.source).isBesideRequest = true
+			}
+		}
+		claims = append(claims, own...)
 	}
 
 	// A value that several sources have goes to those that also have values of their own in this target.
@@ -90,7 +100,7 @@ func (w *weigher) weigh() map[*source]*evidence {
 		case slices.Contains(owners, c.source):
 			e.bits[c.Value], e.isChanged = max(e.bits[c.Value], c.bits), e.isChanged || c.Quality != match.Equal
 		case len(owners) > 0:
-			e.rival = owners[0]
+			e.rival, e.isExplained = owners[0], hasOwn[owners[0]] || isRequest(owners[0])
 		default:
 			e.rival = c.rivals[slices.IndexFunc(c.rivals, func(s *source) bool { return s != c.source })]
 		}
@@ -194,6 +204,9 @@ func (w *weigher) addBits(claims []claim, length int) {
 	for i := range claims {
 		c := &claims[i]
 		own, neighbour, covered := c.source.values.Bits(c.Hit), 0.0, c.End-c.Start
+		if c.IsIdentifier && c.Quality == match.Changed { // view_orders is rarely the source of "View orders"
+			own /= 2
+		}
 		for _, other := range claims[max(0, i-reach):min(len(claims), i+reach+1)] {
 			isNext := other.Start == c.End || other.End == c.Start
 			isRelated := other.source.Table == c.source.Table || min(c.Quality, other.Quality) > match.Changed

@@ -8,7 +8,8 @@
 //
 // Each span is a line below its parent, indented further: the service, after its application if it has one; the kind of
 // the span; its name, which may be missing; and its attributes. A line that begins with an attribute continues the span
-// above. An attribute that is given several times is a list. A span takes 5 ms, and the time of those below it.
+// above. An attribute that is given several times is a list. Spans begin in the order of their lines. Each takes 5 ms,
+// and the time of those below it.
 //
 // These are not attributes of the span: language is telemetry.sdk.language of the service, tracestate that of the span,
 // environment the deployment.environment.name of the service, version its service.version, library the name of the
@@ -116,6 +117,9 @@ func (p *parser) begin(indent int, fields []string) error {
 	if n := len(p.above); n > 0 {
 		p.span.SetParentSpanID(p.above[n-1].span.SpanID())
 	}
+	start := pcommon.Timestamp(p.traces.SpanCount())
+	p.span.SetStartTimestamp(start)
+	p.span.SetEndTimestamp(start)
 	p.above = append(p.above, parent{indent, p.span})
 	for _, a := range p.above {
 		a.span.SetEndTimestamp(a.span.EndTimestamp() + 5_000_000)

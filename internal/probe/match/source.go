@@ -37,13 +37,14 @@ type Hit struct {
 	// Start and End are offsets in the folded text.
 	Start, End int32
 	Quality    Quality
+	// IsIdentifier is set if the value could be a name in a program, such as view_basket.
+	IsIdentifier bool
+	// isPart is set if it is a part of a document.
+	isPart bool
 	// Value tells the values of a source apart. It is only a number in order of appearance.
 	Value  int32
 	weight weight
 }
-
-// IsLetters reports whether the value has no digits.
-func (h *Hit) IsLetters() bool { return h.weight.digits == 0 }
 
 // A Source looks up the values of one column or field.
 type Source struct {
@@ -130,6 +131,13 @@ func (s *Source) Bits(h *Hit) float64 {
 		}
 		s.distinct = max(1, size*math.Log(size/min(empty, size)))
 	}
+
+	// A word that few rows share, in its own spelling, is a name. One that many share is a status, or a type.
+	const bitsOfRareWord = 8
+	isSpelledOut := h.Quality > Changed && h.weight.letters >= bitsOfWord && !h.isPart
+	if isSpelledOut && 2*s.distinct > float64(s.Filled) {
+		return h.weight.bits(s.distinct) + bitsOfRareWord
+	}
 	return h.weight.bits(s.distinct)
 }
 
@@ -163,6 +171,10 @@ func (s *Source) addText(value string, share float32) (isTelling bool) {
 		s.values, s.found[hash] = s.values+1, true
 		s.alike[key]++
 	}
+	for i := before; i < len(s.Hits); i++ {
+		s.Hits[i].isPart = share < 1
+		s.Hits[i].IsIdentifier = s.folded.classes[0] == lower && !strings.ContainsAny(value, " @0123456789")
+	}
 	return true
 }
 
@@ -173,7 +185,7 @@ func (s *Source) addHit(at span, quality Quality, w weight, first int) {
 		return
 	}
 	s.index.hits++
-	s.Hits = append(s.Hits, Hit{at.text, at.start, at.end, quality, s.values, w})
+	s.Hits = append(s.Hits, Hit{Text: at.text, Start: at.start, End: at.end, Quality: quality, Value: s.values, weight: w})
 }
 
 // addQuantity looks up one form of the current value.

@@ -25,6 +25,8 @@ import (
 // maxEntry is the size of the largest entry of a HAR file, in bytes.
 const maxEntry = 128 << 20
 
+const byteOrderMark = "\ufeff"
+
 type harPair struct {
 	Name  string `json:"name"`
 	Value string `json:"value"`
@@ -122,7 +124,11 @@ func (r *harReader) readArchive(path string) error {
 var errNoHAR = errors.New("is no HAR file: it has no list log.entries")
 
 func (r *harReader) read(file io.Reader) error {
-	limited := &io.LimitedReader{R: usertext.NewReader(file), N: maxEntry}
+	text := bufio.NewReader(usertext.NewReader(file))
+	if start, _ := text.Peek(len(byteOrderMark)); string(start) == byteOrderMark {
+		_, _ = text.Discard(len(byteOrderMark)) // it is in the buffer
+	}
+	limited := &io.LimitedReader{R: text, N: maxEntry}
 	in := jsontext.NewDecoder(limited, jsontext.AllowDuplicateNames(true), jsontext.AllowInvalidUTF8(true))
 	for _, member := range []string{"log", "entries"} {
 		if err := enterMember(in, member); err != nil {

@@ -24,13 +24,13 @@ import (
 
 // A Server is a database server of a test, on loopback.
 type Server struct {
-	t         *testing.T
+	t         testing.TB
 	Dir, Port string
 	// account runs its programs. They refuse to run as root.
 	account *syscall.Credential
 }
 
-func newServer(t *testing.T) *Server {
+func newServer(t testing.TB) *Server {
 	dir, err := os.MkdirTemp("", "dbtest") // other users cannot enter t.TempDir
 	check(t, err)
 	t.Cleanup(func() { os.RemoveAll(dir) })
@@ -48,7 +48,7 @@ func newServer(t *testing.T) *Server {
 }
 
 // program returns the path of a program. It skips the test if there is none, unless tests are long.
-func program(t *testing.T, name, debianPackage string) string {
+func program(t testing.TB, name, debianPackage string) string {
 	path, err := exec.LookPath(name)
 	for _, pattern := range []string{"/usr/lib/postgresql/*/bin/", "/usr/sbin/"} {
 		if found, _ := filepath.Glob(pattern + name); err != nil && len(found) > 0 {
@@ -108,7 +108,7 @@ func (s *Server) open(driver, source string) *sql.DB {
 }
 
 // StartPostgres starts PostgreSQL. Connections by TCP need a password.
-func StartPostgres(t *testing.T, flags ...string) *Server {
+func StartPostgres(t testing.TB, flags ...string) *Server {
 	initdb, postgres := program(t, "initdb", "postgresql"), program(t, "postgres", "postgresql")
 	s := newServer(t)
 	s.run(initdb, "-D", "data", "-U", "postgres", "-E", "UTF8", "--locale=C", "--no-sync", "--auth-local=trust", "--auth-host=scram-sha-256")
@@ -123,7 +123,7 @@ func (s *Server) Postgres(database string) *sql.DB {
 }
 
 // StartMariaDB starts MariaDB, and connects as root.
-func StartMariaDB(t *testing.T) (*Server, *sql.DB) {
+func StartMariaDB(t testing.TB) (*Server, *sql.DB) {
 	install, mariadbd := program(t, "mariadb-install-db", "mariadb-server"), program(t, "mariadbd", "mariadb-server")
 	s := newServer(t)
 	data, socket := "--datadir="+filepath.Join(s.Dir, "data"), filepath.Join(s.Dir, "socket")
@@ -135,7 +135,7 @@ func StartMariaDB(t *testing.T) (*Server, *sql.DB) {
 }
 
 // Execute runs statements that must succeed.
-func Execute(t *testing.T, db *sql.DB, statements ...string) {
+func Execute(t testing.TB, db *sql.DB, statements ...string) {
 	t.Helper()
 	for _, s := range statements {
 		_, err := db.Exec(s)
@@ -143,7 +143,7 @@ func Execute(t *testing.T, db *sql.DB, statements ...string) {
 	}
 }
 
-func check(t *testing.T, err error) {
+func check(t testing.TB, err error) {
 	t.Helper()
 	if err != nil {
 		t.Fatal(err)

@@ -1,0 +1,114 @@
+package probe
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/cockroachdb/datadriven"
+
+	"headwater/internal/probe/database"
+	"headwater/internal/probe/recording"
+	"headwater/internal/testkit/dbtest"
+)
+
+// TestVerdicts runs the files in testdata against PostgreSQL. These are the commands:
+//
+//	sql                    run statements in an empty schema
+//	probe [max-rows=N]     probe endpoints, and show the flows and the other verdicts
+//
+// An endpoint is a line with its name, followed by indented lines. "loads", "updates" and "inserts" list columns as
+// TABLE.COLUMN, in the order of their steps. A request is "> URL [BODY]", and its response "< [STATUS] BODY".
+func TestVerdicts(t *testing.T) {
+	server := dbtest.StartPostgres(t)
+	admin := server.Postgres("postgres")
+	dbtest.Execute(t, admin, "alter user postgres password 'secret'")
+	datadriven.Walk(t, "testdata", func(t *testing.T, path string) {
+		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
+			if d.Cmd == "sql" {
+				dbtest.Execute(t, admin, "drop schema public cascade", "create schema public", d.Input)
+				return ""
+			}
+			db, err := database.Open(t.Context(), "postgres://postgres:secret@127.0.0.1:"+server.Port+"/postgres")
+			if err != nil {
+				t.Fatal(err)
+			}
+			defer db.Close()
+			maxRows := DefaultMaxRows
+			d.MaybeScanArgs(t, "max-rows", &maxRows)
+			endpoints, exchanges := parseEndpoints(d.Input)
+			p := New(endpoints)
+			for _, e := range exchanges {
+				p.Add(e)
+			}
+			report, err := p.Run(t.Context(), []*database.DB{db}, maxRows)
+			if err != nil {
+				return strings.ReplaceAll(err.Error(), db.Address, "DB")
+			}
+			return strings.ReplaceAll(describe(report), "shop.public.", "")
+		})
+	})
+}
+
+func parseEndpoints(text string) (endpoints []Endpoint, exchanges []*recording.Exchange) {
+	step := uint16(1)
+	for line := range strings.SplitSeq(text, "\n") {
+		verb, rest, _ := strings.Cut(strings.TrimSpace(line), " ")
+		if !strings.HasPrefix(line, " ") {
+			endpoints, step = append(endpoints, Endpoint{Name: line}), 1
+			continue
+		}
+		switch e := &endpoints[len(endpoints)-1]; verb {
+		case ">":
+			method, _, _ := strings.Cut(e.Name, " ")
+			path, body, _ := strings.Cut(rest, " ")
+			exchanges = append(exchanges, &recording.Exchange{
+				Where: "request", Method: method, URL: "http://app" + path, Status: 200,
+				Request: recording.Body{Type: "application/json", Bytes: []byte(body)},
+			})
+		case "<":
+			x := exchanges[len(exchanges)-1]
+			first, body, _ := strings.Cut(rest, " ")
+			if status, err := strconv.Atoi(first); err == nil {
+				x.Status, rest = status, body
+			}
+			x.Response.Bytes, x.Response.IsMissing = []byte(strings.TrimPrefix(rest, "omitted")), rest == "omitted"
+		default:
+			for name := range strings.FieldsSeq(rest) {
+				table, column, _ := strings.Cut(name, ".")
+				e.Uses = append(e.Uses, Use{
+					Table: "shop.public." + table, Column: column, Step: step,
+					Loads: verb == "loads", Writes: verb != "loads", Inserts: verb == "inserts",
+				})
+			}
+			if verb != "loads" {
+				step++
+			}
+		}
+	}
+	return endpoints, exchanges
+}
+
+func describe(r *Report) string {
+	var b strings.Builder
+	for _, e := range r.Endpoints {
+		fmt.Fprintln(&b, e.Name)
+		for _, f := range e.Flows {
+			fmt.Fprintf(&b, "  %s %s %s\n", f.From, map[bool]string{true: "=>", false: "~>"}[f.Exact], f.To)
+		}
+		for _, c := range e.Columns {
+			code, _ := c.Reason.MarshalText()
+			switch c.Verdict {
+			case NotSeen:
+				fmt.Fprintf(&b, "  %s %s: not seen in %d\n", c.Role, c.Place, c.Samples)
+			case Undecided:
+				fmt.Fprintf(&b, "  %s %s: %s\n", c.Role, c.Place, strings.TrimSpace(string(code)+" "+c.Detail))
+			}
+		}
+	}
+	if r.Untraced+r.LostWrites > 0 {
+		fmt.Fprintf(&b, "untraced %d, lost writes %d\n", r.Untraced, r.LostWrites)
+	}
+	return b.String()
+}
