@@ -2,6 +2,7 @@ import {Search as SearchIcon} from 'lucide-react'
 import {useDeferredValue, useEffect, useId, useRef, useState} from 'react'
 import {useApi} from './api/client'
 import {ResultsDocument, type NodeSummaryFragment} from './api/generated'
+import {byExposure} from './catalog/exposure'
 import {KindIcon} from './lineage/card'
 import {briefName, kindOf} from './lineage/graph'
 import {t} from './messages'
@@ -50,8 +51,9 @@ function useSearch(asked: string, enabled: boolean) {
   const result = useApi(ResultsDocument, {...parseSearch(asked), first: 20}, {enabled: enabled && asked !== '', keep: true, refresh: data => data?.search.indexing ? 3000 : 0})
   const {edges = [], similar = [], indexing, pageInfo} = result.data?.search ?? {}
   const missing: Note[] = [...missingFrom(result), ...indexing ? [{kind: 'cut' as const, text: t('indexing')}] : []]
+  const {first, unseen} = byExposure(edges.map(edge => ({...edge.node, edge})), parseSearch(asked).tag)
   return {
-    found: (edges.length > 0 ? edges : similar.map(node => ({node, namesakes: 0}))).map(({node, namesakes}): Result => ({...toResult(node), namesakes, excerpt: excerptOf(node.description)})),
+    found: (edges.length > 0 ? [...first, ...unseen].map(n => n.edge) : similar.map(node => ({node, namesakes: 0}))).map(({node, namesakes}): Result => ({...toResult(node), namesakes, excerpt: excerptOf(node.description)})),
     guessed: edges.length === 0 && similar.length > 0, more: pageInfo?.hasNextPage,
     missing: asked ? missing : [], isFetching: result.isFetching, awaited: result.isPlaceholderData || result.isLoading,
   }

@@ -47,6 +47,8 @@ export interface View {
   unimportant: boolean
   /** Whether the nodes that only dormant and one-off flows lead to are shown. */
   inactive: boolean
+  /** Whether the edges and tagged nodes in which a probe has not seen the values are shown. */
+  unseen: boolean
   /** Whether other environments than production and that of the root are left out. */
   production: boolean
   /** Which side is shown as a table instead of the picture. */
@@ -90,7 +92,7 @@ export interface View {
 
 export const initial: View = {
   of: '', selected: '', process: '', up: 1, down: 1, grown: [], path: '', open: [], hidden: [], pinned: [], by: '', at: '', compare: false, direct: true, whole: false, table: '',
-  unimportant: false, inactive: false, production: false, change: 'DATA', rows: '', newType: '', selectOnly: false, deadline: '',
+  unimportant: false, inactive: false, unseen: false, production: false, change: 'DATA', rows: '', newType: '', selectOnly: false, deadline: '',
   columnUp: -1, columnDown: -1, unfolded: [], allLines: false, trail: [], report: '', kind: '', owner: '', options: [], sort: '', descending: false,
   symptom: '', about: '', tab: '', filter: '', line: '', browse: '', folder: [], find: '', tag: '', unhealthy: false, incidents: false,
 }
@@ -161,7 +163,7 @@ export const showChange = (of: string, at: string) => show({...initial, of, at, 
 
 /** Shows the lineage of a node, and selects one of its columns if there is a second ID. */
 export const showLineage = (of: string, column = '', replace = false) =>
-  show({...initial, of, selected: column, pinned: current.pinned, at: current.at, compare: current.compare, direct: current.direct, unimportant: current.unimportant, production: current.production}, replace)
+  show({...initial, of, selected: column, pinned: current.pinned, at: current.at, compare: current.compare, direct: current.direct, unimportant: current.unimportant, unseen: current.unseen, production: current.production}, replace)
 
 export const allDeadlines = '*'
 

@@ -1,8 +1,10 @@
 // Writes the pictures in docs/images, of the demo at the address in the first argument.
+// Further arguments name the pictures to write. Without them, all are written.
 import {execFileSync} from 'node:child_process'
 import {chromium} from 'playwright-core'
 
 const url = process.argv[2] ?? 'http://127.0.0.1:8080'
+const wanted = process.argv.slice(3)
 const browser = await chromium.launch({executablePath: execFileSync('which', ['chromium'], {encoding: 'utf8'}).trim(), args: ['--disable-background-networking']})
 
 async function open(options = {}) {
@@ -20,11 +22,16 @@ async function save(page, name) {
   await page.locator('.canvas[data-ready=true] .card, table:visible, .step .sql, .incidents li').first().waitFor()
   await page.waitForFunction(() => !document.querySelector('.spin'))
   await page.waitForTimeout(500) // for what moves
+  if (wanted.length > 0 && !wanted.includes(name)) return
   await page.screenshot({path: new URL(`../../../docs/images/${name}.png`, import.meta.url).pathname})
 }
 
 const page = await open()
 await save(page, 'platform')
+await search(page, 'crm.users.phone', 'crm.users')
+await page.getByRole('button', {name: /a probe has not seen/}).waitFor()
+await save(page, 'probe')
+await page.goto(url)
 await search(page, 'order_revenue', 'dws.order_revenue')
 await save(page, 'table')
 const at = new Date(Date.now() - 2 * 86_400_000).toISOString().slice(0, 19) + 'Z'

@@ -238,6 +238,17 @@ export type DoubtKind =
   /** A file or object that could not be analyzed mentions a table or column in the answer. */
   | 'UNREAD';
 
+/** How tagged values get to a node. */
+export type Exposure =
+  /** They are stored in the node, possibly in another form. */
+  | 'COPIES'
+  /** A service loads them while it produces the node. They may not be in it. */
+  | 'LOADS'
+  /** Every path includes a table-level edge, so they may not reach the node. */
+  | 'POSSIBLE'
+  /** They are in a response, a page or a chart. */
+  | 'SHOWS';
+
 /** A type of information that a system can report about a node. */
 export type Fact =
   /** The columns of a data store. */
@@ -486,6 +497,15 @@ export type NotificationRuleInput = {
   upstream?: boolean;
 };
 
+/** What `headwater probe` found out about an edge through a service. */
+export type ProbeVerdict =
+  /** The values would have been recognized, but were not found. Requests that the tests do not make may differ. */
+  | 'NOT_SEEN'
+  /** The values of the source were found in the target. */
+  | 'SEEN'
+  /** The test data could not tell. */
+  | 'UNDECIDED';
+
 /** A value for a report option. */
 export type ReportOptionInput = {
   /** The name of the option. */
@@ -580,11 +600,11 @@ export type TagRuleInput = {
   value?: string | null | undefined;
 };
 
-type Listed_Column_Fragment = { __typename: 'Column', description: string | null, path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> };
+type Listed_Column_Fragment = { __typename: 'Column', description: string | null, path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> };
 
-type Listed_DataStore_Fragment = { __typename: 'DataStore', description: string | null, platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> };
+type Listed_DataStore_Fragment = { __typename: 'DataStore', description: string | null, platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> };
 
-type Listed_Process_Fragment = { __typename: 'Process', description: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> };
+type Listed_Process_Fragment = { __typename: 'Process', description: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> };
 
 export type ListedFragment =
   | Listed_Column_Fragment
@@ -613,9 +633,9 @@ export type FolderQueryVariables = Exact<{
 
 
 export type FolderQuery = { browse: { totalCount: number, complete: boolean, nodes: Array<{ name: string, count: number, node:
-        | { __typename: 'Column', description: string | null, path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'DataStore', description: string | null, platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'Process', description: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Column', description: string | null, path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'DataStore', description: string | null, platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Process', description: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
        | null }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type ResultsQueryVariables = Exact<{
@@ -631,13 +651,13 @@ export type ResultsQueryVariables = Exact<{
 
 
 export type ResultsQuery = { search: { totalCount?: number | null, indexing: boolean, edges: Array<{ namesakes: number, node:
-        | { __typename: 'Column', description: string | null, path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'DataStore', description: string | null, platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'Process', description: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Column', description: string | null, path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'DataStore', description: string | null, platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Process', description: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
        }>, similar: Array<
-      | { __typename: 'Column', description: string | null, path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-      | { __typename: 'DataStore', description: string | null, platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-      | { __typename: 'Process', description: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'Column', description: string | null, path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'DataStore', description: string | null, platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'Process', description: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
     >, pageInfo: { hasNextPage: boolean } } };
 
 export type ResolveQueryVariables = Exact<{
@@ -664,7 +684,7 @@ export type ColumnsQueryVariables = Exact<{
 
 
 export type ColumnsQuery = { node:
-    | { tests: Array<{ name: string, kind: string | null, column: string | null, columns: Array<string>, sql: string | null, arguments: Array<{ name: string, value: string }> }>, columns: { totalCount: number, nodes: Array<{ id: string, path: string, type: string | null, description: string | null, restricted: boolean, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }> }> } }
+    | { tests: Array<{ name: string, kind: string | null, column: string | null, columns: Array<string>, sql: string | null, arguments: Array<{ name: string, value: string }> }>, columns: { totalCount: number, nodes: Array<{ id: string, path: string, type: string | null, description: string | null, restricted: boolean, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }> }> } }
     | Record<PropertyKey, never>
    | null };
 
@@ -681,9 +701,9 @@ export type NeighboursQueryVariables = Exact<{
 
 
 export type NeighboursQuery = { lineage: { complete: boolean, nodes: Array<{ upstream: number | null, downstream: number | null, node:
-        | { __typename: 'Column', description: string | null, path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'DataStore', description: string | null, platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'Process', description: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Column', description: string | null, path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'DataStore', description: string | null, platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Process', description: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
        }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
 
 export type HistoryQueryVariables = Exact<{
@@ -763,9 +783,9 @@ export type ComputationQueryVariables = Exact<{
 
 
 export type ComputationQuery = { lineage: { complete: boolean, nodes: Array<{ node:
-        | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, producers: Array<{ id: string, name: string }>, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, producers: Array<{ id: string, name: string }>, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
        }>, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, sources: Array<{ expression: string | null, kinds: Array<string>, process: { id: string, name: string, tags: Array<{ name: string }> } | null }> }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
 
 export type PlanOperatorFragment = { number: number, operator: string, inputs: Array<number>, snippet: string | null };
@@ -790,9 +810,9 @@ export type InputsQueryVariables = Exact<{
 
 
 export type InputsQuery = { lineage: { nodes: Array<{ node:
-        | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
        }>, edges: Array<{ from: string, to: string }> } };
 
 export type DeclareMutationVariables = Exact<{
@@ -955,9 +975,9 @@ export type StarterRulesQueryVariables = Exact<{ [key: string]: never; }>;
 export type StarterRulesQuery = { tagSettings: { starterRules: Array<{ name: string, tag: string, value: string | null, column: string | null, except: string | null, type: string | null, description: string | null }>, suggestionRules: Array<{ name: string, tag: string, value: string | null, column: string | null, except: string | null, type: string | null, description: string | null }> } };
 
 export type StarterMatchesFragment = { totalCount: number, complete: boolean, matches: Array<{ rule: string, node:
-      | { path: string, id: string, region: string | null, namespace: string, name: string, description: string | null, tags: Array<{ name: string, possible: boolean }> }
-      | { id: string, region: string | null, namespace: string, name: string, description: string | null, tags: Array<{ name: string, possible: boolean }> }
-      | { id: string, region: string | null, namespace: string, name: string, description: string | null, tags: Array<{ name: string, possible: boolean }> }
+      | { path: string, id: string, region: string | null, namespace: string, name: string, description: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }> }
+      | { id: string, region: string | null, namespace: string, name: string, description: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }> }
+      | { id: string, region: string | null, namespace: string, name: string, description: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }> }
      }>, gaps: Array<{ region: string, reason: string }> };
 
 export type StarterPreviewQueryVariables = Exact<{
@@ -967,13 +987,13 @@ export type StarterPreviewQueryVariables = Exact<{
 
 
 export type StarterPreviewQuery = { tagSettings: { rules: Array<{ name: string }> }, byRules: { totalCount: number, complete: boolean, matches: Array<{ rule: string, node:
-        | { path: string, id: string, region: string | null, namespace: string, name: string, description: string | null, tags: Array<{ name: string, possible: boolean }> }
-        | { id: string, region: string | null, namespace: string, name: string, description: string | null, tags: Array<{ name: string, possible: boolean }> }
-        | { id: string, region: string | null, namespace: string, name: string, description: string | null, tags: Array<{ name: string, possible: boolean }> }
+        | { path: string, id: string, region: string | null, namespace: string, name: string, description: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }> }
+        | { id: string, region: string | null, namespace: string, name: string, description: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }> }
+        | { id: string, region: string | null, namespace: string, name: string, description: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }> }
        }>, gaps: Array<{ region: string, reason: string }> }, suggested: { totalCount: number, complete: boolean, matches: Array<{ rule: string, node:
-        | { path: string, id: string, region: string | null, namespace: string, name: string, description: string | null, tags: Array<{ name: string, possible: boolean }> }
-        | { id: string, region: string | null, namespace: string, name: string, description: string | null, tags: Array<{ name: string, possible: boolean }> }
-        | { id: string, region: string | null, namespace: string, name: string, description: string | null, tags: Array<{ name: string, possible: boolean }> }
+        | { path: string, id: string, region: string | null, namespace: string, name: string, description: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }> }
+        | { id: string, region: string | null, namespace: string, name: string, description: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }> }
+        | { id: string, region: string | null, namespace: string, name: string, description: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }> }
        }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type DefineStarterTagMutationVariables = Exact<{
@@ -1146,17 +1166,17 @@ export type AffectedQueryVariables = Exact<{
 
 
 export type AffectedQuery = { impact: { tracedDays: number | null, certain: boolean, complete: boolean, root:
-      | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-      | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-      | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
     , fixes: Array<{ stage: FixStage, owners: Array<string>, active: boolean, reason: string, doubt: string | null, node:
-        | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
       , process: { id: string, name: string, processKind: string } | null, needs: Array<{ kind: NeedKind, name: string | null, statement: string | null, file: string | null, line: number | null, callsPerDay: number | null, observedDays: number | null, lastUsedAt: string | null, version: string | null, doubt: string | null }> }>, rootUsage: { reads: number, loggedDays: number } | null, affected: Array<{ effect: ImpactEffect, cause: ImpactCause, owners: Array<string>, activity: Activity, lastRunAt: string | null, distance: number, priority: string | null, reason: string, doubt: string | null, node:
-        | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
       , lines: Array<{ number: number, text: string }>, process: { id: string, name: string, owners: Array<string>, processKind: string } | null, columns: Array<{ path: string }>, usage: { reads: number } | null }>, owners: Array<{ owner: string | null, breaks: number, changes: number }>, tests: Array<{ dataStore: string, name: string, reason: string, doubt: string | null }>, excluded: Array<{ reason: string, from:
         | { name: string }
         | { name: string }
@@ -1202,13 +1222,13 @@ export type NeedsQueryVariables = Exact<{
 
 export type NeedsQuery = { needs: { complete: boolean, needs: Array<{ kind: NeedKind, name: string | null, statement: string | null, file: string | null, line: number | null, callsPerDay: number | null, observedDays: number | null, lastUsedAt: string | null, version: string | null, doubt: string | null, dataStore: { id: string, name: string } }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
 
-export type TagMarkFragment = { name: string, value: string | null, possible: boolean, level: string | null };
+export type TagMarkFragment = { name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null };
 
-type NodeSummary_Column_Fragment = { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> };
+type NodeSummary_Column_Fragment = { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> };
 
-type NodeSummary_DataStore_Fragment = { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> };
+type NodeSummary_DataStore_Fragment = { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> };
 
-type NodeSummary_Process_Fragment = { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> };
+type NodeSummary_Process_Fragment = { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> };
 
 export type NodeSummaryFragment =
   | NodeSummary_Column_Fragment
@@ -1226,9 +1246,9 @@ export type SearchColumnsQueryVariables = Exact<{
 
 
 export type SearchColumnsQuery = { search: { nodes: Array<
-      | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-      | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { nodes: Array<{ id: string, path: string }> }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-      | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { nodes: Array<{ id: string, path: string }> }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
     >, pageInfo: { hasNextPage: boolean } } };
 
 export type FindQueryVariables = Exact<{
@@ -1237,9 +1257,9 @@ export type FindQueryVariables = Exact<{
 
 
 export type FindQuery = { node:
-    | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-    | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-    | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+    | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
+    | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
+    | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
    | null };
 
 export type LineageQueryVariables = Exact<{
@@ -1249,6 +1269,7 @@ export type LineageQueryVariables = Exact<{
   limit: number;
   asOf?: string | null | undefined;
   unimportant: boolean;
+  skipUnseen: boolean;
   columns?: number;
 }>;
 
@@ -1258,24 +1279,25 @@ export type LineageQuery = { lineage: { complete: boolean, root:
       | { id: string }
       | { id: string }
     , nodes: Array<{ upstream: number | null, downstream: number | null, node:
-        | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number, nodes: Array<{ id: string, path: string, type: string | null, restricted: boolean, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }> }> }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-       }>, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, crossRegion: boolean, viaGlobal: string | null, sources: Array<{ origin: string, provisional: boolean, process: { id: string, region: string | null, namespace: string, name: string, restricted: boolean, processKind: string, tags: Array<{ name: string }> } | null }> }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, truncated: { reason: string, after: string | null } | null, gaps: Array<{ region: string, reason: string }>, hidden: { temporary: number, unimportant: number, filtered: number } } };
+        | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number, nodes: Array<{ id: string, path: string, type: string | null, restricted: boolean, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }> }> }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
+       }>, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, crossRegion: boolean, viaGlobal: string | null, probe: ProbeVerdict | null, sources: Array<{ origin: string, provisional: boolean, process: { id: string, region: string | null, namespace: string, name: string, restricted: boolean, processKind: string, tags: Array<{ name: string }> } | null }> }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, truncated: { reason: string, after: string | null } | null, gaps: Array<{ region: string, reason: string }>, hidden: { temporary: number, unimportant: number, filtered: number, unseen: number } } };
 
 export type ColumnLineageQueryVariables = Exact<{
   of: NodeRef;
   asOf?: string | null | undefined;
   dependencies?: Array<DependencyKind> | DependencyKind | null | undefined;
   unimportant: boolean;
+  skipUnseen: boolean;
 }>;
 
 
-export type ColumnLineageQuery = { lineage: { complete: boolean, hidden: { unimportant: number }, nodes: Array<{ upstream: number | null, downstream: number | null, node:
-        | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-       }>, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ origin: string, provisional: boolean, expression: string | null, process: { id: string, region: string | null, namespace: string, name: string, restricted: boolean, tags: Array<{ name: string }> } | null }> }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
+export type ColumnLineageQuery = { lineage: { complete: boolean, hidden: { unimportant: number, unseen: number }, nodes: Array<{ upstream: number | null, downstream: number | null, node:
+        | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
+       }>, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, probe: ProbeVerdict | null, sources: Array<{ origin: string, provisional: boolean, expression: string | null, process: { id: string, region: string | null, namespace: string, name: string, restricted: boolean, tags: Array<{ name: string }> } | null }> }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
 
 export type OverviewQueryVariables = Exact<{
   by: GroupBy;
@@ -1283,15 +1305,15 @@ export type OverviewQueryVariables = Exact<{
 }>;
 
 
-export type OverviewQuery = { overview: { complete: boolean, groups: Array<{ id: string, name: string, region: string | null, platform: string | null, namespace: string | null, path: Array<string>, count: number, open: boolean }>, dataStores: Array<{ __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }>, flows: Array<{ from: string, to: string, count: number }>, gaps: Array<{ region: string, reason: string }> }, regions: Array<{ name: string, healthy: boolean, problem: string | null, lagSeconds: number | null }> };
+export type OverviewQuery = { overview: { complete: boolean, groups: Array<{ id: string, name: string, region: string | null, platform: string | null, namespace: string | null, path: Array<string>, count: number, open: boolean }>, dataStores: Array<{ __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }>, flows: Array<{ from: string, to: string, count: number }>, gaps: Array<{ region: string, reason: string }> }, regions: Array<{ name: string, healthy: boolean, problem: string | null, lagSeconds: number | null }> };
 
 export type RecentChangesQueryVariables = Exact<{ [key: string]: never; }>;
 
 
 export type RecentChangesQuery = { recentChanges: { changes: Array<{ time: string, kind: ChangeKind, others: number, node:
-        | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, writes: Array<{ name: string, restricted: boolean, storeKind: string }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, writes: Array<{ name: string, restricted: boolean, storeKind: string }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
        }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type DetailsQueryVariables = Exact<{
@@ -1300,16 +1322,16 @@ export type DetailsQueryVariables = Exact<{
 
 
 export type DetailsQuery = { node:
-    | { __typename: 'Column', description: string | null, updatedAt: string | null, path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }> }
-    | { __typename: 'DataStore', url: string | null, aliases: Array<string>, description: string | null, updatedAt: string | null, platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number, nodes: Array<{ id: string, path: string, type: string | null, description: string | null, restricted: boolean, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }> }> }, producers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, consumers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, partitions: { nodes: Array<{ name: string, createdAt: string | null, expectedBy: string | null }> }, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }>, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }> }
-    | { __typename: 'Process', sql: string | null, dialect: string | null, unresolved: Array<string>, provisional: boolean, description: string | null, updatedAt: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, source: { text: string, language: string } | null, lastRun: { state: string, startedAt: string | null, endedAt: string | null } | null, plan: Array<{ number: number, operator: string, inputs: Array<number>, snippet: string | null }>, reads: Array<{ id: string, namespace: string, name: string }>, writes: Array<{ id: string, namespace: string, name: string }>, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }> }
+    | { __typename: 'Column', description: string | null, updatedAt: string | null, path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }> }
+    | { __typename: 'DataStore', url: string | null, aliases: Array<string>, description: string | null, updatedAt: string | null, platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number, nodes: Array<{ id: string, path: string, type: string | null, description: string | null, restricted: boolean, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }> }> }, producers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, consumers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, partitions: { nodes: Array<{ name: string, createdAt: string | null, expectedBy: string | null }> }, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }>, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }> }
+    | { __typename: 'Process', sql: string | null, dialect: string | null, unresolved: Array<string>, provisional: boolean, description: string | null, updatedAt: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, source: { text: string, language: string } | null, lastRun: { state: string, startedAt: string | null, endedAt: string | null } | null, plan: Array<{ number: number, operator: string, inputs: Array<number>, snippet: string | null }>, reads: Array<{ id: string, namespace: string, name: string }>, writes: Array<{ id: string, namespace: string, name: string }>, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }> }
    | null };
 
-type NodeDetails_Column_Fragment = { __typename: 'Column', description: string | null, updatedAt: string | null, path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }> };
+type NodeDetails_Column_Fragment = { __typename: 'Column', description: string | null, updatedAt: string | null, path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }> };
 
-type NodeDetails_DataStore_Fragment = { __typename: 'DataStore', url: string | null, aliases: Array<string>, description: string | null, updatedAt: string | null, platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, producers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, consumers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, partitions: { nodes: Array<{ name: string, createdAt: string | null, expectedBy: string | null }> }, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }>, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }> };
+type NodeDetails_DataStore_Fragment = { __typename: 'DataStore', url: string | null, aliases: Array<string>, description: string | null, updatedAt: string | null, platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, producers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, consumers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, partitions: { nodes: Array<{ name: string, createdAt: string | null, expectedBy: string | null }> }, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }>, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }> };
 
-type NodeDetails_Process_Fragment = { __typename: 'Process', sql: string | null, dialect: string | null, unresolved: Array<string>, provisional: boolean, description: string | null, updatedAt: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, source: { text: string, language: string } | null, lastRun: { state: string, startedAt: string | null, endedAt: string | null } | null, plan: Array<{ number: number, operator: string, inputs: Array<number>, snippet: string | null }>, reads: Array<{ id: string, namespace: string, name: string }>, writes: Array<{ id: string, namespace: string, name: string }>, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }> };
+type NodeDetails_Process_Fragment = { __typename: 'Process', sql: string | null, dialect: string | null, unresolved: Array<string>, provisional: boolean, description: string | null, updatedAt: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, source: { text: string, language: string } | null, lastRun: { state: string, startedAt: string | null, endedAt: string | null } | null, plan: Array<{ number: number, operator: string, inputs: Array<number>, snippet: string | null }>, reads: Array<{ id: string, namespace: string, name: string }>, writes: Array<{ id: string, namespace: string, name: string }>, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }> };
 
 export type NodeDetailsFragment =
   | NodeDetails_Column_Fragment
@@ -1331,18 +1353,19 @@ export type UpstreamQueryVariables = Exact<{
   granularity: Granularity;
   asOf?: string | null | undefined;
   unimportant: boolean;
+  skipUnseen: boolean;
 }>;
 
 
-export type UpstreamQuery = { lineage: { complete: boolean, hidden: { unimportant: number }, root:
-      | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-      | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-      | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+export type UpstreamQuery = { lineage: { complete: boolean, hidden: { unimportant: number, unseen: number }, root:
+      | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
     , nodes: Array<{ distance: number, node:
-        | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { storeKind: string }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-       }>, edges: Array<{ from: string, to: string }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
+        | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { storeKind: string }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
+       }>, edges: Array<{ from: string, to: string, probe: ProbeVerdict | null }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
 
 export type PathsQueryVariables = Exact<{
   from: NodeRef;
@@ -1352,9 +1375,9 @@ export type PathsQueryVariables = Exact<{
 
 
 export type PathsQuery = { paths: { paths: Array<Array<string>>, complete: boolean, nodes: Array<
-      | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-      | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number, nodes: Array<{ id: string, path: string, type: string | null, restricted: boolean, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }> }> }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-      | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number, nodes: Array<{ id: string, path: string, type: string | null, restricted: boolean, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }> }> }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
+      | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
     >, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type DashboardSummaryFragment = { id: string, name: string, kind: string, owners: Array<string>, url: string | null };
@@ -1392,9 +1415,9 @@ export type SiteFolderQueryVariables = Exact<{
 
 
 export type SiteFolderQuery = { browse: { nodes: Array<{ name: string, count: number, node:
-        | { __typename: 'Column', description: string | null, path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'DataStore', description: string | null, platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
-        | { __typename: 'Process', description: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Column', description: string | null, path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'DataStore', description: string | null, platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
+        | { __typename: 'Process', description: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
        | null }>, pageInfo: { hasNextPage: boolean, endCursor: string | null }, doubts: Array<{ kind: DoubtKind }> } };
 
 export type SiteNodeQueryVariables = Exact<{
@@ -1403,12 +1426,12 @@ export type SiteNodeQueryVariables = Exact<{
 
 
 export type SiteNodeQuery = { columns:
-    | { columns: { nodes: Array<{ id: string, path: string, type: string | null, description: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }> }> } }
+    | { columns: { nodes: Array<{ id: string, path: string, type: string | null, description: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }> }> } }
     | Record<PropertyKey, never>
    | null, node:
-    | { __typename: 'Column', facets: Record<string, unknown> | null, description: string | null, updatedAt: string | null, path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }> }
-    | { __typename: 'DataStore', facets: Record<string, unknown> | null, url: string | null, aliases: Array<string>, description: string | null, updatedAt: string | null, platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, tests: Array<{ name: string, kind: string | null, column: string | null, columns: Array<string>, sql: string | null, arguments: Array<{ name: string, value: string }> }>, producers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, consumers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, partitions: { nodes: Array<{ name: string, createdAt: string | null, expectedBy: string | null }> }, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }>, reportedBy: Array<{ origin: string, authority: Authority, evidence: string | null, facts: Array<Fact>, overruled: Array<Fact>, since: string | null, until: string | null, name: { id: string, region: string | null, namespace: string, name: string } }>, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null }> }
-    | { __typename: 'Process', facets: Record<string, unknown> | null, sql: string | null, dialect: string | null, unresolved: Array<string>, provisional: boolean, description: string | null, updatedAt: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, source: { text: string, language: string } | null, lastRun: { state: string, startedAt: string | null, endedAt: string | null } | null, plan: Array<{ number: number, operator: string, inputs: Array<number>, snippet: string | null }>, reads: Array<{ id: string, namespace: string, name: string }>, writes: Array<{ id: string, namespace: string, name: string, producers: Array<{ id: string, region: string | null, namespace: string, name: string }> }>, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }>, reportedBy: Array<{ origin: string, authority: Authority, evidence: string | null, facts: Array<Fact>, overruled: Array<Fact>, since: string | null, until: string | null, name: { id: string, region: string | null, namespace: string, name: string } }> }
+    | { __typename: 'Column', facets: Record<string, unknown> | null, description: string | null, updatedAt: string | null, path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string }, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }> }
+    | { __typename: 'DataStore', facets: Record<string, unknown> | null, url: string | null, aliases: Array<string>, description: string | null, updatedAt: string | null, platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, tests: Array<{ name: string, kind: string | null, column: string | null, columns: Array<string>, sql: string | null, arguments: Array<{ name: string, value: string }> }>, producers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, consumers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, partitions: { nodes: Array<{ name: string, createdAt: string | null, expectedBy: string | null }> }, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }>, reportedBy: Array<{ origin: string, authority: Authority, evidence: string | null, facts: Array<Fact>, overruled: Array<Fact>, since: string | null, until: string | null, name: { id: string, region: string | null, namespace: string, name: string } }>, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }> }
+    | { __typename: 'Process', facets: Record<string, unknown> | null, sql: string | null, dialect: string | null, unresolved: Array<string>, provisional: boolean, description: string | null, updatedAt: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, source: { text: string, language: string } | null, lastRun: { state: string, startedAt: string | null, endedAt: string | null } | null, plan: Array<{ number: number, operator: string, inputs: Array<number>, snippet: string | null }>, reads: Array<{ id: string, namespace: string, name: string }>, writes: Array<{ id: string, namespace: string, name: string, producers: Array<{ id: string, region: string | null, namespace: string, name: string }> }>, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }>, reportedBy: Array<{ origin: string, authority: Authority, evidence: string | null, facts: Array<Fact>, overruled: Array<Fact>, since: string | null, until: string | null, name: { id: string, region: string | null, namespace: string, name: string } }> }
    | null, tablesUp: { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { region: string | null, namespace: string, restricted: boolean, id: string } | null }> }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, hidden: { temporary: number }, nodes: Array<{ distance: number, node:
         | { id: string }
         | { id: string }
@@ -1467,6 +1490,8 @@ export const TagMarkFragmentDoc = new TypedDocumentString(`
   value
   possible
   level
+  exposure
+  probe
 }
     `, {"fragmentName":"TagMark"}) as unknown as TypedDocumentString<TagMarkFragment, unknown>;
 export const NodeSummaryFragmentDoc = new TypedDocumentString(`
@@ -1507,6 +1532,8 @@ export const NodeSummaryFragmentDoc = new TypedDocumentString(`
   value
   possible
   level
+  exposure
+  probe
 }`, {"fragmentName":"NodeSummary"}) as unknown as TypedDocumentString<NodeSummaryFragment, unknown>;
 export const ListedFragmentDoc = new TypedDocumentString(`
     fragment Listed on Node {
@@ -1528,6 +1555,8 @@ export const ListedFragmentDoc = new TypedDocumentString(`
   value
   possible
   level
+  exposure
+  probe
 }
 fragment NodeSummary on Node {
   __typename
@@ -1677,8 +1706,7 @@ export const StarterMatchesFragmentDoc = new TypedDocumentString(`
       name
       description
       tags {
-        name
-        possible
+        ...TagMark
       }
       ... on Column {
         path
@@ -1692,7 +1720,14 @@ export const StarterMatchesFragmentDoc = new TypedDocumentString(`
     reason
   }
 }
-    `, {"fragmentName":"StarterMatches"}) as unknown as TypedDocumentString<StarterMatchesFragment, unknown>;
+    fragment TagMark on Tag {
+  name
+  value
+  possible
+  level
+  exposure
+  probe
+}`, {"fragmentName":"StarterMatches"}) as unknown as TypedDocumentString<StarterMatchesFragment, unknown>;
 export const ProblemFragmentDoc = new TypedDocumentString(`
     fragment Problem on Finding {
   kind
@@ -1855,6 +1890,8 @@ fragment TagMark on Tag {
   value
   possible
   level
+  exposure
+  probe
 }
 fragment NodeSummary on Node {
   __typename
@@ -2088,6 +2125,8 @@ fragment TagMark on Tag {
   value
   possible
   level
+  exposure
+  probe
 }
 fragment NodeSummary on Node {
   __typename
@@ -2168,6 +2207,8 @@ fragment TagMark on Tag {
   value
   possible
   level
+  exposure
+  probe
 }
 fragment NodeSummary on Node {
   __typename
@@ -2256,6 +2297,8 @@ fragment TagMark on Tag {
   value
   possible
   level
+  exposure
+  probe
 }`) as unknown as TypedDocumentString<ColumnsQuery, ColumnsQueryVariables>;
 export const TestResultsDocument = new TypedDocumentString(`
     query TestResults($of: NodeRef!) {
@@ -2334,6 +2377,8 @@ fragment TagMark on Tag {
   value
   possible
   level
+  exposure
+  probe
 }
 fragment NodeSummary on Node {
   __typename
@@ -2625,6 +2670,8 @@ fragment TagMark on Tag {
   value
   possible
   level
+  exposure
+  probe
 }
 fragment NodeSummary on Node {
   __typename
@@ -2724,6 +2771,8 @@ export const InputsDocument = new TypedDocumentString(`
   value
   possible
   level
+  exposure
+  probe
 }
 fragment NodeSummary on Node {
   __typename
@@ -3146,8 +3195,7 @@ export const StarterPreviewDocument = new TypedDocumentString(`
       name
       description
       tags {
-        name
-        possible
+        ...TagMark
       }
       ... on Column {
         path
@@ -3160,6 +3208,14 @@ export const StarterPreviewDocument = new TypedDocumentString(`
     region
     reason
   }
+}
+fragment TagMark on Tag {
+  name
+  value
+  possible
+  level
+  exposure
+  probe
 }`) as unknown as TypedDocumentString<StarterPreviewQuery, StarterPreviewQueryVariables>;
 export const DefineStarterTagDocument = new TypedDocumentString(`
     mutation DefineStarterTag($tag: String!, $level: String) {
@@ -3725,6 +3781,8 @@ fragment TagMark on Tag {
   value
   possible
   level
+  exposure
+  probe
 }
 fragment NodeSummary on Node {
   __typename
@@ -3897,6 +3955,8 @@ export const SearchColumnsDocument = new TypedDocumentString(`
   value
   possible
   level
+  exposure
+  probe
 }
 fragment NodeSummary on Node {
   __typename
@@ -3946,6 +4006,8 @@ export const FindDocument = new TypedDocumentString(`
   value
   possible
   level
+  exposure
+  probe
 }
 fragment NodeSummary on Node {
   __typename
@@ -3980,14 +4042,14 @@ fragment NodeSummary on Node {
   }
 }`) as unknown as TypedDocumentString<FindQuery, FindQueryVariables>;
 export const LineageDocument = new TypedDocumentString(`
-    query Lineage($of: NodeRef!, $direction: Direction!, $depth: Int!, $limit: Int!, $asOf: DateTime, $unimportant: Boolean!, $columns: Int! = 200) {
+    query Lineage($of: NodeRef!, $direction: Direction!, $depth: Int!, $limit: Int!, $asOf: DateTime, $unimportant: Boolean!, $skipUnseen: Boolean!, $columns: Int! = 200) {
   lineage(
     of: $of
     direction: $direction
     depth: $depth
     limit: $limit
     asOf: $asOf
-    filter: {showUnimportant: $unimportant}
+    filter: {showUnimportant: $unimportant, skipUnseen: $skipUnseen}
   ) {
     root {
       id
@@ -4022,6 +4084,7 @@ export const LineageDocument = new TypedDocumentString(`
       lastRunAt
       crossRegion
       viaGlobal
+      probe
       sources {
         origin
         provisional
@@ -4054,6 +4117,7 @@ export const LineageDocument = new TypedDocumentString(`
       temporary
       unimportant
       filtered
+      unseen
     }
   }
 }
@@ -4081,6 +4145,8 @@ fragment TagMark on Tag {
   value
   possible
   level
+  exposure
+  probe
 }
 fragment NodeSummary on Node {
   __typename
@@ -4115,7 +4181,7 @@ fragment NodeSummary on Node {
   }
 }`) as unknown as TypedDocumentString<LineageQuery, LineageQueryVariables>;
 export const ColumnLineageDocument = new TypedDocumentString(`
-    query ColumnLineage($of: NodeRef!, $asOf: DateTime, $dependencies: [DependencyKind!], $unimportant: Boolean!) {
+    query ColumnLineage($of: NodeRef!, $asOf: DateTime, $dependencies: [DependencyKind!], $unimportant: Boolean!, $skipUnseen: Boolean!) {
   lineage(
     of: $of
     granularity: COLUMN
@@ -4123,10 +4189,11 @@ export const ColumnLineageDocument = new TypedDocumentString(`
     limit: 2000
     asOf: $asOf
     dependencies: $dependencies
-    filter: {showUnimportant: $unimportant}
+    filter: {showUnimportant: $unimportant, skipUnseen: $skipUnseen}
   ) {
     hidden {
       unimportant
+      unseen
     }
     nodes {
       upstream
@@ -4147,6 +4214,7 @@ export const ColumnLineageDocument = new TypedDocumentString(`
       coarse
       activity
       lastRunAt
+      probe
       sources {
         origin
         provisional
@@ -4200,6 +4268,8 @@ fragment TagMark on Tag {
   value
   possible
   level
+  exposure
+  probe
 }
 fragment NodeSummary on Node {
   __typename
@@ -4272,6 +4342,8 @@ export const OverviewDocument = new TypedDocumentString(`
   value
   possible
   level
+  exposure
+  probe
 }
 fragment NodeSummary on Node {
   __typename
@@ -4334,6 +4406,8 @@ export const RecentChangesDocument = new TypedDocumentString(`
   value
   possible
   level
+  exposure
+  probe
 }
 fragment NodeSummary on Node {
   __typename
@@ -4399,6 +4473,8 @@ fragment TagMark on Tag {
   value
   possible
   level
+  exposure
+  probe
 }
 fragment NodeSummary on Node {
   __typename
@@ -4566,7 +4642,7 @@ export const SqlOfColumnDocument = new TypedDocumentString(`
 }
     `) as unknown as TypedDocumentString<SqlOfColumnQuery, SqlOfColumnQueryVariables>;
 export const UpstreamDocument = new TypedDocumentString(`
-    query Upstream($of: NodeRef!, $granularity: Granularity!, $asOf: DateTime, $unimportant: Boolean!) {
+    query Upstream($of: NodeRef!, $granularity: Granularity!, $asOf: DateTime, $unimportant: Boolean!, $skipUnseen: Boolean!) {
   lineage(
     of: $of
     direction: UPSTREAM
@@ -4574,10 +4650,11 @@ export const UpstreamDocument = new TypedDocumentString(`
     depth: 1000
     limit: 10000
     asOf: $asOf
-    filter: {showUnimportant: $unimportant}
+    filter: {showUnimportant: $unimportant, skipUnseen: $skipUnseen}
   ) {
     hidden {
       unimportant
+      unseen
     }
     root {
       ...NodeSummary
@@ -4596,6 +4673,7 @@ export const UpstreamDocument = new TypedDocumentString(`
     edges {
       from
       to
+      probe
     }
     complete
     doubts {
@@ -4634,6 +4712,8 @@ fragment TagMark on Tag {
   value
   possible
   level
+  exposure
+  probe
 }
 fragment NodeSummary on Node {
   __typename
@@ -4722,6 +4802,8 @@ fragment TagMark on Tag {
   value
   possible
   level
+  exposure
+  probe
 }
 fragment NodeSummary on Node {
   __typename
@@ -4886,6 +4968,8 @@ fragment TagMark on Tag {
   value
   possible
   level
+  exposure
+  probe
 }
 fragment NodeSummary on Node {
   __typename
@@ -5050,6 +5134,8 @@ fragment TagMark on Tag {
   value
   possible
   level
+  exposure
+  probe
 }
 fragment NodeSummary on Node {
   __typename

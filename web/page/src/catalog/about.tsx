@@ -91,7 +91,7 @@ export function About({node, isWhole}: {node: Details; isWhole: boolean}): React
           <b>{t('incomplete')}</b> {problem.value}
         </p>
       )}
-      <Tags id={node.id} tags={tags} />
+      <Tags node={node} tags={tags} />
       {hasFlags && <OpenFlags node={node} />}
       <Declarations node={node} editable={!isSite && !node.restricted} />
       {isWhole && <Notes notes={missingFrom(defined, results)} />}

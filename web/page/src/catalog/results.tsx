@@ -2,6 +2,7 @@
 import type {ReactNode} from 'react'
 import {useApi} from '../api/client'
 import {ResultsDocument, type NodeKind} from '../api/generated'
+import {unseenNotes} from '../lineage/unseen'
 import {t, term} from '../messages'
 import {missingFrom} from '../missing'
 import {Input} from '../reports/filters'
@@ -10,6 +11,7 @@ import {isSite} from '../site/mode'
 import {Failure, Loading, Notes, type Note} from '../state'
 import {useTitle} from '../title'
 import {everything, show, useView} from '../view'
+import {byExposure} from './exposure'
 import {More, useLength} from './more'
 import {NodeTable, useProblemsOf} from './nodetable'
 
@@ -46,15 +48,18 @@ export function Results(): ReactNode {
   useTitle(typed, t('searchResults'))
 
   const named = found.filter(n => !view.filter || ('path' in n && n.path.toLowerCase() === view.filter.toLowerCase()))
-  const nodes = named.filter(n => !view.unhealthy || problems.has(n.id))
+  const matches = named.filter(n => !view.unhealthy || problems.has(n.id))
+  const {first: likely, unseen} = byExposure(matches, tag)
+  const nodes = view.unseen ? [...likely, ...unseen] : likely
   const notes: Note[] = missingFrom(result, health)
   if (search?.indexing) notes.push({kind: 'cut', text: t('indexing')})
   if (view.unhealthy && search?.pageInfo.hasNextPage) notes.push({kind: 'cut', text: t('checkedFirst', first)})
   if (named.length < found.length)
     notes.push({kind: 'info', text: t('otherNames', found.length - named.length), action: () => show({filter: ''})})
+  notes.push(...unseenNotes(view, unseen.length, unseen.length > 0, show))
   const busy = result.isPlaceholderData || (view.unhealthy && health.isLoading)
   const isNarrowed = view.unhealthy || view.filter !== ''
-  const count = !isNarrowed ? (search?.totalCount ?? null) : search?.pageInfo.hasNextPage ? null : nodes.length
+  const count = !isNarrowed ? (search?.totalCount ?? null) : search?.pageInfo.hasNextPage ? null : matches.length
   return (
     <>
       <h1>{t('searchResults')}</h1>
@@ -63,7 +68,7 @@ export function Results(): ReactNode {
       {!search && (result.error ? <Failure error={result.error} retry={() => void result.refetch()} /> : <Loading />)}
       {search && !busy && (
         <p className="quiet" role="status">
-          {count === null ? t('atLeastMatches', nodes.length) : t('matches', count)}
+          {count === null ? t('atLeastMatches', matches.length) : t('matches', count)}
         </p>
       )}
       {search && search.similar.length > 0 && <p className="warning">{t('nearNames')}</p>}

@@ -16,6 +16,7 @@ import {Backfill} from './backfill'
 import {headlineOf, outcomeOf, outcomes} from './effects'
 import {save} from './export'
 import {Fixes, Observed} from './fixes'
+import {fixRows} from './fixrows'
 import {environmentOf, kindOf, nameOf, valueKinds} from './graph'
 import {changeOf, changesOf, type Change} from './question'
 import {parseScope} from './scope'
@@ -59,7 +60,7 @@ export function Affected(): ReactNode {
       {impact && (
         <div className="headline">
           <p role="status">{headlineOf(impact, hidden)}</p>
-          {impact.affected.length + impact.tests.length > 0 && (
+          {impact.affected.length + impact.tests.length + impact.fixes.length > 0 && (
             <button className="action" onClick={() => download(impact, notes)}>
               <Download size={14} aria-hidden="true" /> {t('download')}
             </button>
@@ -107,7 +108,7 @@ function Outcomes({impact: {affected, tests, owners}}: {impact: Impact}) {
   )
 }
 
-function download({affected, tests}: Impact, notes: Note[]) {
+function download({affected, tests, fixes}: Impact, notes: Note[]) {
   const header = [
     'owner',
     'kind',
@@ -127,6 +128,8 @@ function download({affected, tests}: Impact, notes: Note[]) {
     'last run',
     'environment',
     'lines',
+    'stage',
+    'needs',
   ]
   const sparse = (cells: Record<string, string | null>) => header.map(field => cells[field] ?? '')
   const missing = notes.map(note => sparse({kind: 'INCOMPLETE', name: note.text}))
@@ -146,10 +149,13 @@ function download({affected, tests}: Impact, notes: Note[]) {
       e.lastRunAt ?? '',
       environmentOf(e.node),
       e.lines.map(({number, text}) => `${number}: ${text}`).join('\n'),
+      '', // Only fixes have a stage and needs.
+      '',
     ]
   }
   const lines = affected.flatMap(e => (e.owners.length > 0 ? e.owners : ['']).map(owner => line(owner, e)))
   lines.push(...tests.map(test => sparse({...test, kind: 'TEST', effect: 'BREAKS'})))
+  lines.push(...fixes.flatMap(fixRows).map(sparse))
   save('lineage.csv', new Blob([toCsv([header, ...missing, ...lines])], {type: 'text/csv'}))
 }
 

@@ -131,8 +131,12 @@ function svgPath(points: Point[]): string {
   return parts.join('')
 }
 
-export const dashes = (l: Line): number[] =>
-  l.declared ? [10, 4, 1, 4] : l.coarse || l.status === 'gone' ? [6, 5] : l.provisional ? [1, 4] : []
+export function dashes(l: Line): number[] {
+  if (l.unseen) return [3, 6]
+  return l.declared ? [10, 4, 1, 4] : l.coarse || l.status === 'gone' ? [6, 5] : l.provisional ? [1, 4] : []
+}
+
+export const opacity = (l: Line): number => (l.faded ? 0.3 : l.unseen ? 0.5 : 1)
 
 /** The space around a picture in its canvas. The names of lanes are on the left, and notes at the bottom. */
 export const margins = {left: 28, right: 20, top: 16, bottom: 40}

@@ -1,5 +1,5 @@
 // Finds what a picture sets aside: nodes that only dormant and one-off flows lead to, and other environments.
-import type {Activity} from '../api/generated'
+import type {Activity, ProbeVerdict} from '../api/generated'
 
 /** Whether a flow still runs, and its last run if it does not. */
 export interface Recurrence {
@@ -18,6 +18,14 @@ export interface Flows<E extends Edge> {
 }
 
 export const isActive = ({activity}: {activity: Activity}): boolean => activity === 'ACTIVE'
+
+/** An edge or a tag. */
+export interface Probed {
+  probe: ProbeVerdict | null
+}
+
+/** Reports whether a probe has looked for the values without finding them. */
+export const isUnseen = ({probe}: Probed): boolean => probe === 'NOT_SEEN' || probe === 'UNDECIDED'
 
 /**
  * Returns the nodes upstream and downstream of the starts along the edges that pass a test. A

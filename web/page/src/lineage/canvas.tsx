@@ -4,7 +4,7 @@ import {memo, useEffect, useMemo, useRef, useState, type KeyboardEvent, type Mou
 import {isComponent} from '../component/mode'
 import {t} from '../messages'
 import {Loading} from '../state'
-import {arrange, dashes, margins, readableZoom, roomIn, toLayout, type Box, type Route} from './arrange'
+import {arrange, dashes, margins, opacity, readableZoom, roomIn, toLayout, type Box, type Route} from './arrange'
 import {CardView, type CardActions} from './card'
 import type {Layout, Point, Size} from './layout'
 import type {Request} from './layout.worker'
@@ -239,7 +239,7 @@ function Lines({drawn, lit}: {drawn: Drawn; lit: string}) {
       g.fillStyle = g.strokeStyle = line.status === 'added' ? colour('added') : line.status === 'gone' ? colour('gone') : line.status === 'changed' ? colour('changed')
         : colour(`line-${line.tone}`)
       g.lineWidth = (line.via.length > 0 ? 4.2 : lineWidth(line)) / Math.max(0.7, Math.min(1, zoom * 1.4))
-      g.globalAlpha = line.faded || crowded && line.tone === 'plain' ? 0.3 : 1
+      g.globalAlpha = crowded && line.tone === 'plain' ? 0.3 : opacity(line)
       g.setLineDash(dashes(line))
       g.stroke(shape)
       if (line.via.length > 0) { // a double line

@@ -1,6 +1,6 @@
 import {t} from '../messages'
 import type {Note} from '../state'
-import {arrange, dashes, headHeight, lineHeight, rowHeight, rowsInSight, toLayout} from './arrange'
+import {arrange, dashes, headHeight, lineHeight, opacity, rowHeight, rowsInSight, toLayout} from './arrange'
 import {fitText, textWidth} from './fittext'
 import {layout} from './layout'
 import type {Picture} from './model'
@@ -43,7 +43,7 @@ function toSvg(picture: Picture, notes: Note[]): string {
     added: '#1d6fd1', gone: '#8d6bb8', changed: '#b0509a', gap: '#925400', cut: '#925400', info: '#64748b', legend: '#64748b'}
   const lines = arranged.routes.map(({line, path, arrow}) => {
     const colour = colours[line.status || line.tone], double = line.via.length > 0
-    return `<path d="${path}" opacity="${line.faded ? 0.3 : 1}" stroke="${colour}" stroke-width="${double ? 4 : 1.5}" stroke-dasharray="${dashes(line).join(' ') || 'none'}"/>` +
+    return `<path d="${path}" opacity="${opacity(line)}" stroke="${colour}" stroke-width="${double ? 4 : 1.5}" stroke-dasharray="${dashes(line).join(' ') || 'none'}"/>` +
       `${double ? `<path d="${path}" stroke="#fff"/>` : ''}<path d="${arrow}" fill="${colour}"/>`
   })
   const boxes = picture.cards.map(c => {

@@ -8,7 +8,7 @@ const distinct = <T>(list: T[]): T[] => [...new Set(list)]
 function isPlainCopy(card: Card, into: Line[], out: Line[]): boolean {
   if (card.tone === 'selected' || card.pinned || card.status || card.problems || card.notices?.length) return false
   if (card.before + card.after > 0 || into.length === 0 || !into.every(l => l.copy)) return false
-  if ([...into, ...out].some(l => l.status || l.faded)) return false
+  if ([...into, ...out].some(l => l.status || l.faded || l.unseen)) return false
   const [sources, targets] = [distinct(into.map(l => l.from)), distinct(out.map(l => l.to))]
   // Without a hub, each of its sources would need a line to each of its targets.
   if ((sources.length > 1 && targets.length > 1) || sources.some(id => targets.includes(id))) return false

@@ -24,12 +24,14 @@ export interface Graph {
   temporary: number
   /** How many nodes filters hide: on both sides of the root, or around another node if there are more. */
   unimportant: number
+  /** How many nodes only unseen edges lead to, counted in the same way. */
+  unseen: number
 }
 
 export const edgeKey = (from: string, to: string) => `${from} ${to}`
 
 export function mergeAnswers(answers: LineageQuery['lineage'][], root: string): Graph {
-  const g: Graph = {nodes: new Map(), edges: new Map(), before: new Map(), after: new Map(), starts: new Set(), temporary: 0, unimportant: 0}
+  const g: Graph = {nodes: new Map(), edges: new Map(), before: new Map(), after: new Map(), starts: new Set(), temporary: 0, unimportant: 0, unseen: 0}
   const add = (of: Map<string, Set<string>>, id: string, other: string) => {
     const set = of.get(id)
     if (set) set.add(other)
@@ -47,19 +49,23 @@ export function mergeAnswers(answers: LineageQuery['lineage'][], root: string): 
     }
     g.temporary = Math.max(g.temporary, a.hidden.temporary)
   }
-  const [up = 0, down = 0, ...others] = answers.map(a => a.hidden.unimportant)
-  g.unimportant = Math.max(up + down, ...others)
+  for (const reason of ['unimportant', 'unseen'] as const) {
+    const [up = 0, down = 0, ...others] = answers.map(a => a.hidden[reason])
+    g[reason] = Math.max(up + down, ...others)
+  }
   return g
 }
 
-/** Returns the graph of the paths between two nodes. */
-export function graphOfPaths(answers: PathsQuery['paths'][], root: string): Graph {
+/** Returns the graph of the paths between two nodes. Paths have no probe verdicts, so these come from known edges. */
+export function graphOfPaths(answers: PathsQuery['paths'][], root: string, known: readonly LineageEdge[]): Graph {
+  const verdicts = new Map(known.map(e => [edgeKey(e.from, e.to), e.probe]))
   const edge = (from: string, to: string): LineageEdge =>
-    ({from, to, kinds: [], coarse: false, activity: 'ACTIVE', lastRunAt: null, crossRegion: false, viaGlobal: null, sources: []})
+    ({from, to, kinds: [], coarse: false, activity: 'ACTIVE', lastRunAt: null, crossRegion: false, viaGlobal: null, sources: [],
+      probe: verdicts.get(edgeKey(from, to)) ?? null})
   return mergeAnswers(answers.map(a => ({
     root: {__typename: 'DataStore', id: root}, nodes: a.nodes.map(node => ({node, upstream: node.id === root ? 0 : null, downstream: null})),
     edges: a.paths.flatMap(path => path.slice(1).map((to, i) => edge(path[i]!, to))),
-    complete: a.complete, doubts: a.doubts, truncated: null, gaps: a.gaps, hidden: {temporary: 0, unimportant: 0, filtered: 0},
+    complete: a.complete, doubts: a.doubts, truncated: null, gaps: a.gaps, hidden: {temporary: 0, unimportant: 0, filtered: 0, unseen: 0},
   })), root)
 }
 

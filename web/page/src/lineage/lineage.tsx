@@ -23,7 +23,7 @@ export function Lineage() {
     addEventListener('keydown', clear)
     return () => removeEventListener('keydown', clear)
   }, [view.selected, view.process])
-  const {canvas, notes, depth, drawn, indirect, faded, drawing, loaded, busy, error: failure, retry} = useLineage(view, show)
+  const {canvas, notes, depth, drawn, indirect, faded, probed, drawing, loaded, busy, error: failure, retry} = useLineage(view, show)
   const {picture, actions} = canvas
 
   // A link can name a column as the root. Its data store is then shown.
@@ -41,7 +41,7 @@ export function Lineage() {
         {!loaded ? <Loading /> : picture.cards.length === 0 ? <p className="empty">{t(view.path ? 'noPath' : 'noFlows')}</p> : <Canvas {...canvas} />}
         <Notes notes={notes} busy={busy} />
       </div>
-      <Pane id={selected} faded={faded} back={view.process ? () => show({process: ''}) : undefined} showProcess={actions.showProcess} />
+      <Pane id={selected} faded={faded} probed={probed} back={view.process ? () => show({process: ''}) : undefined} showProcess={actions.showProcess} />
     </main>
   )
 }

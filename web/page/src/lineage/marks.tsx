@@ -3,15 +3,12 @@ import {Lock} from 'lucide-react'
 import {t} from '../messages'
 import type {Sensitivity} from './sensitivity'
 
-/** A red dot, which is hollow if the data is only possibly sensitive. */
+const titles = {certain: 'sensitive', possible: 'possiblySensitive', loads: 'loadsSensitive'} as const
+
+/** A dot, which is hollow unless the data is certainly sensitive. */
 export function SensitiveDot({sensitivity}: {sensitivity: Sensitivity}) {
   if (!sensitivity) return null
-  return (
-    <i
-      className={`sensitive ${sensitivity}`}
-      title={t(sensitivity === 'possible' ? 'possiblySensitive' : 'sensitive')}
-    />
-  )
+  return <i className={`sensitive ${sensitivity}`} title={t(titles[sensitivity])} />
 }
 
 /** Stands before the name of a column that is a placeholder. */

@@ -56,7 +56,7 @@ export interface Card {
   notices?: readonly {text: string}[]
   /** What is wrong with the node, or with a process that writes it. */
   problems?: readonly string[]
-  /** Whether only dormant and one-off flows lead to the card. */
+  /** Whether only dormant and one-off flows lead to the card, or only unseen ones. */
   faded?: boolean
   global: boolean
   pinned: boolean
@@ -88,6 +88,8 @@ export interface Line {
   declared: boolean
   /** Whether all of its flows are dormant or one-offs. */
   faded?: boolean
+  /** Whether a probe has examined all of its flows without seeing the values. */
+  unseen?: boolean
   /** Whether values arrive unchanged. */
   copy: boolean
   /** The IDs of the folded copies that the line passes. */

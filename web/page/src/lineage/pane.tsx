@@ -28,6 +28,7 @@ import {briefName, environmentOf, iconOf, kindOf, splitName} from './graph'
 import {LockMark, SensitiveDot} from './marks'
 import {expressionOf} from './picture'
 import {Plan} from './plan'
+import {ProbeResults} from './proberesults'
 import {ReportedBy} from './reportedby'
 import {ResizablePane} from './resizable'
 import {sensitivityOf} from './sensitivity'
@@ -35,6 +36,7 @@ import {platformOf, productOf} from './systems'
 import {Tags} from './tags'
 import {Task} from './task'
 import {isWebUrl} from './text'
+import type {ProbedEdge} from './unseen'
 import {Usage} from './usage'
 import {IfDropped} from './ifdropped'
 import {shownName} from '../names'
@@ -49,6 +51,8 @@ interface Props {
   id: string
   /** The nodes that only dormant and one-off flows lead to. */
   faded: Map<string, Recurrence>
+  /** The edges of the graph that a probe has examined. */
+  probed: readonly ProbedEdge[]
   back: (() => void) | undefined
   showProcess: (id: string) => void
 }
@@ -57,7 +61,7 @@ interface Props {
 const nodeAt = (id: string, view: View) => ({id: view.at && !view.compare ? `${id}@${view.at}` : id})
 
 /** Shows the details of what is selected. */
-export function Pane({id, faded, back, showProcess}: Props) {
+export function Pane({id, faded, probed, back, showProcess}: Props) {
   const view = useView()
   const details = useApi(DetailsDocument, {of: nodeAt(id, view)}, {keep: true})
   const {data, error, refetch} = details
@@ -67,12 +71,12 @@ export function Pane({id, faded, back, showProcess}: Props) {
       {back && <button className="link" onClick={back}><ArrowLeft size={14} aria-hidden="true" /> {t('back')}</button>}
       {!error && <Notes notes={missingFrom(details)} />}
       {error ? <Failure error={error} retry={() => void refetch()} /> : data?.node === null ? <p className="empty">{t('notFound')}</p>
-        : !node ? <Loading /> : <Node key={node.id} node={node} isWhole={!data?.warning} flow={faded.get(node.id)} showProcess={showProcess} />}
+        : !node ? <Loading /> : <Node key={node.id} node={node} isWhole={!data?.warning} flow={faded.get(node.id)} probed={probed} showProcess={showProcess} />}
     </ResizablePane>
   )
 }
 
-function Node({node, isWhole, flow, showProcess}: {node: Details; isWhole: boolean; flow: Recurrence | undefined; showProcess: (id: string) => void}) {
+function Node({node, isWhole, flow, probed, showProcess}: {node: Details; isWhole: boolean; flow: Recurrence | undefined; probed: Props['probed']; showProcess: (id: string) => void}) {
   const view = useView()
   const [path, last] = splitName(node.name)
   const column = node.__typename === 'Column' ? node : undefined
@@ -114,7 +118,8 @@ function Node({node, isWhole, flow, showProcess}: {node: Details; isWhole: boole
       {node.__typename === 'Process' && <JobActivity id={nodeAt(node.id, view).id} />}
       <Description text={node.description} />
       {problem && <div className="notice" role="note"><b>{t('incomplete')}</b> {problem.value}</div>}
-      <Tags id={node.id} tags={tags} />
+      <Tags node={node} tags={tags} />
+      <ProbeResults id={node.id} edges={probed} />
       {flaggable && <OpenFlags node={node} />}
       {!node.deletedAt && !isSite && <Why id={node.id} />}
       {column && <ColumnSource id={node.id} showProcess={showProcess} />}

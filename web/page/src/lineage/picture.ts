@@ -2,13 +2,14 @@ import type {ColumnLineageQuery, NodeSummaryFragment, TagMarkFragment} from '../
 import {nest} from '../catalog/nesting'
 import {formatActivity, t, term} from '../messages'
 import type {View} from '../view'
-import {isActive, type Recurrence} from './aside'
+import {isActive, isUnseen, type Recurrence} from './aside'
 import {blankCard, blankLine, type Card, type Depth, type Line, type Picture, type Row, type Status, type Tone} from './model'
 import {textWidth} from './fittext'
 import {edgeKey, environmentOf, iconOf, isCopy, kindOf, reach, shortNamespace, splitName, type Graph} from './graph'
 import {labelCards} from './label'
 import {platformOf, productOf} from './systems'
 import {groupsOf, hopsOfGroup, type Group} from './groups'
+import {onlyUnseen} from './unseen'
 import {splitFacts} from '../names'
 
 export function pictureOf(cards: Card[], lines: Line[]): Picture {
@@ -124,17 +125,19 @@ export function drawLineage({graph, earlier, shown, out, faded, view, columns}: 
       if (line) {
         if (g === graph || !graph.edges.has(key)) line.weight++
         if (g === graph && isActive(e)) line.faded = false
+        if (g === graph && !isUnseen(e)) line.unseen = false
         continue
       }
       const then = earlier?.edges.get(key), now = graph.edges.get(key)
       lines.set(edgeKey(from, to), {
-        ...blankLine, from, to, faded: !isActive(e), ...originOf(e),
+        ...blankLine, from, to, faded: !isActive(e), unseen: isUnseen(e), ...originOf(e),
         status: !earlier ? '' : !then ? 'added' : !now ? 'gone' : String(then.kinds) !== String(now.kinds) ? 'changed' : '',
       })
     }
   }
   if (path) drawColumns(path, columns.beyond, cards, place, lines)
   else setTones(cards, lines, cards.has(view.selected) ? [view.selected] : [...graph.starts])
+  for (const id of onlyUnseen([...lines.values()], l => l.unseen === true)) cards.get(id)!.faded = true
   return pictureOf([...cards.values()], [...lines.values()])
 }
 
@@ -241,7 +244,7 @@ function drawColumns(path: ReturnType<typeof columnPath>, beyond: ColumnEdge[], 
       if (s.process && !target.producers.some(p => p.id === s.process!.id)) target.producers.push(s.process)
     }
     lines.set(edgeKey(e.from, e.to), {
-      ...blankLine, from, to, fromRow: row(from, e.from), toRow: row(to, e.to), tone, status: e.status, coarse: e.coarse, copy: isCopy(e), faded: !isActive(e), ...originOf(e),
+      ...blankLine, from, to, fromRow: row(from, e.from), toRow: row(to, e.to), tone, status: e.status, coarse: e.coarse, copy: isCopy(e), faded: !isActive(e), unseen: isUnseen(e), ...originOf(e),
     })
   }
 }

@@ -35,6 +35,8 @@ export interface Drawn {
   depth: Depth | undefined
   /** Whether what only dormant and one-off flows lead to is folded. */
   activeOnly: boolean
+  /** Whether nodes are left out because a probe has not seen the values in them. */
+  skipUnseen: boolean
   /** The environments that are shown, if others are left out. */
   environments: string[] | undefined
 }
@@ -59,10 +61,11 @@ function impactOf(view: View): Question {
   return {field: 'impact', of: view.selected || view.of, options: [...options, asOf(view.at), limit]}
 }
 
-function filterOf(unimportant: boolean, {activeOnly, environments}: Partial<Drawn>): Option {
+function filterOf(unimportant: boolean, {activeOnly, skipUnseen, environments}: Partial<Drawn>): Option {
   const parts = [
     ...(unimportant ? [['showUnimportant: true', '--show-hidden']] : []),
     ...(activeOnly ? [['activeOnly: true', '--active-only']] : []),
+    ...(skipUnseen ? [['skipUnseen: true', '--skip-unseen']] : []),
     ...(environments ? [[`environments: ${quote(environments)}`, `--environment=${environments.join()}`]] : []),
   ]
   return parts.length > 0 && [`filter: {${parts.map(p => p[0]).join(', ')}}`, ...parts.map(p => p[1]!)]
@@ -106,7 +109,7 @@ export function questionsOf(view: View, drawn: Partial<Drawn> = {}): Question[] 
 
   // The steps of a column follow its values, also through what filters of the catalog hide.
   const of = view.selected || view.of
-  const filter = filterOf(view.unimportant || isColumn(of), {})
+  const filter = filterOf(view.unimportant || isColumn(of), isColumn(of) ? {} : drawn)
   return around(of, {up: allHops, down: 0}, isColumn(of) && valuesOnly, filter, asOf(view.at), limit).map(question => ({
     ...question,
     explains: isColumn(of) && !view.at,

@@ -8,6 +8,8 @@ const tag = (name: string, more: Partial<TagMarkFragment> = {}): TagMarkFragment
   value: null,
   level: null,
   possible: false,
+  exposure: null,
+  probe: null,
   ...more,
 })
 
@@ -18,6 +20,9 @@ test.each([
   ['a denial', [tag('pii', {value: 'false'})], ''],
   ['only possible', [tag('pii', {possible: true}), tag('nightly')], 'possible'],
   ['possible and certain', [tag('pii', {possible: true}), tag('secret')], 'certain'],
+  ['only loaded', [tag('pii', {exposure: 'LOADS'})], 'loads'],
+  ['copied behind an unseen edge', [tag('pii', {exposure: 'COPIES', probe: 'NOT_SEEN'})], 'loads'],
+  ['loaded and shown', [tag('pii', {probe: 'UNDECIDED'}), tag('pii', {exposure: 'SHOWS', probe: 'SEEN'})], 'certain'],
 ])('%s', (_, tags, want) => expect(sensitivityOf(tags, levels)).toBe(want))
 
 test('without a scale only names count', () => {

@@ -1,7 +1,18 @@
 import type {TagMarkFragment} from '../api/generated'
+import {isUnseen} from './aside'
 
-/** Whether data is sensitive: certainly, only by way of a flow that is not known by column, or not. */
-export type Sensitivity = 'certain' | 'possible' | ''
+/** Whether a node has tagged values: certainly, by way of a table-level edge, or only in that a service loads them. */
+export type Certainty = 'certain' | 'possible' | 'loads'
+
+/** How certain it is that data is sensitive. It is empty if the data is not. */
+export type Sensitivity = Certainty | ''
+
+const strongestFirst = ['certain', 'possible', 'loads'] as const
+
+export function certaintyOf(tag: TagMarkFragment): Certainty {
+  if (tag.exposure === 'LOADS' || isUnseen(tag)) return 'loads'
+  return tag.possible ? 'possible' : 'certain'
+}
 
 const sensitiveNames = /^(pii|sensitive|confidential|personal|secret|gdpr|phi|pci)/i
 
@@ -14,5 +25,5 @@ export function sensitivityOf(tags: readonly TagMarkFragment[], levels: readonly
   const sensitive = tags.filter(
     tag => !denials.test(tag.value ?? '') && (sensitiveNames.test(tag.name) || isHigh(tag.level)),
   )
-  return sensitive.length === 0 ? '' : sensitive.every(tag => tag.possible) ? 'possible' : 'certain'
+  return strongestFirst.find(certainty => sensitive.some(tag => certaintyOf(tag) === certainty)) ?? ''
 }

@@ -15,7 +15,7 @@ import {asCommands, asQuery, questionsOf, type Drawn} from './question'
 
 interface Props {
   picture: Picture | undefined
-  drawn: Drawn | undefined
+  drawn: Partial<Drawn> | undefined
   notes: Note[]
 }
 
@@ -45,7 +45,7 @@ export function Share({picture, drawn, notes}: Props): ReactNode {
   )
 }
 
-function CopyQuestion({drawn, copy}: {drawn: Drawn | undefined; copy: (text: string) => unknown}) {
+function CopyQuestion({drawn, copy}: {drawn: Partial<Drawn> | undefined; copy: (text: string) => unknown}) {
   const view = useView()
   const questions = questionsOf(view, drawn)
 
@@ -56,7 +56,7 @@ function CopyQuestion({drawn, copy}: {drawn: Drawn | undefined; copy: (text: str
     queryFn: () => Promise.all(ids.map(id => request(FindDocument, {of: {id}}))),
   }).data
   const nodes = new Map(found?.flatMap(({node}, i) => (node && !node.restricted ? [[ids[i]!, node]] : [])))
-  const hidden = drawn && view.hidden.length > 0 && <small> {t('withHidden', view.hidden.length)}</small>
+  const hidden = !view.table && view.hidden.length > 0 && <small> {t('withHidden', view.hidden.length)}</small>
   return (
     <>
       <DropdownMenu.Item onSelect={() => copy(asQuery(questions))}>

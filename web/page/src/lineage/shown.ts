@@ -3,8 +3,9 @@ import type {ColumnLineageQuery} from '../api/generated'
 import {t} from '../messages'
 import type {Note} from '../state'
 import type {Show, View} from '../view'
-import {fadedStores, follow, isActive, withAllBehind, type Recurrence} from './aside'
+import {fadedStores, follow, isActive, isUnseen, withAllBehind, type Probed, type Recurrence} from './aside'
 import {environmentOf, reach, type Graph} from './graph'
+import {unseenNotes} from './unseen'
 
 type ColumnLineage = ColumnLineageQuery['lineage']
 
@@ -19,6 +20,13 @@ export interface Aside {
 
 /** A trail, a path and a comparison are about particular flows, so they show all of them. */
 const isExact = (view: View) => view.trail.length > 0 || view.path !== '' || view.compare
+
+/** Reports whether a picture leaves out the edges in which a probe has not seen the values. */
+export const skipsUnseen = (view: View): boolean => !view.unseen && !isExact(view)
+
+/** Returns the note that counts what a picture skips as unseen and shows it, or the one that hides it again. */
+export const unseenPictureNotes = (view: View, skipped: number, edges: readonly Probed[], show: Show): Note[] =>
+  isExact(view) ? [] : unseenNotes(view, skipped, edges.some(isUnseen), show)
 
 /** Returns the nodes of the trail or else near the root, and the neighbours of those that were grown. */
 function nearNodes(view: View, graph: Graph, folded: Set<string>, out: Set<string>): Set<string> {

@@ -8,15 +8,26 @@ import {useLevels} from '../tagsettings'
 import {showLineage} from '../view'
 import {KindIcon} from './card'
 import {iconOf} from './graph'
-import {sensitivityOf} from './sensitivity'
+import {certaintyOf, sensitivityOf} from './sensitivity'
 import {shownName} from '../names'
 
-type Tag = NonNullable<DetailsQuery['node']>['tags'][number]
+type Details = NonNullable<DetailsQuery['node']>
+type Tag = Details['tags'][number]
 
-export function Tags({id, tags}: {id: string; tags: readonly Tag[]}) {
+/** Returns the words for a tag whose values may not be in the node. */
+function caveatOf(tag: TagMarkFragment): string | undefined {
+  const certainty = certaintyOf(tag)
+  return certainty === 'certain' ? undefined : t(certainty === 'loads' ? 'onlyLoads' : 'possible')
+}
+
+export function Tags({node, tags}: {node: Details; tags: readonly Tag[]}) {
   if (tags.length === 0) return null
   const labels = tags.filter(tag => tag.why === null)
   const defined = tags.filter(tag => tag.why !== null)
+
+  // An endpoint may only load some tagged values and show others in its columns. It then does not "only load" the tag.
+  const certain = node.__typename === 'DataStore' ? node.columnTags.filter(tag => certaintyOf(tag) === 'certain') : []
+  const inColumns = (tag: Tag) => (certaintyOf(tag) === 'loads' ? certain.find(c => c.name === tag.name) : undefined)
   return (
     <section className="tag-list" aria-label={t('tags')}>
       {labels.length > 0 && (
@@ -29,14 +40,14 @@ export function Tags({id, tags}: {id: string; tags: readonly Tag[]}) {
       {defined.map((tag, i) => (
         <div key={i}>
           <p className="tags">
-            <Chip tag={tag} />
+            <Chip tag={inColumns(tag) ?? tag} />
             <small>
-              {[tag.possible && t('possible'), tag.level !== tag.name && tag.level, tag.why]
+              {[inColumns(tag) ? t('alsoLoads') : caveatOf(tag), tag.level !== tag.name && tag.level, tag.why]
                 .filter(Boolean)
                 .join(' · ')}
             </small>
           </p>
-          {tag.from && <TagPath id={id} tag={tag.name} />}
+          {tag.from && <TagPath id={node.id} tag={tag.name} />}
         </div>
       ))}
     </section>
@@ -45,8 +56,9 @@ export function Tags({id, tags}: {id: string; tags: readonly Tag[]}) {
 
 export function Chip({tag}: {tag: TagMarkFragment}) {
   const sensitive = sensitivityOf([tag], useLevels()) !== ''
+  const caveat = caveatOf(tag)
   return (
-    <span className={`${sensitive ? 'violet' : ''} ${tag.possible ? 'possible' : ''}`}>
+    <span className={`${sensitive ? 'violet' : ''} ${caveat ? 'possible' : ''}`} title={caveat}>
       {tag.value ? `${tag.name}=${tag.value}` : tag.name}
     </span>
   )

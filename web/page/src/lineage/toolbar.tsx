@@ -19,7 +19,7 @@ import type {Drawn} from './question'
 const showDepth = (depth: Depth): void => show(toDepth(depth))
 
 /** The controls above the picture: hops on each side, time, table, sharing. */
-export function Toolbar({picture, notes, path, drawn, indirect}: {picture?: Picture; notes: Note[]; drawn?: Drawn; indirect?: Depth | undefined; path?: PathDepth | undefined}) {
+export function Toolbar({picture, notes, path, drawn, indirect}: {picture?: Picture; notes: Note[]; drawn?: Partial<Drawn>; indirect?: Depth | undefined; path?: PathDepth | undefined}) {
   const view = useView()
   const name = useApi(FindDocument, {of: {id: view.of}}).data?.node?.name
   useTitle(name && splitName(name)[1], t(view.table === 'down' ? 'impact' : view.table ? 'sources' : 'lineage'))

@@ -16,7 +16,8 @@ import {countIndirect, indirectNotes} from './indirect'
 import type {Drawn} from './question'
 import {sensitivityOf} from './sensitivity'
 import {useLevels} from '../tagsettings'
-import {asideNotes, shownColumns, shownStores} from './shown'
+import {asideNotes, shownColumns, shownStores, skipsUnseen, unseenPictureNotes} from './shown'
+import {probedEdges} from './unseen'
 import {omissionNotes, toDepth, unfold, usePicture, useRoom} from './usepicture'
 
 const nodeLimit = 1000
@@ -46,7 +47,7 @@ function useGraph(view: View, at: string, enabled: boolean) {
   const connection = useContext(ConnectionContext)
   const read = useQueries({
     queries: parts.map(p => ({
-      queryKey: ['Lineage', p, at, view.unimportant],
+      queryKey: ['Lineage', p, at, view.unimportant, skipsUnseen(view)],
       enabled,
       queryFn: ({signal}: {signal: AbortSignal}) =>
         request(
@@ -59,6 +60,7 @@ function useGraph(view: View, at: string, enabled: boolean) {
             columns: p.depth === 0 ? allColumns : someColumns,
             asOf: at || null,
             unimportant: p.unimportant ?? view.unimportant,
+            skipUnseen: skipsUnseen(view),
           },
           signal,
           connection,
@@ -102,7 +104,14 @@ export function useLineage(view: View, show: Show) {
   const paths = useMemo(() => forward && backward && [forward, backward], [forward, backward])
 
   const graph = useMemo(
-    () => (paths ? graphOfPaths(paths, view.of) : mergeAnswers(now.answers, view.of)),
+    () =>
+      paths
+        ? graphOfPaths(
+            paths,
+            view.of,
+            now.answers.flatMap(a => a.edges),
+          )
+        : mergeAnswers(now.answers, view.of),
     [now.answers, view.of, paths],
   )
   const earlier = useMemo(
@@ -170,6 +179,8 @@ export function useLineage(view: View, show: Show) {
   const hasDots = picture.cards.some(c => sensitivityOf(c.tags, levels))
   const missing = missingFrom(...results, health, {error: fullPath.error, refetch: fullPath.refetch}),
     openGroups = view.open.filter(isGroup)
+  const unseen = columns ? columns.lineage.hidden.unseen : graph.unseen
+  const probed = useMemo(() => probedEdges(columns ? [columns.lineage] : now.answers), [columns, now.answers])
   const notes: Note[] = [
     ...missing,
     ...(earlier && missing.some(n => n.kind !== 'info')
@@ -182,9 +193,11 @@ export function useLineage(view: View, show: Show) {
       ? []
       : unimportantNotes(view, column && path.data ? path.data.lineage.hidden.unimportant : graph.unimportant, show)),
     ...asideNotes(view, aside, show),
+    ...unseenPictureNotes(view, unseen, probed, show),
+    ...(picture.lines.some(l => l.unseen) ? [{kind: 'info' as const, text: t('unseenLine')}] : []),
     ...(picture.lines.some(l => l.faded) ? [{kind: 'info' as const, text: t('fadedLine')}] : []),
     ...(graph.temporary > 0 ? [{kind: 'info' as const, text: t('temporary', graph.temporary)}] : []),
-    ...(picture.lines.some(l => l.coarse) ? [{kind: 'info' as const, text: t('coarse')}] : []),
+    ...(picture.lines.some(l => l.coarse && !l.unseen) ? [{kind: 'info' as const, text: t('coarse')}] : []),
     ...(picture.lines.some(l => l.provisional) ? [{kind: 'info' as const, text: t('provisional')}] : []),
     ...(picture.lines.some(l => l.declared) ? [{kind: 'info' as const, text: t('declaredLine')}] : []),
     ...(earlier
@@ -208,7 +221,17 @@ export function useLineage(view: View, show: Show) {
       : []),
   ]
 
-  const shape = [view.of, view.path, view.up, view.down, onTrail, view.allLines, view.inactive, view.production]
+  const shape = [
+    view.of,
+    view.path,
+    view.up,
+    view.down,
+    onTrail,
+    view.allLines,
+    view.inactive,
+    view.unseen,
+    view.production,
+  ]
   const canvas = {
     picture,
     actions,
@@ -227,6 +250,7 @@ export function useLineage(view: View, show: Show) {
   const drawn: Drawn = {
     depth: depth?.shown,
     activeOnly: aside.folded > 0 && !view.inactive,
+    skipUnseen: unseen > 0,
     environments: aside.foreign > 0 && view.production ? environments : undefined,
   }
   return {
@@ -237,6 +261,7 @@ export function useLineage(view: View, show: Show) {
     drawn,
     indirect,
     faded: aside.faded,
+    probed,
     drawing,
     loaded,
     busy,

@@ -12,6 +12,7 @@ import {
 } from '../api/generated'
 import {useChange} from '../health/change'
 import {Link} from '../link'
+import {certaintyOf} from '../lineage/sensitivity'
 import {t} from '../messages'
 import {missingFrom} from '../missing'
 import {excerptOf, shownName, splitFacts, whereabouts} from '../names'
@@ -51,7 +52,7 @@ export function Starter(): ReactNode {
   const byRules = columnsOf(found?.byRules.matches)
   const covered = new Set(byRules.map(m => m.node.id))
   const suggested = columnsOf(found?.suggested.matches).filter(
-    ({node}) => !covered.has(node.id) && !node.tags.some(own => own.name === tag && !own.possible),
+    ({node}) => !covered.has(node.id) && !node.tags.some(own => own.name === tag && certaintyOf(own) === 'certain'),
   )
 
   const declare = async (changes: DeclarationInput[]) => {

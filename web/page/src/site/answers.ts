@@ -98,6 +98,7 @@ function edgesOf(site: Site, {edges}: Walked) {
     ...edge,
     crossRegion: false,
     viaGlobal: null,
+    probe: null,
     sources: edge.sources.map(source => {
       const process = source.process && site.nodes.get(source.process.id)?.node
       return {...source, process: process?.__typename === 'Process' ? process : null}

@@ -22,7 +22,7 @@ export interface Walked {
   truncated: {reason: 'LIMIT'; after: null} | null
   doubts: HopFragment['doubts']
   gaps: never[]
-  hidden: {temporary: number; unimportant: 0; filtered: 0}
+  hidden: {temporary: number; unimportant: 0; filtered: 0; unseen: 0}
 }
 
 const sides = {UPSTREAM: ['upstream'], DOWNSTREAM: ['downstream'], BOTH: ['upstream', 'downstream']} as const
@@ -146,6 +146,11 @@ export async function walk(site: Site, question: Question): Promise<Walked> {
     truncated: complete ? null : {reason: 'LIMIT', after: null},
     doubts: [...new Map(doubts.map(doubt => [JSON.stringify(doubt.message), doubt])).values()],
     gaps: [],
-    hidden: {temporary: Math.max(0, ...[...hops].map(hop => hop.hidden.temporary)), unimportant: 0, filtered: 0},
+    hidden: {
+      temporary: Math.max(0, ...[...hops].map(hop => hop.hidden.temporary)),
+      unimportant: 0,
+      filtered: 0,
+      unseen: 0,
+    },
   }
 }
