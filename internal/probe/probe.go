@@ -8,7 +8,7 @@
 //	a field of the request    in a column that it writes      stores
 //
 // It works in three steps. [Probe.Add] keeps a sample of the texts of each field. [Probe.Run] adds the newest rows of
-// the written columns to these, and then streams all values of the sources past them (read.go). Last, it weighs the
+// the written columns to these, and then streams all values of the sources past them (run.go, read.go). Last, it weighs the
 // hits (weigh.go) and gives each candidate a verdict (verdict.go).
 //
 // Values stay in the memory of this process. A [Report] has names and counts only. The names of fields come from
@@ -77,9 +77,17 @@ type endpoint struct {
 type target struct {
 	name string
 	// samples has its texts, each with the shortest request that has been answered with it.
-	samples  map[match.Text]*request
-	isColumn bool
+	samples map[match.Text]*request
+	kind    targetKind
 }
+
+type targetKind uint8
+
+const (
+	responseField targetKind = iota
+	responseKeys
+	writtenColumn
+)
 
 // A request has the values that a response may merely repeat.
 type request struct {
@@ -98,7 +106,7 @@ func New(endpoints []Endpoint) *Probe {
 		own := &endpoint{
 			Endpoint: e, fields: map[string]*target{}, inputs: map[string]map[string]bool{}, examined: map[uint64]bool{},
 		}
-		own.keys = target{name: content.AnyKey, samples: map[match.Text]*request{}}
+		own.keys = target{name: content.AnyKey, kind: responseKeys, samples: map[match.Text]*request{}}
 		if r, ok := newRoute(own); ok {
 			p.endpoints, p.routes = append(p.endpoints, own), append(p.routes, r)
 			p.keys.addPublic(e.Name)

@@ -46,6 +46,8 @@ type column struct {
 	// values is nil until the column has been read. written is nil unless an endpoint writes it.
 	values  *match.Source
 	written *target
+	// origins are the columns that it has been seen to get copies of.
+	origins []*column
 	// isCut is set if written lacks samples.
 	isCut bool
 }

@@ -34,9 +34,9 @@ func (r *run) findControls() {
 		for _, c := range r.candidates[e] {
 			r.loadedBy[e][c.values] = true
 		}
-		for _, field := range e.fields {
-			for text, in := range field.samples {
-				if at := (fieldText{field.name, text}); r.hits[text] != nil && len(in.folded) == 0 {
+		for _, t := range e.fields {
+			for text, in := range t.samples {
+				if at := (fieldText{t.name, text}); r.hits[text] != nil && len(in.folded) == 0 {
 					r.shownBy[at] = append(r.shownBy[at], e)
 				}
 			}
@@ -47,11 +47,13 @@ func (r *run) findControls() {
 // isStatic reports whether a hit in a target is on a text of the application's own.
 func (r *run) isStatic(t *target, h hit) bool {
 	// A program has constants that are named like its tables and routes, and stores them in several tables.
-	mayBeConstant := h.IsIdentifier && (t.isColumn || h.Quality != match.Equal)
-	if mayBeConstant && !slices.ContainsFunc(r.index.Words(h.Hit), r.keys.isPrivate) {
-		return true
+	// It also stores documents with its settings.
+	if h.IsIdentifier && (t.kind != responseField || h.Quality != match.Equal) {
+		if t.kind != responseField && h.IsPart || !slices.ContainsFunc(r.index.Words(h.Hit), r.keys.isPrivate) {
+			return true
+		}
 	}
-	if t.isColumn || h.of.Bits(h.Hit) > maxStaticBits {
+	if t.kind != responseField || h.of.Bits(h.Hit) > maxStaticBits {
 		return false
 	}
 	return slices.ContainsFunc(r.shownBy[fieldText{t.name, h.Text}], func(e *endpoint) bool {

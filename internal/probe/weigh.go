@@ -181,7 +181,7 @@ func compareHits(a, b hit) int {
 // isEcho reports whether a response may only repeat, in the place of a hit, what its request has brought.
 func (w *weigher) isEcho(h *claim) bool {
 	in, part := w.target.samples[h.Text], w.index.Folded(h.Text)[h.Start:h.End]
-	if c := h.source.candidate; c != nil && c.writes && !w.target.isColumn {
+	if c := h.source.candidate; c != nil && c.writes && w.target.kind != writtenColumn {
 		// The request may have generated the value, or have added a little to one that it got.
 		if h.Text >= in.firstText && (c.inserts || c.family == columntype.Time) {
 			return true
@@ -228,11 +228,23 @@ func (w *weigher) owners(rivals []*source, hasOwn map[*source]bool) []*source {
 	if owners := keep(rivals, func(s *source) bool { return hasOwn[s] || len(rivals) == 1 }); len(owners) > 0 {
 		return owners
 	}
+
+	// If the others are copies of one column, its values are shown in any case.
+	origin := keep(rivals, func(s *source) bool { return w.target.kind != writtenColumn && isOrigin(s, rivals) })
+	if len(origin) == 1 {
+		return origin
+	}
 	best := slices.MaxFunc(rivals, func(a, b *source) int { return w.likeness(a) - w.likeness(b) })
 	if named := keep(rivals, func(s *source) bool { return w.likeness(s) == w.likeness(best) }); len(named) == 1 {
 		return named
 	}
 	return nil
+}
+
+func isOrigin(s *source, rivals []*source) bool {
+	return !slices.ContainsFunc(rivals, func(other *source) bool {
+		return other != s && !slices.Contains(other.candidate.origins, s.candidate.column)
+	})
 }
 
 func isRequest(s *source) bool { return s.candidate == nil }

@@ -39,8 +39,8 @@ type Hit struct {
 	Quality    Quality
 	// IsIdentifier is set if the value could be a name in a program, such as view_basket.
 	IsIdentifier bool
-	// isPart is set if it is a part of a document.
-	isPart bool
+	// IsPart is set if it is a part of a document.
+	IsPart bool
 	// Value tells the values of a source apart. It is only a number in order of appearance.
 	Value  int32
 	weight weight
@@ -134,7 +134,7 @@ func (s *Source) Bits(h *Hit) float64 {
 
 	// A word that few rows share, in its own spelling, is a name. One that many share is a status, or a type.
 	const bitsOfRareWord = 8
-	isSpelledOut := h.Quality > Changed && h.weight.letters >= bitsOfWord && !h.isPart
+	isSpelledOut := h.Quality > Changed && h.weight.letters >= bitsOfWord && !h.IsPart
 	if isSpelledOut && 2*s.distinct > float64(s.Filled) {
 		return h.weight.bits(s.distinct) + bitsOfRareWord
 	}
@@ -172,7 +172,7 @@ func (s *Source) addText(value string, share float32) (isTelling bool) {
 		s.alike[key]++
 	}
 	for i := before; i < len(s.Hits); i++ {
-		s.Hits[i].isPart = share < 1
+		s.Hits[i].IsPart = share < 1
 		s.Hits[i].IsIdentifier = s.folded.classes[0] == lower && !strings.ContainsAny(value, " @0123456789")
 	}
 	return true
