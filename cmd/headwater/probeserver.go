@@ -216,6 +216,10 @@ func usesOfNeed(n *apiclient.Need, t *application.Traffic) (uses []probe.Use) {
 				probe.Use{Table: table, Column: c.Name, Writes: true, Inserts: inserts, Step: statement.WriteStep})
 		}
 	}
+	isWrite := func(u probe.Use) bool { return u.Writes }
+	if slices.Contains(n.Uses, "WRITES") && !slices.Contains(n.Uses, "INSERTS") && !slices.ContainsFunc(uses, isWrite) {
+		uses = append(uses, probe.Use{Table: table, Writes: true})
+	}
 	return uses
 }
 

@@ -34,6 +34,8 @@ type table struct {
 	// unread is why it could not be read, and isCut is set if it has more rows than were.
 	unread string
 	isCut  bool
+	// hasLostRows is set if a recorded request has deleted from it.
+	hasLostRows bool
 }
 
 // A column is one that the recorded endpoints use.
@@ -46,8 +48,8 @@ type column struct {
 	// values is nil until the column has been read. written is nil unless an endpoint writes it.
 	values  *match.Source
 	written *target
-	// origins are the columns that it has been seen to get copies of.
-	origins []*column
+	// isUpdated is set if a recorded request has updated it.
+	isUpdated bool
 	// isCut is set if written lacks samples.
 	isCut bool
 }
@@ -152,6 +154,10 @@ func (e *endpoint) candidates(tables map[string]*table) []*candidate {
 		if t == nil {
 			continue
 		}
+		if u.Column == "" {
+			t.hasLostRows = t.hasLostRows || e.writes > 0
+			continue
+		}
 		if u.Column == "*" {
 			names = nil
 			for i := 0; t.stored != nil && i < len(t.stored.Columns); i++ {
@@ -162,6 +168,7 @@ func (e *endpoint) candidates(tables map[string]*table) []*candidate {
 			column := t.column(name)
 			found[column] = cmp.Or(found[column], &candidate{column: column})
 			found[column].add(u)
+			column.isUpdated = column.isUpdated || u.Writes && !u.Inserts && e.writes > 0
 		}
 	}
 	return slices.SortedFunc(maps.Values(found), func(a, b *candidate) int {

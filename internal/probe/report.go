@@ -123,6 +123,7 @@ const (
 	Boolean
 	Common
 	Recent
+	Overwritten
 	OldRows
 	Static
 	Echo
@@ -144,6 +145,8 @@ var reasons = [...]struct{ code, text string }{
 	Common: {"common", "The values are too common, like small numbers, codes or countries. " +
 		"Use numbers of five digits, or texts of two words."},
 	Recent: {"recent", "The times are those of the test run, which many rows share. Use times in the past."},
+	Overwritten: {"overwritten", "A field is named like the column, but has values that the database lacks now. " +
+		"Also request rows that the tests do not change or delete later."},
 	OldRows: {"old-rows", "A written column has the values of a loaded one, but may have had them before. " +
 		"Give the two different values in the test data."},
 	Static: {"static", "The application has texts of its own that are like the values. Use other values."},

@@ -20,9 +20,12 @@ type run struct {
 	tables     map[string]*table
 	candidates map[*endpoint][]*candidate
 	// inputs has the fields of each endpoint's requests, and hits those of all sources.
-	inputs map[*endpoint][]*source
-	hits   map[match.Text][]hit
+	inputs  map[*endpoint][]*source
+	sources []*match.Source
+	hits    map[match.Text][]hit
 	controls
+	// copies has the columns at both ends of the seen copies, and mutual those that were seen in both directions.
+	copies, mutual map[[2]*column]bool
 	// hasMatches is set once a value of a column has been found in a response, or one of a request in a column.
 	hasMatches bool
 }
@@ -38,6 +41,7 @@ func (p *Probe) Run(ctx context.Context, databases []*database.DB, maxRows int) 
 		return nil, err
 	}
 	r := &run{Probe: p, tables: tables, candidates: map[*endpoint][]*candidate{}, inputs: map[*endpoint][]*source{}}
+	r.mutual = map[[2]*column]bool{}
 	r.findCandidates()
 	for _, read := range []func(context.Context, *table, int) error{p.sampleWritten, p.lookUp} {
 		for _, name := range slices.Sorted(maps.Keys(tables)) {
@@ -54,13 +58,17 @@ func (p *Probe) Run(ctx context.Context, databases []*database.DB, maxRows int) 
 			}
 		}
 	}
-	r.collectHits()
-	r.findControls()
+	r.lookUpRequests()
 
 	// The copies of all endpoints help to tell which column a response shows.
-	var judgements []*judgement
-	for _, e := range p.recorded() {
-		judgements = append(judgements, r.judgeWrites(e))
+	judgements := r.judgeAllWrites()
+	for ends := range r.copies {
+		if r.copies[[2]*column{ends[1], ends[0]}] {
+			r.mutual[ends] = true
+		}
+	}
+	if r.addFormerValues(judgements) || len(r.mutual) > 0 {
+		judgements = r.judgeAllWrites()
 	}
 	report := &Report{Counts: p.counts}
 	for _, j := range judgements {
@@ -68,6 +76,16 @@ func (p *Probe) Run(ctx context.Context, databases []*database.DB, maxRows int) 
 	}
 	report.LostWrites = r.lostWrites()
 	return report, r.checkDatabases(databases, report)
+}
+
+func (r *run) judgeAllWrites() (judgements []*judgement) {
+	r.copies = map[[2]*column]bool{}
+	r.sortHits()
+	r.findControls()
+	for _, e := range r.recorded() {
+		judgements = append(judgements, r.judgeWrites(e))
+	}
+	return judgements
 }
 
 func (r *run) findCandidates() {
@@ -85,8 +103,8 @@ func (r *run) findCandidates() {
 	}
 }
 
-// collectHits looks up the values of the requests, and sorts the hits of all sources by their texts.
-func (r *run) collectHits() {
+// lookUpRequests looks up the values of the requests. All sources are then known, so it also checks the keys.
+func (r *run) lookUpRequests() {
 	var all []*match.Source
 	for _, name := range slices.Sorted(maps.Keys(r.tables)) {
 		columns, _ := r.tables[name].readable(func(*column) bool { return true })
@@ -109,8 +127,13 @@ func (r *run) collectHits() {
 			r.keys.checkSamples(field)
 		}
 	}
+	r.sources = all
+}
+
+// sortHits sorts the hits of all sources by their texts.
+func (r *run) sortHits() {
 	r.hits = map[match.Text][]hit{}
-	for _, s := range all {
+	for _, s := range r.sources {
 		for i := range s.Hits {
 			r.hits[s.Hits[i].Text] = append(r.hits[s.Hits[i].Text], hit{&s.Hits[i], s})
 		}

@@ -25,7 +25,7 @@ type Endpoint struct {
 // A Use is what one statement does with one column.
 type Use struct {
 	Table string
-	// Column is * for all columns of the table.
+	// Column is * for all columns of the table, and empty for a DELETE.
 	Column                 string
 	Loads, Writes, Inserts bool
 	// Step is as in graph.Source.

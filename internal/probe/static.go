@@ -49,7 +49,10 @@ func (r *run) isStatic(t *target, h hit) bool {
 	// A program has constants that are named like its tables and routes, and stores them in several tables.
 	// It also stores documents with its settings.
 	if h.IsIdentifier && (t.kind != responseField || h.Quality != match.Equal) {
-		if t.kind != responseField && h.IsPart || !slices.ContainsFunc(r.index.Words(h.Hit), r.keys.isPrivate) {
+		words := r.index.Words(h.Hit)
+		isRespelled := h.Quality == match.Changed && len(words) > 1 // user_mode, userMode and "User mode"
+		isSetting := t.kind != responseField && h.IsPart
+		if isRespelled || isSetting || !slices.ContainsFunc(words, r.keys.isPrivate) {
 			return true
 		}
 	}

@@ -97,7 +97,7 @@ func newColumnReport(c *candidate, role Role, requests int, whyNone Reason) *Col
 
 // weigh returns the evidence that a target gives for some sources.
 func (j *judgement) weigh(t *target, sources []*source) map[*source]*evidence {
-	w := weigher{run: j.run, target: t, sources: map[*match.Source]*source{}}
+	w := weigher{run: j.run, endpoint: j.endpoint, target: t, sources: map[*match.Source]*source{}}
 	for _, s := range sources {
 		w.sources[s.values] = s
 	}
@@ -111,6 +111,8 @@ func (j *judgement) judgeField(t *target) {
 			j.hasMatches = j.hasMatches || e.isSeen || e.rival != nil || e.isEcho
 			j.note(j.ofLoad[s.candidate], e, found)
 			j.addFlow(s.Place, traced.Place{Column: j.keys.safeName(t.name)}, e)
+		} else if r := j.ofLoad[s.candidate]; r.Verdict == NotSeen && j.mayHaveShown(t, s) {
+			r.undecide(Overwritten, "")
 		}
 	}
 }
@@ -131,7 +133,7 @@ func (j *judgement) judgeWrite(c *candidate) {
 
 	// The samples have older rows too, whose values may have come another way. So they show no copy if the request
 	// fills the column, if the endpoint may only write back what it has loaded from there, or if it writes both
-	// columns of one row.
+	// columns of one row. Two columns that seem to be copies of each other have a common source.
 	isFilledByRequest := slices.ContainsFunc(j.inputs[j.endpoint], func(s *source) bool {
 		return found[s] != nil && found[s].isSeen
 	})
@@ -146,13 +148,14 @@ func (j *judgement) judgeWrite(c *candidate) {
 			j.addFlow(traced.Place{Column: traced.RequestPrefix + j.keys.safeName(s.Column)}, c.place(), e)
 		default:
 			isSibling := s.candidate.table == c.table && s.candidate.writes
-			if !e.isBesideRequest && (isFilledByRequest || isWrittenBack || isSibling) {
+			isInDoubt := isFilledByRequest || isWrittenBack || isSibling
+			if isInDoubt && !e.isBesideRequest || j.mutual[[2]*column{s.candidate.column, c.column}] {
 				e.isSeen, e.isOld = false, true
 			}
 			j.note(j.ofWrite[c], e, found)
 			j.addFlow(s.Place, c.place(), e)
 			if e.isSeen {
-				c.origins = append(c.origins, s.candidate.column)
+				j.copies[[2]*column{s.candidate.column, c.column}] = true
 			} else {
 				j.note(j.ofLoad[s.candidate], e, found)
 			}

@@ -68,7 +68,8 @@ type evidence struct {
 // A weigher finds out which of an endpoint's sources the samples of a target come from.
 type weigher struct {
 	*run
-	target *target
+	endpoint *endpoint
+	target   *target
 	// sources are those that may feed the target, by their values.
 	sources map[*match.Source]*source
 	found   map[*source]*evidence
@@ -121,12 +122,12 @@ func (w *weigher) evidenceOf(s *source) *evidence {
 // claimsOn returns the claims on one sample. A hit makes none if a longer or a better one covers it: the first name in
 // an e-mail address is no flow of its own.
 func (w *weigher) claimsOn(text match.Text) (claims []claim) {
-	var all []claim
+	var all, static []claim
 	for _, h := range w.hits[text] { // sorted by compareHits
 		switch s := w.sources[h.of]; {
-		case s == nil:
+		case s == nil, h.IsStatus && w.likeness(s) < namedAlike:
 		case w.isStatic(w.target, h):
-			w.evidenceOf(s).isStatic = true
+			static = append(static, claim{Hit: h.Hit, source: s})
 		default:
 			all = append(all, claim{Hit: h.Hit, source: s, rivals: []*source{s}})
 		}
@@ -143,6 +144,13 @@ func (w *weigher) claimsOn(text match.Text) (claims []claim) {
 			for i := len(claims) - len(rivals); i < len(claims); i++ {
 				claims[i].rivals = rivals
 			}
+		}
+	}
+
+	// What is dismissed leaves its source undecided, unless another source explains it.
+	for _, s := range static {
+		if !slices.ContainsFunc(claims, func(c claim) bool { return c.Start < s.End && s.Start < c.End }) {
+			w.evidenceOf(s.source).isStatic = true
 		}
 	}
 	claims = slices.DeleteFunc(claims, func(c claim) bool {
@@ -183,7 +191,8 @@ func (w *weigher) isEcho(h *claim) bool {
 	in, part := w.target.samples[h.Text], w.index.Folded(h.Text)[h.Start:h.End]
 	if c := h.source.candidate; c != nil && c.writes && w.target.kind != writtenColumn {
 		// The request may have generated the value, or have added a little to one that it got.
-		if h.Text >= in.firstText && (c.inserts || c.family == columntype.Time) {
+		isReadBack := c.inserts && c.lastWrite != 0 && c.firstRead > c.lastWrite
+		if isNew := h.Text >= in.firstText; isReadBack || isNew && (c.inserts || c.family == columntype.Time) {
 			return true
 		}
 		for value := range bytes.SplitSeq(in.folded, []byte{0}) {
@@ -204,7 +213,7 @@ func (w *weigher) addBits(claims []claim, length int) {
 	for i := range claims {
 		c := &claims[i]
 		own, neighbour, covered := c.source.values.Bits(c.Hit), 0.0, c.End-c.Start
-		if c.IsIdentifier && c.Quality == match.Changed { // view_orders is rarely the source of "View orders"
+		if c.IsIdentifier && c.Quality == match.Changed { // the page may have its own word for it
 			own /= 2
 		}
 		for _, other := range claims[max(0, i-reach):min(len(claims), i+reach+1)] {
@@ -230,7 +239,7 @@ func (w *weigher) owners(rivals []*source, hasOwn map[*source]bool) []*source {
 	}
 
 	// If the others are copies of one column, its values are shown in any case.
-	origin := keep(rivals, func(s *source) bool { return w.target.kind != writtenColumn && isOrigin(s, rivals) })
+	origin := keep(rivals, func(s *source) bool { return w.target.kind != writtenColumn && w.isOrigin(s, rivals) })
 	if len(origin) == 1 {
 		return origin
 	}
@@ -241,9 +250,9 @@ func (w *weigher) owners(rivals []*source, hasOwn map[*source]bool) []*source {
 	return nil
 }
 
-func isOrigin(s *source, rivals []*source) bool {
+func (w *weigher) isOrigin(s *source, rivals []*source) bool {
 	return !slices.ContainsFunc(rivals, func(other *source) bool {
-		return other != s && !slices.Contains(other.candidate.origins, s.candidate.column)
+		return other != s && !w.copies[[2]*column{s.candidate.column, other.candidate.column}]
 	})
 }
 
@@ -256,7 +265,8 @@ func keep(list []*source, f func(*source) bool) []*source {
 // namedAlike is the least likeness of a source whose column the target is named after.
 const namedAlike = 2
 
-// likeness returns how well the name of the target fits a source: its column counts more than its table.
+// likeness returns how well the names of the target and its endpoint fit a source. Its column counts more than its
+// table.
 func (w *weigher) likeness(s *source) (n int) {
 	words := match.Words(w.target.name)
 	column := match.Words(s.Column[strings.LastIndexByte(s.Column, '.')+1:])
@@ -265,6 +275,7 @@ func (w *weigher) likeness(s *source) (n int) {
 			n = namedAlike
 		}
 	}
+	words = append(words, match.Words(w.endpoint.Name)...)
 	if table := match.Words(s.Table); len(table) > 0 {
 		singular := strings.TrimSuffix(table[len(table)-1], "s")
 		if slices.Contains(words, singular) || slices.Contains(words, singular+"s") {

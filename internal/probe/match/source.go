@@ -39,6 +39,8 @@ type Hit struct {
 	Quality    Quality
 	// IsIdentifier is set if the value could be a name in a program, such as view_basket.
 	IsIdentifier bool
+	// IsStatus is set if it is a word such as "active". That is only looked for as a whole text.
+	IsStatus bool
 	// IsPart is set if it is a part of a document.
 	IsPart bool
 	// Value tells the values of a source apart. It is only a number in order of appearance.
@@ -134,7 +136,7 @@ func (s *Source) Bits(h *Hit) float64 {
 
 	// A word that few rows share, in its own spelling, is a name. One that many share is a status, or a type.
 	const bitsOfRareWord = 8
-	isSpelledOut := h.Quality > Changed && h.weight.letters >= bitsOfWord && !h.IsPart
+	isSpelledOut := h.Quality > Changed && h.weight.letters >= bitsOfWord && !h.IsPart && !h.IsStatus
 	if isSpelledOut && 2*s.distinct > float64(s.Filled) {
 		return h.weight.bits(s.distinct) + bitsOfRareWord
 	}
@@ -147,12 +149,13 @@ func (s *Source) addText(value string, share float32) (isTelling bool) {
 	if s.folded.isCommon(value) {
 		return false
 	}
+	isStatus := statuses()[string(folded)]
 	if !s.index.mayHave(folded) {
-		return true
+		return !isStatus
 	}
 	hash, key := maphash.String(seed, value), maphash.Bytes(seed, folded[:min(len(folded), keyLength)])
 	if s.found[hash] || s.alike[key] >= maxAlike {
-		return true
+		return !isStatus
 	}
 
 	before, w := len(s.Hits), s.folded.weight()
@@ -162,8 +165,12 @@ func (s *Source) addText(value string, share float32) (isTelling bool) {
 		switch text := s.index.texts[at.text]; {
 		case text == value && share == 1:
 			quality = Equal
+		case isStatus:
+			return
 		case strings.Contains(text, value):
 			quality = Contained
+		case strings.Contains(value, "@") && !strings.Contains(text, "@"): // club@example.org is not club.example.org
+			return
 		}
 		s.addHit(at, quality, w, before)
 	})
@@ -172,10 +179,10 @@ func (s *Source) addText(value string, share float32) (isTelling bool) {
 		s.alike[key]++
 	}
 	for i := before; i < len(s.Hits); i++ {
-		s.Hits[i].IsPart = share < 1
+		s.Hits[i].IsPart, s.Hits[i].IsStatus = share < 1, isStatus
 		s.Hits[i].IsIdentifier = s.folded.classes[0] == lower && !strings.ContainsAny(value, " @0123456789")
 	}
-	return true
+	return !isStatus
 }
 
 // addHit adds one for the current value, whose hits begin at first.

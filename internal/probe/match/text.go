@@ -164,12 +164,10 @@ func (f *foldedText) isCommon(text string) bool {
 // commonTexts has the folded texts that programs and pages have of their own.
 var commonTexts = sync.OnceValue(func() map[string]bool {
 	texts := map[string]bool{}
-	for word := range strings.FieldsSeq(`true false yes null none nil undefined unknown default other all any off
-		active inactive enabled disabled pending open closed new draft published public private hidden visible deleted
-		success failed error admin user guest member test example demo text string html json http https www com
-		male female mrs miss english enus engb utc usa uk
+	for word := range strings.FieldsSeq(`true false yes null none nil undefined off http https www com
+		english enus engb utc usa unitedstatesofamerica
 		january february march april may june july august september october november december
-		monday tuesday wednesday thursday friday saturday sunday unitedstatesofamerica`) {
+		monday tuesday wednesday thursday friday saturday sunday`) {
 		texts[word] = true
 	}
 	for a := 'A'; a <= 'Z'; a++ {
@@ -180,4 +178,15 @@ var commonTexts = sync.OnceValue(func() map[string]bool {
 		}
 	}
 	return texts
+})
+
+// statuses are the folded words that many columns of many applications have.
+var statuses = sync.OnceValue(func() map[string]bool {
+	words := map[string]bool{}
+	for word := range strings.FieldsSeq(`unknown default other all any active inactive enabled disabled pending open
+		closed new draft published public private hidden visible deleted success failed error admin user guest member
+		test example demo text string html json male female mrs miss`) {
+		words[word] = true
+	}
+	return words
 })
