@@ -549,6 +549,9 @@ type LineageFilter struct {
 	ActiveOnly bool `json:"activeOnly,omitzero"`
 	// Include only nodes in these environments. `production` selects nodes that have no environment.
 	Environments []string `json:"environments,omitzero"`
+	// Omit the edges through services that `headwater probe` has examined without seeing the values, and nodes that
+	// are reachable only through them. These are the edges whose `probe` is NOT_SEEN or UNDECIDED. Default: false.
+	SkipUnseen bool `json:"skipUnseen,omitzero"`
 }
 
 // Affected is a type of the GraphQL API. A node that a change affects.

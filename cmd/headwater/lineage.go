@@ -108,12 +108,14 @@ func lineageCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []s
 				return err
 			case *asJSON:
 				return printJSON(out, api.Data)
-			case !hasUnseenEdges(full) || isSet(f, "full"):
+			case !mayHaveUnseenEdges(full, *only != "") || isSet(f, "full"):
 				return printTree(out, full, nil)
 			}
 			filter.SkipUnseen = true
 			seen, err := ask()
-			if err != nil {
+			if err != nil && strings.Contains(err.Error(), "skipUnseen") { // the server is of an earlier release
+				return printTree(out, full, nil)
+			} else if err != nil {
 				return err
 			}
 			return printTree(out, seen, foldedLineage(full, seen))

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"headwater/internal/apiclient"
+	"headwater/internal/traced"
 )
 
 // isUnseen reports whether a GraphQL ProbeVerdict means that a probe has looked for values and not found them.
@@ -19,10 +20,14 @@ func verdictText(verdict string) string {
 	return strings.ToLower(strings.ReplaceAll(verdict, "_", " "))
 }
 
-func hasUnseenEdges(a *apiclient.LineageAnswer) bool {
+// mayHaveUnseenEdges reports whether an answer may be smaller without the unseen edges. If it is filtered, one of them
+// may be a step of an edge without a verdict.
+func mayHaveUnseenEdges(a *apiclient.LineageAnswer, isFiltered bool) bool {
 	for _, e := range a.Edges {
-		if isUnseen(e.Probe) {
-			return true
+		for _, s := range e.Sources {
+			if isUnseen(e.Probe) || isFiltered && s.Origin == traced.System {
+				return true
+			}
 		}
 	}
 	return false

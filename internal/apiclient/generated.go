@@ -3193,7 +3193,7 @@ type LineageAnswerEdgesLineageEdge struct {
 	Activity string `json:"activity"`
 	// For a dormant or one-off edge, when the last run that used it started. Otherwise null.
 	LastRunAt time.Time `json:"lastRunAt"`
-	// What a probe found out about the edge. Null if none has examined it, or if it is not seen but known in another way.
+	// What a probe found out about the edge. Null if none has examined it, or if it is also known in another way.
 	Probe string `json:"probe"`
 	// Where the edge was reported from, with one entry per job and origin.
 	Sources []LineageAnswerEdgesLineageEdgeSourcesFlowSource `json:"sources"`

@@ -4571,7 +4571,7 @@ type LineageEdge {
   activity: Activity! @filtered
   "For a dormant or one-off edge, when the last run that used it started. Otherwise null."
   lastRunAt: DateTime @filtered
-  "What a probe found out about the edge. Null if none has examined it, or if it is not seen but known in another way."
+  "What a probe found out about the edge. Null if none has examined it, or if it is also known in another way."
   probe: ProbeVerdict @filtered
 }
 

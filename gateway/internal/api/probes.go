@@ -1,7 +1,12 @@
 package api
 
 import (
+	"maps"
+	"slices"
+
 	"headwater/analysis/tags"
+	"headwater/graph/walk"
+	"headwater/internal/need"
 	"headwater/internal/traced"
 )
 
@@ -14,18 +19,24 @@ var exposures = map[tags.Exposure]Exposure{
 }
 
 // Probe implements the GraphQL field LineageEdge.probe.
+//
+// The sources of one operation are alternatives, so the best counts. Those of several may be the steps of an edge that
+// passes through filtered nodes, so the worst counts.
 func (e *lineageEdge) Probe() *ProbeVerdict {
-	least, isReportedElsewhere := traced.Unprobed, false
-	for _, s := range e.Edge.Sources {
-		v := traced.VerdictOf(s.Contribution.Origin)
-		if v == traced.Unprobed {
-			isReportedElsewhere = true
-		} else if least == traced.Unprobed || v < least {
-			least = v
-		}
-	}
-	if least.IsUnseen() && isReportedElsewhere {
+	isProbed := func(s walk.EdgeSource) bool { return traced.VerdictOf(s.Contribution.Origin) != traced.Unprobed }
+	if !slices.ContainsFunc(e.Edge.Sources, isProbed) {
 		return nil
 	}
-	return optional(verdicts[least])
+	best := map[need.Unit]traced.Verdict{}
+	for _, s := range e.Edge.Sources {
+		unit, v := need.UnitOf(s.Contribution), traced.VerdictOf(s.Contribution.Origin)
+		if other, ok := best[unit]; !ok || v == traced.Seen || other != traced.Seen && v < other {
+			best[unit] = v
+		}
+	}
+	all := slices.Collect(maps.Values(best))
+	if slices.Min(all) == traced.Unprobed {
+		return nil
+	}
+	return optional(verdicts[slices.Max(all)])
 }

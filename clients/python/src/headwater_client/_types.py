@@ -438,6 +438,10 @@ class LineageFilter:
     """Omit dormant and one-off edges, and nodes that are reachable only through them. Default: false."""
     environments: Sequence[str] | None = None
     """Include only nodes in these environments. `production` selects nodes that have no environment."""
+    skip_unseen: bool | None = None
+    """Omit the edges through services that `headwater probe` has examined without seeing the values, and nodes
+    that are reachable only through them. These are the edges whose `probe` is NOT_SEEN or UNDECIDED. Default:
+    false."""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
