@@ -67,14 +67,16 @@ func TestProbedService(t *testing.T) {
 		c.flushTraces()
 		admin.await(tagged, `"path":"contact"},"tag":{"exposure":"SHOWS","probe":"SEEN"}},`+
 			`{"node":{"name":"GET /unclear"},"tag":{"exposure":"LOADS","probe":"UNDECIDED"}},`)
-		admin.want(narrow, `{"certain":true,"hidden":{"unseen":2},"edges":[{"probe":"SEEN","sources":[{"origin":"probe"}]}]}`)
+		admin.want(narrow,
+			`{"certain":true,"hidden":{"unseen":2},"edges":[{"probe":"SEEN","sources":[{"origin":"probe"}]}]}`)
 		admin.want(impact, impactBefore)
 		wantVisible("")
 
 		// An admin can choose to trust what was not seen. What is undecided stays hidden.
 		c.mutate(`setPolicy(tag: "pii", groups: "privacy", trustProbes: true)`)
 		wantVisible("GET /shows POST /loads note at")
-		if got := c.ask("reader", `{ node(of: {namespace: "service://default", name: "desk"}) { facets } }`); strings.Contains(got, "email") {
+		const facets = `{ node(of: {namespace: "service://default", name: "desk"}) { facets } }`
+		if got := c.ask("reader", facets); strings.Contains(got, "email") {
 			t.Errorf("the facets name a hidden column: %s", got)
 		}
 		c.mutate(`setPolicy(tag: "pii", groups: "privacy")`)
@@ -84,7 +86,8 @@ func TestProbedService(t *testing.T) {
 		c.report("admin", probedRequests("2")...)
 		c.flushTraces()
 		admin.await(doubts, `{"doubts":[{"message":"the service desk`)
-		admin.want(doubts, "it runs version 2, but the results of probes are for another version; run headwater probe again")
+		admin.want(doubts,
+			"it runs version 2, but the results of probes are for another version; run headwater probe again")
 		admin.want(impact, impactBefore)
 
 		c.mutate(`retract(source: "probe", since: "2020-01-01T00:00:00Z", apply: true)`)

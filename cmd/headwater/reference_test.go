@@ -36,7 +36,7 @@ func TestReferenceOfCommands(t *testing.T) {
 		"- 1: The command failed.\n"+
 		"- 2: The command line is invalid.\n"+
 		"- 3: Something that you asked for was not found.\n"+
-		"- 4: There are changes that match `--fail-on`, or a command run with `--check` has findings.\n"+
+		"- 4: There are changes that match `--fail-on`, or `--check` or `--fail-on-new` has findings.\n"+
 		"- 5: `shadow` or `switch` skipped something, a report run with `--check` is incomplete,\n"+
 		"  or `--fail-on-doubt` found a doubt.\n\n"+
 		"Common flags mean the same in every command. `--max` limits the number of items listed, `--at` and\n"+

@@ -183,7 +183,8 @@ func (o *operationFlows) storedProbes(origins []string) *application.Probes {
 	}
 	stored := &application.Probes{Origins: origins, Unprobed: o.unprobedVersion}
 	for _, p := range o.probes {
-		stored.Results = append(stored.Results, application.ProbeResult{StoredResult: p.StoredResult, Senders: p.Senders})
+		stored.Results = append(stored.Results,
+			application.ProbeResult{StoredResult: p.StoredResult, Senders: p.Senders})
 	}
 	return stored
 }

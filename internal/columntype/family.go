@@ -21,8 +21,8 @@ func init() {
 	for family, names := range map[Family]string{
 		Text: "char character nchar varchar nvarchar varchar2 nvarchar2 bpchar text tinytext mediumtext longtext " +
 			"ntext citext clob string",
-		Number: "tinyint smallint mediumint int integer bigint int2 int4 int8 serial bigserial decimal numeric number " +
-			"real float float4 float8 double money",
+		Number: "tinyint smallint mediumint int integer bigint int2 int4 int8 serial bigserial decimal numeric " +
+			"number real float float4 float8 double money",
 		Boolean: "bool boolean",
 		Time:    "date time timetz timestamp timestamptz datetime datetime2 smalldatetime datetimeoffset",
 	} {

@@ -27,7 +27,8 @@ type keys struct {
 
 // structural are the words that the formats themselves use.
 const structural = `data attributes items results edges node nodes body location variables input html head div span
-	column comment path filename table label option select form section article header footer nav main title href src alt value content script`
+	column comment path filename table label option select form section article header footer
+	nav main title href src alt value content script`
 
 func (k *keys) init(index *match.Index) {
 	*k = keys{
@@ -101,8 +102,9 @@ func (k *keys) safeName(field string) string {
 		if !slices.ContainsFunc(match.Words(key), k.isPrivate) {
 			return looksRandom(key)
 		}
-		id, isChecked := k.index.Find(key)
-		return !isChecked || !k.texts[id] || k.isValue[id] || looksRandom(key)
+		id, isIndexed := k.index.Find(key)
+		isChecked := isIndexed && k.texts[id]
+		return !isChecked || k.isValue[id] || looksRandom(key)
 	})
 }
 

@@ -8,8 +8,8 @@
 //	a field of the request    in a column that it writes      stores
 //
 // It works in three steps. [Probe.Add] keeps a sample of the texts of each field. [Probe.Run] adds the newest rows of
-// the written columns to these, and then streams all values of the sources past them (run.go, read.go). Last, it weighs the
-// hits (weigh.go) and gives each candidate a verdict (verdict.go).
+// the written columns to these, and then streams all values of the sources past them (run.go, read.go).
+// Last, it weighs the hits (weigh.go) and gives each candidate a verdict (verdict.go).
 //
 // Values stay in the memory of this process. A [Report] has names and counts only. The names of fields come from
 // bodies, so each is checked against the values first (keys.go).
@@ -104,7 +104,8 @@ func New(endpoints []Endpoint) *Probe {
 	p.keys.init(p.index)
 	for _, e := range endpoints {
 		own := &endpoint{
-			Endpoint: e, fields: map[string]*target{}, inputs: map[string]map[string]bool{}, examined: map[uint64]bool{},
+			Endpoint: e, fields: map[string]*target{}, inputs: map[string]map[string]bool{},
+			examined: map[uint64]bool{},
 		}
 		own.keys = target{name: content.AnyKey, kind: responseKeys, samples: map[match.Text]*request{}}
 		if r, ok := newRoute(own); ok {

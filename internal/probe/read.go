@@ -95,7 +95,8 @@ func (p *Probe) findTables(databases []*database.DB) (map[string]*table, error) 
 		for _, u := range e.Uses {
 			name, _, _ := strings.Cut(u.Table, ".")
 			d := cmp.Or(byName[name], &tracedDatabase{name: name})
-			if byName[name] = d; !slices.Contains(d.tables, u.Table) {
+			byName[name] = d
+			if !slices.Contains(d.tables, u.Table) {
 				d.tables = append(d.tables, u.Table)
 			}
 		}
@@ -168,7 +169,9 @@ func (e *endpoint) candidates(tables map[string]*table) []*candidate {
 			column := t.column(name)
 			found[column] = cmp.Or(found[column], &candidate{column: column})
 			found[column].add(u)
-			column.isUpdated = column.isUpdated || u.Writes && !u.Inserts && e.writes > 0
+			if u.Writes && !u.Inserts && e.writes > 0 {
+				column.isUpdated = true
+			}
 		}
 	}
 	return slices.SortedFunc(maps.Values(found), func(a, b *candidate) int {

@@ -36,7 +36,8 @@ func (r *run) findControls() {
 		}
 		for _, t := range e.fields {
 			for text, in := range t.samples {
-				if at := (fieldText{t.name, text}); r.hits[text] != nil && len(in.folded) == 0 {
+				if r.hits[text] != nil && len(in.folded) == 0 {
+					at := fieldText{t.name, text}
 					r.shownBy[at] = append(r.shownBy[at], e)
 				}
 			}

@@ -108,7 +108,9 @@ func (j *judgement) judgeField(t *target) {
 	found := j.weigh(t, j.loaded)
 	for _, s := range j.loaded {
 		if e := found[s]; e != nil {
-			j.hasMatches = j.hasMatches || e.isSeen || e.rival != nil || e.isEcho
+			if e.isSeen || e.rival != nil || e.isEcho {
+				j.hasMatches = true
+			}
 			j.note(j.ofLoad[s.candidate], e, found)
 			j.addFlow(s.Place, traced.Place{Column: j.keys.safeName(t.name)}, e)
 		} else if r := j.ofLoad[s.candidate]; r.Verdict == NotSeen && j.mayHaveShown(t, s) {
@@ -206,11 +208,12 @@ func (j *judgement) addFlow(from, to traced.Place, e *evidence) {
 		return
 	}
 	flows := &j.report.Flows
-	at, exists := slices.BinarySearchFunc(*flows, [2]traced.Place{from, to}, func(f FlowReport, ends [2]traced.Place) int {
-		return cmp.Or(cmp.Compare(f.From.String(), ends[0].String()), cmp.Compare(f.To.String(), ends[1].String()))
+	added := FlowReport{Flow: traced.Flow{From: from, To: to, Exact: true}}
+	at, exists := slices.BinarySearchFunc(*flows, added, func(a, b FlowReport) int {
+		return cmp.Or(cmp.Compare(a.From.String(), b.From.String()), cmp.Compare(a.To.String(), b.To.String()))
 	})
 	if !exists {
-		*flows = slices.Insert(*flows, at, FlowReport{Flow: traced.Flow{From: from, To: to, Exact: true}})
+		*flows = slices.Insert(*flows, at, added)
 	}
 	f := &(*flows)[at]
 	f.Exact, f.Samples = f.Exact && !e.isChanged, f.Samples+len(e.bits)

@@ -192,7 +192,8 @@ func (w *weigher) isEcho(h *claim) bool {
 	if c := h.source.candidate; c != nil && c.writes && w.target.kind != writtenColumn {
 		// The request may have generated the value, or have added a little to one that it got.
 		isReadBack := c.inserts && c.lastWrite != 0 && c.firstRead > c.lastWrite
-		if isNew := h.Text >= in.firstText; isReadBack || isNew && (c.inserts || c.family == columntype.Time) {
+		isGenerated := h.Text >= in.firstText && (c.inserts || c.family == columntype.Time)
+		if isReadBack || isGenerated {
 			return true
 		}
 		for value := range bytes.SplitSeq(in.folded, []byte{0}) {

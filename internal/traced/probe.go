@@ -67,7 +67,10 @@ func VerdictOf(origin string) Verdict {
 // IsGuess reports whether a flow passes through the code of a service, which traces do not show. The other flows of
 // traces are those within one statement, such as INSERT … SELECT.
 func IsGuess(origin string, kinds graph.Kinds, to graph.ID) bool {
-	return graph.System(origin) == System && (kinds == 0 || !to.IsColumn() || to == to.Column(OtherFields))
+	if graph.System(origin) != System {
+		return false
+	}
+	return kinds == 0 || !to.IsColumn() || to == to.Column(OtherFields)
 }
 
 // A Probe is the message with the results of one run of headwater probe. It has names, but no values.
@@ -105,7 +108,8 @@ func (p Place) String() string { return strings.TrimPrefix(p.Table+"#"+p.Column,
 // A Table has the columns that a probe has examined. For each it has the number of telling samples in which no flow
 // but those in Result.Seen was found, or 0 if that is undecided.
 type Table struct {
-	// Name is the full name, such as shop.public.orders. It means the tables of the endpoint whose names end most like it.
+	// Name is the full name, such as shop.public.orders. It means the tables of the endpoint whose names end
+	// most like it.
 	Name    string         `json:"name"`
 	Loaded  map[string]int `json:"loaded,omitempty"`
 	Written map[string]int `json:"written,omitempty"`

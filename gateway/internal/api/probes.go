@@ -30,7 +30,9 @@ func (e *lineageEdge) Probe() *ProbeVerdict {
 	best := map[need.Unit]traced.Verdict{}
 	for _, s := range e.Edge.Sources {
 		unit, v := need.UnitOf(s.Contribution), traced.VerdictOf(s.Contribution.Origin)
-		if other, ok := best[unit]; !ok || v == traced.Seen || other != traced.Seen && v < other {
+		other, ok := best[unit]
+		isBetter := v == traced.Seen || other != traced.Seen && v < other
+		if !ok || isBetter {
 			best[unit] = v
 		}
 	}

@@ -132,7 +132,8 @@ func Key(key string) string {
 			digits++
 		case r == ' ':
 			spaces++
-		case r != '_' && r != '-' && (i > 0 || r != '$'):
+		case r == '_', r == '-', r == '$' && i == 0:
+		default:
 			return AnyKey
 		}
 	}

@@ -21,7 +21,8 @@ func isJSON(text []byte) bool { return startOfJSON.Match(text[:min(len(text), 64
 
 // readJSON reads one value or several. Their fields are within the field root, unless that is empty.
 func readJSON(body []byte, root string, to Sink) Extent {
-	in := jsontext.NewDecoder(bytes.NewBuffer(body), jsontext.AllowDuplicateNames(true), jsontext.AllowInvalidUTF8(true))
+	in := jsontext.NewDecoder(bytes.NewBuffer(body),
+		jsontext.AllowDuplicateNames(true), jsontext.AllowInvalidUTF8(true))
 
 	// fields has the field of each open object or list, and last that of the next value.
 	fields := []string{root}

@@ -71,7 +71,8 @@ func check(t *testing.T, url string, want map[string]string) {
 		}
 		var rows []string
 		err := table.Read(t.Context(), columns, 10, true, func(row []string) {
-			rows = append(rows, strings.Replace(fmt.Sprint(row), strings.Repeat("x", MaxValue), fmt.Sprint(MaxValue), 1))
+			longest := strings.Repeat("x", MaxValue)
+			rows = append(rows, strings.Replace(fmt.Sprint(row), longest, fmt.Sprint(MaxValue), 1))
 		})
 		if refusal, ok := errors.AsType[*Refusal](err); ok {
 			rows, err = []string{refusal.Reason}, nil

@@ -119,7 +119,8 @@ var (
 		{regexp.MustCompile(`\b` + year + `(?:[-/.]|年 ?)(\d\d?)(?:[-/.]|月 ?)(\d\d?)日?`), []string{"ymd"}},
 		{regexp.MustCompile(`\b(\d\d?)[-/.] ?(\d\d?)[-/.] ?` + year + `\b`), []string{"dmy", "mdy"}},
 		{regexp.MustCompile(`(?i)\b` + monthName + ` (\d\d?)(?:st|nd|rd|th)?,? ` + year + `\b`), []string{"mdy"}},
-		{regexp.MustCompile(`(?i)\b(\d\d?)(?:st|nd|rd|th|\.)?[ -]` + monthName + `,?[ -]` + year + `\b`), []string{"dmy"}},
+		{regexp.MustCompile(`(?i)\b(\d\d?)(?:st|nd|rd|th|\.)?[ -]` + monthName + `,?[ -]` + year + `\b`),
+			[]string{"dmy"}},
 	}
 	// clock matches the time of day after a date.
 	clock = regexp.MustCompile(`(?i)^(?:T|,? (?:at |- )?)(\d\d?):(\d\d)(?::(\d\d)(?:[.,](\d+))?)?` +

@@ -136,8 +136,8 @@ func (s *Source) Bits(h *Hit) float64 {
 
 	// A word that few rows share, in its own spelling, is a name. One that many share is a status, or a type.
 	const bitsOfRareWord = 8
-	isSpelledOut := h.Quality > Changed && h.weight.letters >= bitsOfWord && !h.IsPart && !h.IsStatus
-	if isSpelledOut && 2*s.distinct > float64(s.Filled) {
+	isName := h.weight.letters >= bitsOfWord && !h.IsPart && !h.IsStatus
+	if isName && h.Quality > Changed && 2*s.distinct > float64(s.Filled) {
 		return h.weight.bits(s.distinct) + bitsOfRareWord
 	}
 	return h.weight.bits(s.distinct)
@@ -192,7 +192,8 @@ func (s *Source) addHit(at span, quality Quality, w weight, first int) {
 		return
 	}
 	s.index.hits++
-	s.Hits = append(s.Hits, Hit{Text: at.text, Start: at.start, End: at.end, Quality: quality, Value: s.values, weight: w})
+	s.Hits = append(s.Hits,
+		Hit{Text: at.text, Start: at.start, End: at.end, Quality: quality, Value: s.values, weight: w})
 }
 
 // addQuantity looks up one form of the current value.
@@ -252,7 +253,8 @@ func (s *Source) addTime(value string) (isTelling bool) {
 	isRecent := t.After(now[0].Add(-nearNow)) && t.Before(now[1].Add(nearNow))
 	isDate := t.Equal(t.Truncate(lengths[day]))
 	for u := day; u < units; u++ {
-		if !s.index.days[u][on.amount] || isRecent && u < millisecond || isDate && u > day {
+		isTooCoarse, isTooFine := isRecent && u < millisecond, isDate && u > day
+		if !s.index.days[u][on.amount] || isTooCoarse || isTooFine {
 			continue
 		}
 		if isRecent { // the test takes only minutes, and many rows are written at once

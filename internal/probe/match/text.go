@@ -51,7 +51,8 @@ func appendFolded(b []byte, text string, word func(offset int, c class)) []byte 
 			continue
 		}
 		c := classOf(r)
-		continues := c != ideograph && (c == before || c == lower && before == upper)
+		followsCapital := c == lower && before == upper
+		continues := followsCapital || c == before && c != ideograph
 		before = c
 		if c == separator {
 			continue

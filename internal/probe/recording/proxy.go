@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"net/http/httputil"
 	"net/url"
+	"strings"
 	"sync"
 	"time"
 
@@ -32,7 +33,7 @@ type Proxy struct {
 // NewProxy returns a proxy for the application at a URL, such as http://localhost:8000.
 func NewProxy(application string) (*Proxy, error) {
 	u, err := url.Parse(application)
-	if err != nil || u.Host == "" || u.Scheme != "http" && u.Scheme != "https" {
+	if err != nil || u.Host == "" || strings.TrimSuffix(u.Scheme, "s") != "http" {
 		return nil, errors.New("the application's URL must be like http://localhost:8000")
 	}
 	return &Proxy{target: &url.URL{Scheme: u.Scheme, Host: u.Host}}, nil

@@ -56,10 +56,12 @@ func TestReadHAR(t *testing.T) {
 			}
 			got := "no entry"
 			err := ReadHAR(filepath.Join(dir, "a.har"), func(e *Exchange) {
-				if got = string(e.Response.Bytes); e.Response.IsMissing {
+				got = string(e.Response.Bytes)
+				if e.Response.IsMissing {
 					got = "missing"
 				}
 			})
+			// An error must name the cause without quoting the file.
 			if err != nil && strings.Contains(err.Error(), c.want) && !strings.Contains(err.Error(), "secret") {
 				got = c.want
 			}

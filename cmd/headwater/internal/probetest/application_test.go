@@ -75,7 +75,8 @@ func newLibrary(t testing.TB, engine string) *library {
 		l.db, l.database = db, "mysql://reader:"+secretPassword+"@127.0.0.1:"+s.Port+"/lib_test"
 	}
 	dbtest.Execute(t, l.db,
-		"create table readers (id int primary key, login text, email text, name text, street text, hash text, born date)",
+		"create table readers (id int primary key, login text, email text, name text, street text, "+
+			"hash text, born date)",
 		"create table parcels (street text, note text)")
 	l.seed()
 
@@ -172,7 +173,8 @@ func (l *library) request(method, path, form string) string {
 			"headers": []object{{"name": "Authorization", "value": "Bearer " + secretToken}},
 			"cookies": []object{{"name": "session", "value": secretCookie}}},
 		"response": object{"status": response.StatusCode,
-			"content": object{"size": len(body), "mimeType": response.Header.Get("Content-Type"), "text": string(body)}},
+			"content": object{"size": len(body), "mimeType": response.Header.Get("Content-Type"),
+				"text": string(body)}},
 	})
 	return string(body)
 }
@@ -192,11 +194,12 @@ func (l *library) runTests() map[string]string {
 // sendTraces sends the statements so far, as those of a version in an environment and with a database.
 func (l *library) sendTraces(environment, database, version string) {
 	scheme, _, _ := strings.Cut(l.database, ":")
+	address := scheme + "://" + environment + "-db/" + database
 	var lines []any
 	for endpoint, statements := range l.uses {
 		var uses []map[string]string
 		for _, s := range statements {
-			uses = append(uses, map[string]string{"sql": s, "database": scheme + "://" + environment + "-db/" + database})
+			uses = append(uses, map[string]string{"sql": s, "database": address})
 		}
 		lines = append(lines, map[string]any{
 			"application": "lib", "service": "desk", "environment": environment, "version": version,

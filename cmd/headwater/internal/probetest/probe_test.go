@@ -77,10 +77,11 @@ func (l *library) seenFrom(engine, column string) (names []string) {
 		}
 	}
 	servertest.Ask(l.t, l.server, `query($of: NodeRef!) { lineage(of: $of, direction: DOWNSTREAM, granularity: COLUMN,
-		depth: 1, filter: {origins: ["probe"]}) { nodes { distance node { name } } } }`, map[string]any{"of": of}, &answer)
+		depth: 1, filter: {origins: ["probe"]}) { nodes { distance node { name } } } }`,
+		map[string]any{"of": of}, &answer)
 	for _, n := range answer.Lineage.Nodes {
-		if name := strings.TrimPrefix(strings.TrimPrefix(n.Node.Name, "lib."), "public."); n.Distance > 0 {
-			names = append(names, name)
+		if n.Distance > 0 {
+			names = append(names, strings.TrimPrefix(strings.TrimPrefix(n.Node.Name, "lib."), "public."))
 		}
 	}
 	return slices.Compact(slices.Sorted(slices.Values(names)))
@@ -111,14 +112,16 @@ func TestNoValueLeavesTheCommand(t *testing.T) {
 		{"--full", withUntraced}, {"--json", har}, {broken}, {"--database", l.database + "_gone", har},
 		{"--url", l.url, "--proxy", "127.0.0.1:0", "--", os.Args[0]},
 	} {
-		cmd := servertest.Command(t, append([]string{"probe", "--server", tap.URL, "--wait", "0", "--database", l.database}, args...)...)
+		args = append([]string{"probe", "--server", tap.URL, "--wait", "0", "--database", l.database}, args...)
+		cmd := servertest.Command(t, args...)
 		cmd.Dir = folder
 		cmd.Env = append(cmd.Env, "HOME="+folder, "TMPDIR="+folder, "XDG_CACHE_HOME="+folder, "XDG_CONFIG_HOME="+folder)
 		out, _ := cmd.CombinedOutput()
 		printed += string(out)
 	}
 	servertest.WantParts(t, printed, "readers#email → GET /readers.csv#E-mail, GET /readers/{id}#*.contact.*",
-		"parcels#note ← POST /parcels (notes.*)", "is not valid JSON", "does not exist", "compared 1 request to 1 endpoint")
+		"parcels#note ← POST /parcels (notes.*)", "is not valid JSON", "does not exist",
+		"compared 1 request to 1 endpoint")
 
 	everything := strings.ToLower(printed + sent.String())
 	if !strings.Contains(everything, `{"probe":`) {
@@ -126,7 +129,8 @@ func TestNoValueLeavesTheCommand(t *testing.T) {
 	}
 	forms := []string{"zqx", "1990", "o'neil", "bobby"}
 	for _, s := range secrets {
-		forms = append(forms, base64.StdEncoding.EncodeToString([]byte(s))[:8], fmt.Sprintf("%x", md5.Sum([]byte(s)))[:12],
+		forms = append(forms, base64.StdEncoding.EncodeToString([]byte(s))[:8],
+			fmt.Sprintf("%x", md5.Sum([]byte(s)))[:12],
 			fmt.Sprintf("%x", sha1.Sum([]byte(s)))[:12], fmt.Sprintf("%x", sha256.Sum256([]byte(s)))[:12])
 	}
 	for _, form := range forms {
@@ -181,7 +185,8 @@ func TestMistakesGetAMessageWithTheCause(t *testing.T) {
 	l.sendTraces("test", "lib_test", "1")
 	servertest.WantParts(t, l.probe(1, "--service", "shop", har), "none of the service shop, only of lib@test/desk")
 	servertest.WantParts(t, l.probe(1, "--map", "desk=counter", har), "has no traces of the service lib/counter")
-	servertest.WantParts(t, l.probe(1, "--url", l.url+"/readers", har), "the requests have no traces: none of the 3 fits")
+	servertest.WantParts(t, l.probe(1, "--url", l.url+"/readers", har),
+		"the requests have no traces: none of the 3 fits")
 	servertest.WantParts(t, l.probe(0, har), "Sent the results for lib@test/desk")
 
 	text, _ := os.ReadFile(har)

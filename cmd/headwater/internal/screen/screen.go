@@ -30,8 +30,9 @@ type line struct {
 }
 
 var (
-	warning = regexp.MustCompile(`^(doubt|incomplete|truncated|accepted|hidden|examined|note): |^(only loads|possible) \(|^\d+ more; `)
-	server  = regexp.MustCompile(`(?m)^( +(\w+))://(\S+?[^:\s]) `)
+	warning = regexp.MustCompile(`^(doubt|incomplete|truncated|accepted|hidden|examined|note): |` +
+		`^(only loads|possible) \(|^\d+ more; `)
+	server = regexp.MustCompile(`(?m)^( +(\w+))://(\S+?[^:\s]) `)
 )
 
 // warningsKept is how many warnings with one label stay, whatever the size.
