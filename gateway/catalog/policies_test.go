@@ -37,7 +37,7 @@ func TestPolicies(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := fmt.Sprint(slices.Collect(restored.Policies()), restored.PlaceholderKey()); got != "[{pii [a b] [] }]s3cret" {
+	if got := fmt.Sprint(slices.Collect(restored.Policies()), restored.PlaceholderKey()); got != "[{pii [a b] []  false}]s3cret" {
 		t.Errorf("the policies and the key are %s", got)
 	}
 	if audit := fmt.Sprint(slices.Collect(restored.Audit())); strings.Contains(audit, "s3cret") || !strings.Contains(audit, "policy.remove") {

@@ -278,7 +278,8 @@ func (r *responseReader) Text(field, text string) {
 func (p *Probe) addSample(t *target, text string, in *request, limit int) bool {
 	id, ok := p.index.Find(text)
 	if earlier := t.samples[id]; ok && earlier != nil {
-		if len(in.folded) < len(earlier.folded) || len(in.folded) == 0 && id >= earlier.firstText {
+		isPlainer := len(in.folded) < len(earlier.folded) || len(in.folded) == 0 && id >= earlier.firstText
+		if isPlainer && t.kind != writtenColumn {
 			t.samples[id] = in
 		}
 		return true

@@ -27,7 +27,8 @@ func TestVerdicts(t *testing.T) {
 	datadriven.Walk(t, "testdata", func(t *testing.T, path string) {
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
 			if d.Cmd == "sql" {
-				dbtest.Execute(t, admin, "drop schema public cascade", "create schema public", d.Input)
+				dbtest.Execute(t, admin, "drop schema public cascade", "create schema public")
+				dbtest.Execute(t, admin, strings.Split(d.Input, ";\n")...) // each in a transaction of its own
 				return ""
 			}
 			db, err := database.Open(t.Context(), "postgres://postgres:secret@127.0.0.1:"+server.Port+"/postgres")

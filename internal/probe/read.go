@@ -209,21 +209,30 @@ func (t *table) noteRefusal(err error) error {
 	return err
 }
 
+// The samples of a written column have one of these in place of a request. Each request that writes a table is taken
+// to have written one of its newest rows.
+var freshRow, oldRow = new(request), new(request)
+
 // sampleWritten adds the newest rows of a table to the samples of its written columns.
 func (p *Probe) sampleWritten(ctx context.Context, t *table, maxRows int) error {
 	columns, stored := t.readable(func(c *column) bool { return c.written != nil && c.family != columntype.Boolean })
 	if len(columns) == 0 {
 		return nil
 	}
-	limit, none := min(max(2*t.writes, minWritten), maxWritten, maxRows), new(request)
+	limit, rows := min(max(2*t.writes, minWritten), maxWritten, maxRows), 0
 	return t.noteRefusal(t.stored.Read(ctx, stored, limit, true, func(row []string) {
+		age := freshRow
+		rows++
+		if rows > t.writes {
+			age = oldRow
+		}
 		for i, c := range columns {
 			texts := partsOf(row[i], c.family)
 			if len(texts) == 0 {
 				texts = []string{content.Unescape(row[i])}
 			}
 			for _, text := range texts {
-				c.isCut = !match.IsTooShort(text) && !p.addSample(c.written, text, none, maxWritten) || c.isCut
+				c.isCut = !match.IsTooShort(text) && !p.addSample(c.written, text, age, maxWritten) || c.isCut
 			}
 		}
 	}))

@@ -101,7 +101,27 @@ func (j *judgement) weigh(t *target, sources []*source) map[*source]*evidence {
 	for _, s := range sources {
 		w.sources[s.values] = s
 	}
+	if t.kind == writtenColumn {
+		w.typed = j.typedElsewhere(t)
+	}
 	return w.weigh()
+}
+
+// typedElsewhere returns the values of the requests to the other endpoints that write a column.
+func (j *judgement) typedElsewhere(written *target) map[match.Text]bool {
+	typed := map[match.Text]bool{}
+	writesIt := func(c *candidate) bool { return c.written == written && c.writes && (c.inserts || !c.loads) }
+	for e, inputs := range j.inputs {
+		if e == j.endpoint || !slices.ContainsFunc(j.candidates[e], writesIt) {
+			continue
+		}
+		for _, s := range inputs {
+			for _, h := range s.values.Hits {
+				typed[h.Text] = typed[h.Text] || h.Quality == match.Equal
+			}
+		}
+	}
+	return typed
 }
 
 func (j *judgement) judgeField(t *target) {
@@ -150,8 +170,13 @@ func (j *judgement) judgeWrite(c *candidate) {
 			j.addFlow(traced.Place{Column: traced.RequestPrefix + j.keys.safeName(s.Column)}, c.place(), e)
 		default:
 			isSibling := s.candidate.table == c.table && s.candidate.writes
+			isInOldRows := !e.isFresh && 2*len(e.bits) <= len(c.written.samples)
 			isInDoubt := isFilledByRequest || isWrittenBack || isSibling
-			if isInDoubt && !e.isBesideRequest || j.mutual[[2]*column{s.candidate.column, c.column}] {
+			isMutual := j.mutual[[2]*column{s.candidate.column, c.column}]
+			if isInDoubt && !e.isBesideRequest || isMutual {
+				e.isSeen, e.isOld = false, true
+			}
+			if isInOldRows && e.isSeen {
 				e.isSeen, e.isOld = false, true
 			}
 			j.note(j.ofWrite[c], e, found)

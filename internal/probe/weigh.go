@@ -19,6 +19,7 @@ import (
 const (
 	enoughBits = 16
 	bitsOfName = 8
+	bitsOfWord = 10
 	// minBits is the least that a value must prove to count at all. In a column with all numbers up to some limit,
 	// each of a thousand hits proves nothing.
 	minBits = 4
@@ -58,6 +59,8 @@ type evidence struct {
 	isExplained bool
 	// isBesideRequest is set if a sample also has a value of the request.
 	isBesideRequest bool
+	// isFresh is set if a sample is from a row that the tests have written.
+	isFresh bool
 	// These are set if hits were dismissed: the request had the values, the application has them of its own, or they
 	// may have been in the written column before.
 	isEcho, isStatic, isOld bool
@@ -72,7 +75,9 @@ type weigher struct {
 	target   *target
 	// sources are those that may feed the target, by their values.
 	sources map[*match.Source]*source
-	found   map[*source]*evidence
+	// typed has the samples of a written column that the requests of other endpoints have put there.
+	typed map[match.Text]bool
+	found map[*source]*evidence
 }
 
 // weigh returns the evidence for each source with a hit.
@@ -100,6 +105,7 @@ func (w *weigher) weigh() map[*source]*evidence {
 		switch {
 		case slices.Contains(owners, c.source):
 			e.bits[c.Value], e.isChanged = max(e.bits[c.Value], c.bits), e.isChanged || c.Quality != match.Equal
+			e.isFresh = e.isFresh || w.target.samples[c.Text] == freshRow && c.bits >= minBits
 		case len(owners) > 0:
 			e.rival, e.isExplained = owners[0], hasOwn[owners[0]] || isRequest(owners[0])
 		default:
@@ -126,6 +132,8 @@ func (w *weigher) claimsOn(text match.Text) (claims []claim) {
 	for _, h := range w.hits[text] { // sorted by compareHits
 		switch s := w.sources[h.of]; {
 		case s == nil, h.IsStatus && w.likeness(s) < namedAlike:
+		case !isRequest(s) && w.typed[text]:
+			w.evidenceOf(s).isOld = true
 		case w.isStatic(w.target, h):
 			static = append(static, claim{Hit: h.Hit, source: s})
 		default:
@@ -225,6 +233,9 @@ func (w *weigher) addBits(claims []claim, length int) {
 				covered += other.End - other.Start
 			}
 		}
+		if c.Quality == match.Changed && own <= bitsOfWord && 2*int(covered) < length { // one word, and not even exact
+			continue
+		}
 		c.bits = own + neighbour - max(0, math.Log2(float64(length)/float64(covered)))
 	}
 }
@@ -239,16 +250,31 @@ func (w *weigher) owners(rivals []*source, hasOwn map[*source]bool) []*source {
 		return owners
 	}
 
-	// If the others are copies of one column, its values are shown in any case.
-	origin := keep(rivals, func(s *source) bool { return w.target.kind != writtenColumn && w.isOrigin(s, rivals) })
-	if len(origin) == 1 {
-		return origin
-	}
+	// Otherwise the first of these that singles one out decides.
 	best := slices.MaxFunc(rivals, func(a, b *source) int { return w.likeness(a) - w.likeness(b) })
-	if named := keep(rivals, func(s *source) bool { return w.likeness(s) == w.likeness(best) }); len(named) == 1 {
-		return named
+	isBestNamed := func(s *source) bool { return w.likeness(s) == w.likeness(best) }
+	for _, isPreferred := range []func(*source) bool{
+		func(s *source) bool { return isBestNamed(s) && w.likeness(s) >= namedAlike },
+		func(s *source) bool { return w.target.kind != writtenColumn && hasOwnInTable(s, hasOwn) },
+		// If the others are copies of one column, its values are shown in any case.
+		func(s *source) bool { return w.target.kind != writtenColumn && w.isOrigin(s, rivals) },
+		isBestNamed,
+	} {
+		if preferred := keep(rivals, isPreferred); len(preferred) == 1 {
+			return preferred
+		}
 	}
 	return nil
+}
+
+// hasOwnInTable reports whether the target has values of another column in the table of a source.
+func hasOwnInTable(s *source, hasOwn map[*source]bool) bool {
+	for other, has := range hasOwn {
+		if has && other.Table == s.Table {
+			return true
+		}
+	}
+	return false
 }
 
 func (w *weigher) isOrigin(s *source, rivals []*source) bool {

@@ -53,9 +53,9 @@ const queryOfEveryField = `query($ds: NodeRef!, $col: NodeRef!, $job: NodeRef!, 
 	lineage(of: $col, direction: BOTH, granularity: COLUMN, depth: 3, limit: 5, filter: {passThrough: true}) {
 		root { ...all } roots { ...all }
 		nodes { node { ...all } distance upstream downstream }
-		edges { from to kinds coarse crossRegion viaGlobal activity lastRunAt sources { process { id } declaration { who } origin authority since kinds expression operators { kind snippet } provisional } }
+		edges { from to kinds coarse crossRegion viaGlobal activity lastRunAt probe sources { process { id } declaration { who } origin authority since kinds expression operators { kind snippet } provisional } }
 		groups(by: TAG) { groups { ...group } flows { from to count } }
-		complete certain doubts { ...doubt } truncated { reason after } changed gaps { region reason } hidden { temporary unimportant filtered } revision
+		complete certain doubts { ...doubt } truncated { reason after } changed gaps { region reason } hidden { temporary unimportant filtered unseen } revision
 	}
 	nodes(of: [$ds, $col]) { results { node { ...all } error { code message candidates } } gaps { region } }
 	reaches(pairs: {from: $from, to: $ds}) { answer distance doubts { ...doubt } error { code } }
@@ -90,7 +90,7 @@ fragment group on NodeGroup { id name region platform namespace path count open 
 fragment graph on Overview { groups { ...group } flows { from to count } }
 fragment numbers on Traffic { firstSeen lastSeen calls callsPerDay errorRate p50 p99 }
 fragment all on Node {
-	id region namespace name description owners tags { name value from possible level why } updatedAt deletedAt facets notices { name } hiddenBy { name }
+	id region namespace name description owners tags { name value from possible level why exposure probe } updatedAt deletedAt facets notices { name } hiddenBy { name }
 	declarations { kind of { name } removed column from { id } fromColumn value who time why } restricted
 	... on DataStore {
 		environment
@@ -124,7 +124,7 @@ query tags {
 		rules { name tag value match { name } column except type description } }
 	tagRuleDryRun(rules: []) { matches { node { id } rule } totalCount examined complete certain doubts { ...doubt } gaps { region } }
 }
-query policies { catalog { policies { tag groups identities why } } }
+query policies { catalog { policies { tag groups identities why trustProbes } } }
 mutation changePolicies { setPolicy(tag: "") { version } removePolicy(tag: "") { version } }
 query file { catalogFile compareCatalogFile(file: "") { section name action before after warning } }
 mutation applyFile { applyCatalogFile(file: "") { differences { name } finished } }

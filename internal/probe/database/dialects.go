@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net/url"
 	"regexp"
+	"slices"
 	"strings"
 
 	driver "github.com/go-sql-driver/mysql"
@@ -67,6 +68,9 @@ var postgres = &dialect{
 // changedAt matches the names of the columns in which applications note the last change of a row.
 var changedAt = regexp.MustCompile(`(?i)updated|modified|changed`)
 
+// createdAt matches those with the time of its insertion. They order rows whose keys are random.
+var createdAt = regexp.MustCompile(`(?i)created|inserted`)
+
 var mysql = &dialect{
 	connect: func(u *url.URL) (*sql.DB, string, error) {
 		config, err := dbconn.MySQLConfig(u, dbconn.HostAndPort(u, "3306"))
@@ -104,17 +108,19 @@ var mysql = &dialect{
 	quote: "`",
 	text:  func(quoted, _ string) string { return fmt.Sprintf("LEFT(CAST(%s AS CHAR), %d)", quoted, MaxValue) },
 	newest: func(t *Table) string {
-		var times, keys []string
+		var times, created, keys []string
 		for _, c := range t.Columns {
 			descending := t.db.dialect.quoted(c.Name) + " DESC"
 			switch {
 			case !c.IsReadable:
 			case changedAt.MatchString(c.Name) && strings.Contains(c.Type, "time"):
 				times = append(times, descending)
+			case createdAt.MatchString(c.Name) && strings.Contains(c.Type, "time"):
+				created = append(created, descending)
 			case c.isKey:
 				keys = append(keys, descending)
 			}
 		}
-		return strings.Join(append(times, keys...), ", ")
+		return strings.Join(slices.Concat(times, created, keys), ", ")
 	},
 }

@@ -163,7 +163,7 @@ func (s *Source) addText(value string, share float32) (isTelling bool) {
 	s.index.eachSpan(folded, func(at span) {
 		quality := Changed
 		switch text := s.index.texts[at.text]; {
-		case text == value && share == 1:
+		case text == value:
 			quality = Equal
 		case isStatus:
 			return

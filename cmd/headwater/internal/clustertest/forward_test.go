@@ -53,6 +53,9 @@ func plainFlows(t *testing.T, server string) []string {
 		case feed.ColumnLayer:
 			if len(f.Kinds) == 0 {
 				f.Kinds = []string{"TRANSFORMATION"} // what an input without transformations means to a receiver
+				if f.To.Column == "" {
+					f.Kinds = []string{"OTHER"} // and one of a whole data store
+				}
 			}
 			for _, kind := range f.Kinds {
 				flows[name(f.From)+" → "+name(f.To)+" "+kind] = true
