@@ -85,8 +85,8 @@ type Crossing struct {
 	Tag      string
 	From, To graph.ID
 	Possible bool
-	// mark is the one that takes the flow.
-	mark Mark
+	// Mark is the one that takes the flow.
+	Mark Mark
 }
 
 // An Index has the marks of all nodes. It is immutable. A nil Index is empty and complete.

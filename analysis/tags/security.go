@@ -208,11 +208,11 @@ func (x *Index) crossingRows() (rows []*securityRow) {
 		return cmp.Or(strings.Compare(a.Tag, b.Tag), a.To.Base().Compare(b.To.Base()), a.From.Base().Compare(b.From.Base()))
 	}
 	slices.SortFunc(crossings, func(a, b Crossing) int {
-		return cmp.Or(byRow(a, b), CompareCertainty(&a.mark, &b.mark), a.To.Compare(b.To), a.From.Compare(b.From))
+		return cmp.Or(byRow(a, b), CompareCertainty(&a.Mark, &b.Mark), a.To.Compare(b.To), a.From.Compare(b.From))
 	})
 	for i, c := range crossings {
 		if i == 0 || byRow(c, crossings[i-1]) != 0 {
-			rows = append(rows, &securityRow{kind: leavesRegion, tag: c.Tag, mark: &c.mark, path: append(x.FullPath(c.From, c.Tag), c.To)})
+			rows = append(rows, &securityRow{kind: leavesRegion, tag: c.Tag, mark: &c.Mark, path: append(x.FullPath(c.From, c.Tag), c.To)})
 			if own := x.ownLevel(c.To); own >= 0 {
 				rows[len(rows)-1].level = x.Config.Levels[own]
 			}

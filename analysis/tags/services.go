@@ -31,7 +31,7 @@ const (
 )
 
 // Exposure returns how the values get to the node of a mark.
-func (m *Mark) Exposure() Exposure {
+func (m Mark) Exposure() Exposure {
 	switch {
 	case !m.Propagated():
 		return Direct

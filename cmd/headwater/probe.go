@@ -105,6 +105,9 @@ func (c *probeCall) run(ctx context.Context, args []string) error {
 	if _, err := listServices(ctx, c.server); err != nil {
 		return err
 	}
+	if err := c.checkRegion(ctx); err != nil {
+		return err
+	}
 	if err := c.withDatabases(ctx, func([]*database.DB) error { return nil }); err != nil {
 		return err
 	}
@@ -259,13 +262,20 @@ func (c *probeCall) conclude(ctx context.Context, tested *tracedService, report 
 	if err != nil {
 		return err
 	}
-	summary := &probeSummary{Report: report, Service: target.String(), Version: cmp.Or(c.version, tested.version())}
+	summary := &probeSummary{Report: report, Service: target.String(), Version: c.version}
+	if versions := tested.versionsSince(report.Began); c.version == "" && len(versions) == 1 {
+		summary.Version = versions[0]
+	} else if c.version == "" && !c.dryRun {
+		return fmt.Errorf("the versions %s of %s have run since the recording began; name the recorded one "+
+			"with --version", strings.Join(versions, ", "), tested)
+	}
 	message := c.message(target, summary)
 	summary.Unmatched = target.unmatched(message)
 	if summary.New, err = c.newExposures(ctx, target, message); err != nil {
 		return err
 	}
-	if !c.dryRun && len(summary.New) == 0 {
+	isInconclusive := len(c.failOnNew) > 0 && report.LostWrites > 0
+	if !c.dryRun && len(summary.New) == 0 && !isInconclusive {
 		if err := c.send(ctx, message); err != nil {
 			return err
 		}
@@ -276,11 +286,16 @@ func (c *probeCall) conclude(ctx context.Context, tested *tracedService, report 
 	} else {
 		summary.print(c.out, c.full)
 	}
-	if len(summary.New) > 0 {
+	switch {
+	case len(summary.New) > 0:
 		return errNewExposures
+	case isInconclusive:
+		return errLostWrites
 	}
 	return err
 }
+
+var errLostWrites = errors.New("the check proves nothing, because the database lacks what the tests have written")
 
 var errNewExposures = errors.New("tagged data newly appears in a response; if that is intended, " +
 	"probe once without --fail-on-new")

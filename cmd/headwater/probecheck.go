@@ -59,7 +59,8 @@ func (s *tracedService) isKnownToShow(endpoint string, column traced.Place) bool
 	isColumn := func(table, name string) bool {
 		parts := min(strings.Count(table, "."), strings.Count(column.Table, "."))
 		// The first part is the database, which each test run may name differently.
-		return strings.EqualFold(name, column.Column) && traced.CommonEnd(table, column.Table) >= max(parts, 1)
+		common := traced.CommonEnd(traced.Undated(table), traced.Undated(column.Table))
+		return strings.EqualFold(name, column.Column) && common >= max(parts, 1)
 	}
 	for _, m := range t.Marks {
 		if table, name, _ := strings.Cut(m.Source, "#"); isColumn(table, name) {

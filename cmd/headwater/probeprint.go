@@ -30,10 +30,12 @@ type probePrinter struct {
 	full bool
 	// prefix is the database and the schema that the names of all tables begin with, if there are such.
 	prefix string
+	// hasHiddenKey is set once a field with a * has been printed.
+	hasHiddenKey bool
 }
 
 func (s *probeSummary) print(out io.Writer, full bool) {
-	p := probePrinter{s, out, full, s.commonPrefix()}
+	p := probePrinter{probeSummary: s, out: out, full: full, prefix: s.commonPrefix()}
 	p.line("%s: compared %s to %s with %s in %s", strings.TrimSpace(s.Service+" "+s.Version),
 		plural(s.Requests-s.Untraced, "request"), plural(len(s.Endpoints), "endpoint"), plural(s.Rows, "row"),
 		plural(s.Tables, "table"))
@@ -42,7 +44,7 @@ func (s *probeSummary) print(out io.Writer, full bool) {
 	p.printUndecided()
 	p.section("NEW", len(s.New), "tagged columns that these endpoints were not known to show")
 	for _, e := range s.New {
-		p.line("  %s (%s) → %s#%s", e.From, e.Tag, e.Endpoint, e.Field)
+		p.line("  %s (%s) → %s#%s", e.From, e.Tag, e.Endpoint, p.field(e.Field))
 	}
 	p.line("")
 	p.printNotes()
@@ -76,6 +78,11 @@ func (p *probePrinter) section(title string, n int, text string) {
 	}
 }
 
+func (p *probePrinter) field(name string) string {
+	p.hasHiddenKey = p.hasHiddenKey || strings.Contains(name, "*")
+	return name
+}
+
 func (p *probePrinter) list(names []string) string {
 	if p.full {
 		return strings.Join(names, ", ")
@@ -97,11 +104,11 @@ func (p *probePrinter) printFlows() {
 			switch from := f.From.String() + " →"; {
 			case f.From.Table == "":
 				field := strings.TrimPrefix(f.From.Column, traced.RequestPrefix)
-				stores[f.To.String()+" ←"] = append(stores[f.To.String()+" ←"], e.Name+" ("+field+")")
+				stores[f.To.String()+" ←"] = append(stores[f.To.String()+" ←"], e.Name+" ("+p.field(field)+")")
 			case f.To.Table != "":
 				copies[from] = append(copies[from], f.To.String()+" ("+e.Name+")")
 			case p.full:
-				shows[from] = append(shows[from], e.Name+"#"+f.To.Column)
+				shows[from] = append(shows[from], e.Name+"#"+p.field(f.To.Column))
 			default:
 				shows[from] = append(shows[from], e.Name)
 			}
@@ -194,6 +201,9 @@ func (p *probePrinter) printNotes() {
 	if p.LostWrites > 0 {
 		p.line("incomplete: no value that the tests sent is in the database, although %s should have stored some; "+
 			"is it the one that they used, and did they leave their rows?", plural(p.LostWrites, "request"))
+	}
+	if p.hasHiddenKey {
+		p.line("note: * stands for a part of a field's name that may be a value.")
 	}
 	if len(p.Unmatched) > 0 {
 		p.line("note: the traces of %s do not have %s; these results take effect once they do. "+

@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"slices"
 	"strings"
+	"time"
 
 	"headwater/graph"
 	"headwater/ingest/application"
@@ -149,17 +150,21 @@ func (s *tracedService) load(ctx context.Context) error {
 	return nil
 }
 
-// version returns the one that has handled the last request, or an empty string.
-func (s *tracedService) version() string {
+// versionsSince returns the versions that have handled requests since a time, or else the one that was last to.
+func (s *tracedService) versionsSince(began time.Time) (versions []string) {
+	const skew = time.Minute // of the clocks
 	var last application.VersionUse
 	for _, t := range s.traffic {
 		for _, v := range t.Versions {
 			if v.Last.After(last.Last) {
 				last = v
 			}
+			if v.Last.After(began.Add(-skew)) {
+				versions = append(versions, v.Version)
+			}
 		}
 	}
-	return last.Version
+	return slices.Compact(slices.Sorted(slices.Values(append(versions, last.Version))))
 }
 
 // endpoints returns the endpoints with the columns that their statements load and write.
@@ -186,26 +191,38 @@ func (s *tracedService) endpoints(ctx context.Context) (endpoints []probe.Endpoi
 	return endpoints, nil
 }
 
-// usesOfNeed returns the uses of one statement of an endpoint, with the name that its traces have for the table.
+// usesOfNeed returns the uses of one statement of an endpoint, with the names that its traces have for the table.
 func usesOfNeed(n *apiclient.Need, t *application.Traffic) (uses []probe.Use) {
+	names := append([]string{n.DataStore.Namespace + " " + n.DataStore.Name}, n.DataStore.Aliases...)
 	isNeeded := func(s application.Store) bool {
-		isName := func(name string) bool { return strings.EqualFold(name, s.Namespace+" "+s.Name) }
-		return s.Kind == "TABLE" &&
-			(isName(n.DataStore.Namespace+" "+n.DataStore.Name) || slices.ContainsFunc(n.DataStore.Aliases, isName))
+		isName := func(name string) bool {
+			return strings.EqualFold(name, s.Namespace+" "+s.Name) ||
+				strings.EqualFold(name, s.Namespace+" "+traced.Undated(s.Name))
+		}
+		isUnknown := strings.HasSuffix(strings.ToLower(s.Name), "(unknown tables)")
+		return s.Kind == "TABLE" && !isUnknown && slices.ContainsFunc(names, isName)
 	}
-	var table string
+	var tables []string
 	var statement application.Access
 	for _, a := range t.Accesses {
-		if at := slices.IndexFunc(a.Stores, isNeeded); at >= 0 {
-			table = cmp.Or(table, a.Stores[at].Name)
+		for _, s := range a.Stores {
+			if isNeeded(s) && !slices.Contains(tables, s.Name) {
+				tables = append(tables, s.Name)
+			}
 		}
 		if a.Statement != nil && traced.Parsable(a.Statement.SQL) == traced.Parsable(n.Statement) {
 			statement = a
 		}
 	}
-	if table == "" || strings.HasSuffix(strings.ToLower(table), "(unknown tables)") {
-		return nil
+	for _, table := range tables { // several are dates of one table
+		if traced.Undated(table) == traced.Undated(tables[0]) {
+			uses = append(uses, usesOfTable(n, table, &statement)...)
+		}
 	}
+	return uses
+}
+
+func usesOfTable(n *apiclient.Need, table string, statement *application.Access) (uses []probe.Use) {
 	for _, c := range n.Columns {
 		has := func(use string) bool { return slices.Contains(c.Uses, use) }
 		if has("READS") || has("STAR") {
@@ -256,8 +273,8 @@ func (s *tracedService) tablesLike(name, endpoint string) []application.Store {
 			}
 		}
 	}
-	nameOf := func(s application.Store) string { return s.Name }
-	nearest := traced.Nearest(name, slices.Collect(maps.Keys(all)), nameOf)
+	nameOf := func(s application.Store) string { return traced.Undated(s.Name) }
+	nearest := traced.Nearest(traced.Undated(name), slices.Collect(maps.Keys(all)), nameOf)
 	if slices.ContainsFunc(nearest, func(s application.Store) bool { return own[s] }) {
 		return slices.DeleteFunc(nearest, func(s application.Store) bool { return !own[s] })
 	}
@@ -290,9 +307,22 @@ func (c *probeCall) send(ctx context.Context, m *traced.Probe) error {
 		return errors.New("there is nothing to send: no recorded request that uses the database has succeeded")
 	}
 	body, err := json.Marshal(map[string]any{"probe": m})
-	if err == nil {
-		err = c.region.do(ctx, http.MethodPost, "/api/v1/lineage?wait=settled", body, nil)
+	if err != nil {
+		return err
 	}
+	return c.post(ctx, "/api/v1/lineage?wait=settled", body)
+}
+
+// checkRegion returns an error if the results could not be sent.
+func (c *probeCall) checkRegion(ctx context.Context) error {
+	if c.dryRun {
+		return nil
+	}
+	return c.post(ctx, "/api/v1/lineage/batch", []byte("[]"))
+}
+
+func (c *probeCall) post(ctx context.Context, path string, body []byte) error {
+	err := c.region.do(ctx, http.MethodPost, path, body, nil)
 	switch {
 	case errors.Is(err, errNotFound):
 		return fmt.Errorf("%s does not accept events; if it is a gateway, name the service's region with --send-to",

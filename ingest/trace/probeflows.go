@@ -56,7 +56,7 @@ func (b *contentBuilder) applyProbes(content *graph.Content) map[string]*graph.C
 
 // resolve returns the tables of the operation that a name in a result means.
 func (p *probeBuilder) resolve(table string) []graph.Name {
-	return traced.Nearest(table, p.tables, func(n graph.Name) string { return n.Name })
+	return traced.Nearest(traced.Undated(table), p.tables, func(n graph.Name) string { return traced.Undated(n.Name) })
 }
 
 // columns returns the columns that a place means.

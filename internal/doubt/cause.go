@@ -72,5 +72,8 @@ func (l *Lead) rootCause(why problem.Value) Cause {
 	if l.Field != nil {
 		c.Remedy = phrase.Text(l.Field.remedy())
 	}
+	if l.OfProbe {
+		c.Remedy = phrase.New("PROBE_AGAIN", "Run headwater probe with the tests of that version.")
+	}
 	return c
 }

@@ -125,6 +125,8 @@ func (f *finder) describe(h *hit, job *view.Node) Doubt {
 	reason := why.Phrase()
 	var message phrase.Phrase
 	switch names := enumerate(slices.Compact(h.names)); {
+	case l.OfProbe:
+		message = phrase.New("MAY_SHOW_MORE", "{0} may show other columns than a probe has seen: {1}", subject, reason)
 	case l.Kind == GuessedName && names == "":
 		message = phrase.New("NAMES_GUESSED", "some table names in {0} were guessed: {1}", subject, reason)
 	case l.Kind == GuessedName:

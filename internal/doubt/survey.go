@@ -85,7 +85,7 @@ func (k *Knowledge) Survey(ctx context.Context, v view.View, g *snapshot.Snapsho
 	// Some places concern no known data store.
 	withoutSources := *k
 	withoutSources.Sources = nil
-	rest, err := withoutSources.Find(ctx, v, Scope{Everything: true, ByColumn: true}, false)
+	rest, err := withoutSources.Find(ctx, v, Scope{Everything: true, ByColumn: true, Probes: true}, false)
 	if err != nil {
 		return nil, err
 	}

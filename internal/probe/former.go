@@ -58,10 +58,11 @@ func (r *run) samplesWithout(t *target, values *match.Source) []match.Text {
 	})
 }
 
-// mayHaveShown reports whether a field without a hit of a column may have had its former values.
+// mayHaveShown reports whether a field is named like a column, and has values that nothing explains. They may be former
+// values of the column, or those of another database.
 func (j *judgement) mayHaveShown(t *target, s *source) bool {
 	w := weigher{endpoint: j.endpoint, target: t}
-	if t.kind != responseField || !s.candidate.hasChanged() || w.likeness(s) < namedAlike {
+	if t.kind != responseField || w.likeness(s) < namedAlike {
 		return false
 	}
 	return slices.ContainsFunc(slices.Collect(maps.Keys(t.samples)), func(text match.Text) bool {

@@ -25,10 +25,11 @@ type keys struct {
 	isValue map[match.Text]bool
 }
 
-// structural are the words that the formats themselves use.
+// structural are the words that the formats themselves use, and that most programs have in their names.
 const structural = `data attributes items results edges node nodes body location variables input html head div span
 	column comment path filename table label option select form section article header footer
-	nav main title href src alt value content script`
+	nav main title href src alt value content script
+	user email mail name address phone contact customer author owner account profile active status`
 
 func (k *keys) init(index *match.Index) {
 	*k = keys{

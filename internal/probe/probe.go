@@ -16,7 +16,6 @@
 package probe
 
 import (
-	"bytes"
 	"cmp"
 	"hash/maphash"
 	"net/http"
@@ -62,7 +61,7 @@ type endpoint struct {
 	// fields are those of its responses, and inputs has the values of its requests by field.
 	fields map[string]*target
 	inputs map[string]map[string]bool
-	// keys has those of its responses, in case they are values. Those of markup are not among them.
+	// keys has those of its responses, in case they are values.
 	keys target
 	// placeholders are the fields among these that are in its route.
 	placeholders []string
@@ -122,16 +121,19 @@ func New(endpoints []Endpoint) *Probe {
 func (p *Probe) Add(x *recording.Exchange) {
 	u, err := url.Parse(x.URL)
 	isAnswered := x.Status >= http.StatusOK && x.Method != http.MethodOptions && x.Method != http.MethodHead
-	if err != nil || !isAnswered || content.IsAsset(x.Response.Type) {
+	if err != nil || !isAnswered {
 		return
 	}
 	path, isSelected := p.pathOf(u)
 	if !isSelected {
 		return
 	}
-	p.counts.Requests++
 	graphQL := graphQLOf(x, u.Query())
 	r, values := findRoute(p.routes, x.Method, path, graphQL.operation)
+	if content.IsAsset(x.Response.Type) && (r == nil || len(r.endpoint.Uses) == 0) {
+		return
+	}
+	p.counts.Requests++
 	if r == nil {
 		p.counts.addUntraced(x)
 		return
@@ -217,8 +219,7 @@ type responseReader struct {
 	endpoint *endpoint
 	request  *request
 	// isCut is set if a text has been dropped for lack of memory.
-	isCut    bool
-	isMarkup bool
+	isCut bool
 }
 
 // locationField is the field of a response that has the target of a redirect.
@@ -228,7 +229,6 @@ var seed = maphash.MakeSeed()
 
 func (p *Probe) readResponse(x *recording.Exchange, e *endpoint, in *request) {
 	r := &responseReader{Probe: p, endpoint: e, request: in}
-	r.isMarkup = strings.Contains(x.Response.Type, "ml") || bytes.HasPrefix(x.Response.Bytes, []byte("<"))
 	r.Text(locationField, content.Unescape(x.Location))
 	extent := content.Read(x.Response.Type, x.Response.Bytes, r)
 	switch {
@@ -251,7 +251,7 @@ func (p *Probe) readResponse(x *recording.Exchange, e *endpoint, in *request) {
 
 func (r *responseReader) Key(key string) {
 	r.keys.add(key)
-	if !r.isMarkup && !match.IsTooShort(key) {
+	if !match.IsTooShort(key) {
 		r.addSample(&r.endpoint.keys, key, r.request, maxSamples)
 	}
 }

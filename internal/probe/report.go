@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
+	"time"
 
 	"headwater/internal/probe/recording"
 	"headwater/internal/traced"
@@ -13,6 +14,8 @@ import (
 // A Report has the results of a probe. It has names and counts, but no values.
 type Report struct {
 	Counts
+	// Began is the time of the first request.
+	Began time.Time `json:"-"`
 	// Endpoints are those with requests, sorted by name.
 	Endpoints []EndpointReport `json:"endpoints"`
 }
@@ -123,7 +126,7 @@ const (
 	Boolean
 	Common
 	Recent
-	Overwritten
+	OtherValues
 	OldRows
 	Static
 	Echo
@@ -133,7 +136,8 @@ const (
 
 var reasons = [...]struct{ code, text string }{
 	NoResponse: {"no-response", "No request to the endpoint succeeded. Add one that does."},
-	NoBody:     {"no-body", "The responses were recorded without their bodies. Record them with their content."},
+	NoBody: {"no-body", "The responses were recorded without their bodies. Record them with their content, " +
+		"or with --proxy if they are downloads."},
 	UnreadableResponse: {"unreadable-response",
 		"The responses are in a format that is not read, such as PDF. Mark their fields by hand."},
 	LargeResponse: {"too-much",
@@ -146,8 +150,8 @@ var reasons = [...]struct{ code, text string }{
 	Common: {"common", "The values are too common, like small numbers, codes or countries. " +
 		"Use numbers of five digits, or texts of two words."},
 	Recent: {"recent", "The times are those of the test run, which many rows share. Use times in the past."},
-	Overwritten: {"overwritten", "A field is named like the column, but has values that the database lacks now. " +
-		"Also request rows that the tests do not change or delete later."},
+	OtherValues: {"other-values", "A field is named like the column, but has other values. If they are computed, " +
+		"mark the field by hand. Otherwise, also request rows that the tests do not change or delete later."},
 	OldRows: {"old-rows", "A written column has the values of a loaded one, but may have had them before. " +
 		"Give the two different values in the test data."},
 	Static: {"static", "The application has texts of its own that are like the values. Use other values."},

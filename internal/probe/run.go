@@ -28,6 +28,9 @@ type run struct {
 	copies, mutual map[[2]*column]bool
 	// hasMatches is set once a value of a column has been found in a response, or one of a request in a column.
 	hasMatches bool
+	// shown has the columns that were seen in a response. mismatched has those whose fields have other values, although
+	// the tests have not changed them.
+	shown, mismatched map[*column]bool
 }
 
 // Run reads up to maxRows of each table that the recorded endpoints use, and returns the verdicts. It can be called
@@ -41,7 +44,7 @@ func (p *Probe) Run(ctx context.Context, databases []*database.DB, maxRows int) 
 		return nil, err
 	}
 	r := &run{Probe: p, tables: tables, candidates: map[*endpoint][]*candidate{}, inputs: map[*endpoint][]*source{}}
-	r.mutual = map[[2]*column]bool{}
+	r.mutual, r.shown, r.mismatched = map[[2]*column]bool{}, map[*column]bool{}, map[*column]bool{}
 	r.findCandidates()
 	for _, read := range []func(context.Context, *table, int) error{p.sampleWritten, p.lookUp} {
 		for _, name := range slices.Sorted(maps.Keys(tables)) {
@@ -70,7 +73,7 @@ func (p *Probe) Run(ctx context.Context, databases []*database.DB, maxRows int) 
 	if r.addFormerValues(judgements) || len(r.mutual) > 0 {
 		judgements = r.judgeAllWrites()
 	}
-	report := &Report{Counts: p.counts}
+	report := &Report{Counts: p.counts, Began: p.index.Now[0]}
 	for _, j := range judgements {
 		report.Endpoints = append(report.Endpoints, j.judgeResponses())
 	}
@@ -175,8 +178,17 @@ func (r *run) checkDatabases(databases []*database.DB, report *Report) error {
 	}
 	where := strings.Join(addresses, " and ")
 	hasTelling := func(e EndpointReport) bool {
-		return slices.ContainsFunc(e.Columns, func(c ColumnReport) bool { return c.Verdict == NotSeen })
+		return slices.ContainsFunc(e.Columns, func(c ColumnReport) bool {
+			return c.Verdict == NotSeen || c.Reason == OtherValues
+		})
 	}
+	var mismatched []string
+	for c, isMismatched := range r.mismatched {
+		if isMismatched && !r.shown[c] {
+			mismatched = append(mismatched, c.place().String())
+		}
+	}
+	const fewComputed = 2 // such as a masked card number
 	switch {
 	case r.counts.Tables == 0:
 		return fmt.Errorf("%s: the user may read none of the columns that the requests use; grant it SELECT", where)
@@ -186,6 +198,10 @@ func (r *run) checkDatabases(databases []*database.DB, report *Report) error {
 	case !r.hasMatches && slices.ContainsFunc(report.Endpoints, hasTelling):
 		return errors.New(where + " seems to be the wrong database: it has the right tables, but none of its values " +
 			"is in a request or a response; name the database that the tests used, before they clean up")
+	case len(mismatched) > max(fewComputed, len(r.shown)):
+		return fmt.Errorf("%s seems to be the wrong database: it has the right tables, but the responses have other "+
+			"values for %d columns, such as %s; name the database that the tests used, before they clean up",
+			where, len(mismatched), slices.Min(mismatched))
 	}
 	return nil
 }

@@ -131,10 +131,14 @@ func (j *judgement) judgeField(t *target) {
 			if e.isSeen || e.rival != nil || e.isEcho {
 				j.hasMatches = true
 			}
+			if e.isSeen {
+				j.shown[s.candidate.column] = true
+			}
 			j.note(j.ofLoad[s.candidate], e, found)
 			j.addFlow(s.Place, traced.Place{Column: j.keys.safeName(t.name)}, e)
 		} else if r := j.ofLoad[s.candidate]; r.Verdict == NotSeen && j.mayHaveShown(t, s) {
-			r.undecide(Overwritten, "")
+			r.undecide(OtherValues, "")
+			j.mismatched[s.candidate.column] = !s.candidate.hasChanged()
 		}
 	}
 }

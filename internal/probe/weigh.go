@@ -315,12 +315,17 @@ func (w *weigher) likeness(s *source) (n int) {
 // total returns the evidence of all values of a source. Of many samples some match by chance, so it subtracts the
 // number of ways in which the hits could have been picked.
 func (w *weigher) total(s *source, e *evidence) (best float64) {
-	sum, samples := 0.0, len(w.target.samples)
+	sum, samples, least := 0.0, len(w.target.samples), float64(minBits)
 	if w.likeness(s) >= namedAlike {
 		sum = bitsOfName
 	}
+	// Weak hits add up if hardly any sample lacks one.
+	isDate := !isRequest(s) && s.candidate.family == columntype.Time
+	if 10*len(e.bits) >= 9*samples && (isDate || sum > 0) {
+		least = 1
+	}
 	for i, bits := range slices.Backward(slices.Sorted(maps.Values(e.bits))) {
-		if bits < minBits {
+		if bits < least {
 			break
 		}
 		sum += bits

@@ -43,9 +43,9 @@ var (
 		"スパン内の SQL が途中で切れています。OTEL_ATTRIBUTE_VALUE_LENGTH_LIMIT を引き上げてください",
 		"其 span 中的 SQL 被截断；请调高 OTEL_ATTRIBUTE_VALUE_LENGTH_LIMIT")
 	ProbeOutdated = define("PROBE_OUTDATED", other,
-		"it runs version %s, but the results of probes are for another version; run headwater probe again",
-		"実行中のバージョンは {0} ですが、プローブの結果は別のバージョンのものです。headwater probe を再実行してください",
-		"正在运行的版本是 {0}，但探测结果来自其他版本；请重新运行 headwater probe")
+		"it runs version %s, but the results of probes are for another version",
+		"実行中のバージョンは {0} ですが、プローブの結果は別のバージョンのものです",
+		"正在运行的版本是 {0}，但探测结果来自其他版本")
 	DataStoresUnknown = define("DATA_STORES_UNKNOWN", other,
 		"no data store is known for %s",
 		"{0} に対応するデータストアが不明です",

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"headwater/graph"
+	"headwater/internal/identity/dated"
 )
 
 // ProbeSystem is the source system of the flows that a probe has seen.
@@ -132,6 +133,12 @@ func CommonEnd(a, b string) (n int) {
 		n++
 	}
 	return n
+}
+
+// Undated returns the name of a table with placeholders for its dates. A result holds for all dates of a table.
+func Undated(name string) string {
+	pattern, _, _ := dated.Replace(name)
+	return pattern
 }
 
 // Nearest returns the items whose names end most like a name. There are none unless the last parts are equal.

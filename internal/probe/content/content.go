@@ -1,7 +1,7 @@
 // Package content splits the body of a request or a response into the texts of its fields. It reads JSON, forms, CSV,
 // HTML, XML and plain text.
 //
-// The name of a field is made of keys, and a key can be a value: an object may map user names to users. So [Key]
+// The name of a field consists of keys, and a key can be a value: an object may map user names to users. So [Key]
 // replaces those that do not look like identifiers, and the others are reported for the caller to check.
 package content
 
@@ -28,12 +28,11 @@ type Sink interface {
 // An Extent says how much of a body was read.
 type Extent uint8
 
-// The extents. Asset is that of a script, a stylesheet, an image or the like, which is no data.
+// The extents.
 const (
 	Whole Extent = iota
 	Partly
 	Unreadable
-	Asset
 )
 
 // AnyKey replaces a key that may be a value, and Body is the field of a body that has no others.
@@ -52,9 +51,6 @@ func IsAsset(contentType string) bool {
 // Read passes the parts of a body to a sink. contentType is the value of the header, and may be empty.
 func Read(contentType string, body []byte, to Sink) Extent {
 	kind, parameters, _ := mime.ParseMediaType(contentType)
-	if IsAsset(kind) {
-		return Asset
-	}
 	if kind == "multipart/form-data" {
 		return readMultipart(body, parameters["boundary"], to)
 	}
@@ -64,7 +60,10 @@ func Read(contentType string, body []byte, to Sink) Extent {
 	switch {
 	case len(start) == 0:
 		return Whole
-	case !isText, is("pdf"), is("protobuf"), is("grpc"), is("msgpack"):
+	case is("javascript"):
+		readScript(body, "script", to)
+		return Whole
+	case !isText, IsAsset(kind), is("pdf"), is("protobuf"), is("grpc"), is("msgpack"):
 		return Unreadable
 	case is("csv"), is("tab-separated"), is("ms-excel") && start[0] != '<':
 		return readCSV(body, to)

@@ -36,8 +36,9 @@ func TestRead(t *testing.T) {
 		"utf16":         {"text/csv", "\xff\xfeA\x00\n\x00b\x00", "A=b", Whole},
 		"xml": {"application/rss+xml", "<item><dc:creator><![CDATA[Ann]]></dc:creator></item>",
 			"creator=Ann", Whole},
-		"binary":          {"application/octet-stream", "PK\x03\x04\x00", "", Unreadable},
-		"script_is_asset": {"text/javascript", "'Ann'", "", Asset},
+		"binary": {"application/octet-stream", "PK\x03\x04\x00", "", Unreadable},
+		"script": {"text/javascript", "show({name: 'Ann'})", "script=Ann", Whole},
+		"image":  {"image/gif", "GIF89a", "", Unreadable},
 		"html": {"text/html", `<div class="card big"><h1>A <b>bold</b> &amp; new</h1>` +
 			`<a href="/u/a%40b.c"></a><style>p{}</style>` +
 			`<input name="email" value="a@b.c"><tr><td>x</td><td>y</td></tr></div><script>go('Zo\u00eb')</script>`,

@@ -18,6 +18,8 @@ const (
 	maxAlike = 16
 	// nearNow is how far a time must be from the test to prove anything.
 	nearNow = 26 * time.Hour
+	// recentYears is how far back most times of an application go.
+	recentYears = 10
 )
 
 // A Quality says how well a value fits the text in which it was found.
@@ -97,6 +99,7 @@ func (s *Source) Add(value string, parts []string) {
 		isTelling = s.addTime(value)
 	case len(parts) == 0:
 		isTelling = s.addText(value, 1)
+		s.addNationalNumber(value)
 	default:
 		// A document has many words that are no data, such as the names of settings.
 		const share = 0.6
@@ -185,6 +188,27 @@ func (s *Source) addText(value string, share float32) (isTelling bool) {
 	return !isStatus
 }
 
+// addNationalNumber looks up an international phone number without its country code, which has up to three digits.
+func (s *Source) addNationalNumber(value string) {
+	const minDigits, maxCode = 10, 3
+	if value[0] != '+' || strings.Trim(value, "+0123456789 -().") != "" || len(s.folded.bytes) < minDigits {
+		return
+	}
+	before, hash := len(s.Hits), maphash.String(seed, value[1:])
+	for code := 1; code <= maxCode && !s.found[hash]; code++ {
+		national := s.folded.bytes[code:]
+		w := weight{digits: bitsOfDigit * float32(len(national))}
+		for _, form := range [][]byte{national, append([]byte("0"), national...)} {
+			if s.index.mayHave(form) {
+				s.index.eachSpan(form, func(at span) { s.addHit(at, Changed, w, before) })
+			}
+		}
+	}
+	if len(s.Hits) > before {
+		s.values, s.found[hash] = s.values+1, true
+	}
+}
+
 // addHit adds one for the current value, whose hits begin at first.
 func (s *Source) addHit(at span, quality Quality, w weight, first int) {
 	if len(s.Hits)-first >= maxHitsOfValue || s.index.hits >= maxHits {
@@ -262,7 +286,11 @@ func (s *Source) addTime(value string) (isTelling bool) {
 			s.addQuantity(timeIn(u, t), Contained, bitsOfRecent)
 			continue
 		}
-		s.addQuantity(timeIn(u, t), Contained, bitsOfTime[u])
+		digits := bitsOfTime[u]
+		if t.Year() < now[0].Year()-recentYears { // dates of birth are spread over more years than those of orders
+			digits += 2
+		}
+		s.addQuantity(timeIn(u, t), Contained, digits)
 		for i := 0; i < len(zones) && u > day; i++ {
 			const bitsOfZone = 5
 			if zones[i] != 0 {

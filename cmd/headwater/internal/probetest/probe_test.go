@@ -163,17 +163,40 @@ func TestNewExposureFailsTheCheck(t *testing.T) {
 	l.sendTraces("test", "lib_test", "2")
 	har = l.saveHAR()
 	for range 2 { // a failed check sends nothing, so it fails again
-		servertest.WantParts(t, l.probe(4, "--fail-on-new", "pii", har),
+		servertest.WantParts(t, l.probe(4, "--version", "2", "--fail-on-new", "pii", har),
 			"NEW (1)", "readers#street (pii) → GET /readers/{id}#*.street")
 	}
 
 	// The results of version 2 take effect when production runs it.
-	l.probe(0, har)
+	servertest.WantParts(t, l.probe(1, har), "the versions 1, 2 of lib@test/desk have run")
+	l.probe(0, "--version", "2", har)
 	servertest.WantParts(t, l.run(0, "lineage", "--down", "lib.public.readers#street"),
 		"only loads (not seen): GET /readers, GET /readers.csv, GET /readers/{id}")
 	l.sendTraces("production", "lib", "2")
 	servertest.WantParts(t, l.run(0, "lineage", "--down", "lib.public.readers#street"),
 		"GET /readers/{id}#*.street  [identity by desk; seen]")
+}
+
+func TestResultHoldsForAllDatesOfATable(t *testing.T) {
+	t.Parallel()
+	l := newLibrary(t, "postgres")
+	l.request("GET", "/readers.csv", "")
+	har := l.saveHAR()
+	dbtest.Execute(t, l.db, "alter table readers rename to readers_20270103",
+		"create table readers_20270101 (like readers_20270103)", "create table readers_20270102 (like readers_20270103)")
+	for environment, days := range map[string][]int{"test": {1, 2, 3}, "production": {4, 5, 6}} {
+		l.uses["GET /readers.csv"] = nil
+		for _, day := range days {
+			statement := fmt.Sprintf("select email, street from readers_2027010%d", day)
+			l.uses["GET /readers.csv"] = append(l.uses["GET /readers.csv"], statement)
+		}
+		l.sendTraces(environment, "lib_"+environment, "1")
+	}
+	if out := l.probe(0, har); strings.Contains(out, "note:") {
+		t.Error(out)
+	}
+	servertest.WantParts(t, l.run(0, "lineage", "--down", "lib_production.public.readers_{date}#email"),
+		"GET /readers.csv#E-mail  [identity by desk; seen]")
 }
 
 func TestMistakesGetAMessageWithTheCause(t *testing.T) {
