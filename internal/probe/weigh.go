@@ -132,7 +132,7 @@ func (w *weigher) claimsOn(text match.Text) (claims []claim) {
 	for _, h := range w.hits[text] { // sorted by compareHits
 		switch s := w.sources[h.of]; {
 		case s == nil, h.IsStatus && w.likeness(s) < namedAlike:
-		case !isRequest(s) && w.typed[text]:
+		case !isRequest(s) && (w.typed[text] || w.mayBeFromClock(s, h)):
 			w.evidenceOf(s).isOld = true
 		case w.isStatic(w.target, h):
 			static = append(static, claim{Hit: h.Hit, source: s})
@@ -170,6 +170,13 @@ func (w *weigher) claimsOn(text match.Text) (claims []claim) {
 	})
 	w.addBits(claims, len(w.index.Folded(text)))
 	return claims
+}
+
+// mayBeFromClock reports whether a time may be in a written column only because both rows were written at once. Only
+// an earlier time in a row of the tests shows a copy.
+func (w *weigher) mayBeFromClock(s *source, h hit) bool {
+	isTime := w.target.kind == writtenColumn && s.candidate.family == columntype.Time
+	return isTime && (h.IsRecent || w.target.samples[h.Text] != freshRow)
 }
 
 func (c *claim) isAsGood(other *claim) bool {

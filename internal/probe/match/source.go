@@ -45,6 +45,8 @@ type Hit struct {
 	IsStatus bool
 	// IsPart is set if it is a part of a document.
 	IsPart bool
+	// IsRecent is set if it is a time of the test run.
+	IsRecent bool
 	// Value tells the values of a source apart. It is only a number in order of appearance.
 	Value  int32
 	weight weight
@@ -273,7 +275,7 @@ func (s *Source) addTime(value string) (isTelling bool) {
 	if !ok {
 		return s.addText(value, 1) // a time of day
 	}
-	now, on := s.index.Now, timeIn(day, t)
+	now, on, before := s.index.Now, timeIn(day, t), len(s.Hits)
 	isRecent := t.After(now[0].Add(-nearNow)) && t.Before(now[1].Add(nearNow))
 	isDate := t.Equal(t.Truncate(lengths[day]))
 	for u := day; u < units; u++ {
@@ -300,6 +302,9 @@ func (s *Source) addTime(value string) (isTelling bool) {
 	}
 	if isRecent {
 		s.Recent++
+		for i := before; i < len(s.Hits); i++ {
+			s.Hits[i].IsRecent = true
+		}
 	}
 	return !isRecent
 }
