@@ -203,7 +203,7 @@ func (p *probePrinter) printNotes() {
 			"is it the one that they used, and did they leave their rows?", plural(p.LostWrites, "request"))
 	}
 	if p.hasHiddenKey {
-		p.line("note: * stands for a part of a field's name that may be a value.")
+		p.line("note: * replaces a part of a field's name that may be a value.")
 	}
 	if len(p.Unmatched) > 0 {
 		p.line("note: the traces of %s do not have %s; these results take effect once they do. "+

@@ -58,7 +58,7 @@ func (t *turn) bound(name graph.Name) graph.Name {
 }
 
 // meansEarlierTable reports whether the table that a job has used under a name has since left that name to another.
-// A binding says so. For a job that has run only once, the drops of the name show it too, and sooner.
+// A binding records that. For a job that has run only once, the drops of the name show it too, and sooner.
 func (x *Engine) meansEarlierTable(name graph.Name, t *turn) (bool, error) {
 	if t.bound(name) != name {
 		return true, nil
