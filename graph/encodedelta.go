@@ -88,8 +88,8 @@ func codeDelta(c *codec.Coder, d *Delta) {
 	})
 }
 
-// In the binary form a delta's task is a special value of its state, and the node of RederiveUsers and Forget is the column
-// of an otherwise empty subject.
+// In the binary form a delta's task is a special value of its state, and the node of RederiveUsers and Forget is the
+// column of an otherwise empty subject.
 const (
 	explainState    = 240
 	laterSpansState = 241 // SetVariants with KeepSpans

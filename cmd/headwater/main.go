@@ -239,7 +239,7 @@ func (c command) run(ctx context.Context, args []string, out, log io.Writer) int
 	case errors.Is(err, errChanges), errors.Is(err, errFindings), errors.Is(err, errDiffers), errors.Is(err, errNewExposures):
 		code = 4
 	case errors.Is(err, errPartial), errors.Is(err, errIncomplete), errors.Is(err, errDoubts), errors.Is(err, errOpenDoubts),
-		errors.Is(err, errLostWrites):
+		errors.Is(err, errInconclusive):
 		code = 5
 	}
 	fmt.Fprintf(plainWriter{log}, "headwater %s: %v\n", c.name, err)

@@ -126,7 +126,7 @@ func (c *probeCall) run(ctx context.Context, args []string) error {
 	if err != nil {
 		return err
 	}
-	endpoints, err := tested.endpoints(ctx)
+	endpoints, err := tested.endpoints(ctx, cmp.Or(c.version, tested.lastVersion()))
 	if err != nil {
 		return err
 	}
@@ -262,19 +262,19 @@ func (c *probeCall) conclude(ctx context.Context, tested *tracedService, report 
 	if err != nil {
 		return err
 	}
-	summary := &probeSummary{Report: report, Service: target.String(), Version: c.version}
-	if versions := tested.versionsSince(report.Began); c.version == "" && len(versions) == 1 {
-		summary.Version = versions[0]
-	} else if c.version == "" && !c.dryRun {
+	if versions := tested.versionsSince(report.Began); c.version == "" && len(versions) > 1 {
 		return fmt.Errorf("the versions %s of %s have run since the recording began; name the recorded one "+
 			"with --version", strings.Join(versions, ", "), tested)
 	}
+	summary := &probeSummary{Report: report, Service: target.String(), Version: cmp.Or(c.version, tested.lastVersion())}
 	message := c.message(target, summary)
 	summary.Unmatched = target.unmatched(message)
-	if summary.New, err = c.newExposures(ctx, target, message); err != nil {
-		return err
+	for _, tag := range c.failOnNew {
+		if err := c.check(ctx, tag, target, message, summary); err != nil {
+			return fmt.Errorf("--fail-on-new: %w", err)
+		}
 	}
-	isInconclusive := len(c.failOnNew) > 0 && report.LostWrites > 0
+	isInconclusive := len(c.failOnNew) > 0 && report.LostWrites > 0 || len(summary.Unchecked) > 0
 	if !c.dryRun && len(summary.New) == 0 && !isInconclusive {
 		if err := c.send(ctx, message); err != nil {
 			return err
@@ -290,12 +290,13 @@ func (c *probeCall) conclude(ctx context.Context, tested *tracedService, report 
 	case len(summary.New) > 0:
 		return errNewExposures
 	case isInconclusive:
-		return errLostWrites
+		return errInconclusive
 	}
 	return err
 }
 
-var errLostWrites = errors.New("the check proves nothing, because the database lacks what the tests have written")
+var errInconclusive = errors.New("the check is incomplete, because the database lacks rows; " +
+	"probe the one that the tests used, before they clean up")
 
 var errNewExposures = errors.New("tagged data newly appears in a response; if that is intended, " +
 	"probe once without --fail-on-new")

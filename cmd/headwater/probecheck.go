@@ -10,6 +10,7 @@ import (
 
 	"headwater/ingest/application"
 	"headwater/internal/apiclient"
+	"headwater/internal/probe"
 	"headwater/internal/traced"
 )
 
@@ -21,32 +22,46 @@ type newExposure struct {
 	Tag      string       `json:"tag"`
 }
 
-// newExposures returns the findings of --fail-on-new.
-func (c *probeCall) newExposures(
-	ctx context.Context, target *tracedService, m *traced.Probe,
-) (found []newExposure, _ error) {
-	for _, tag := range c.failOnNew {
-		tagged := taggedColumns{api: c.server.api(), tag: tag, of: target, tables: map[application.Store][]string{}}
-		if err := tagged.checkTag(ctx); err != nil {
-			return nil, err
-		}
-		for _, endpoint := range slices.Sorted(maps.Keys(m.Endpoints)) {
-			for _, f := range m.Endpoints[endpoint].Seen {
-				isListed := func(e newExposure) bool { return e.Endpoint == endpoint && e.From == f.From }
-				if f.To.Table != "" || target.isKnownToShow(endpoint, f.From) || slices.ContainsFunc(found, isListed) {
-					continue
-				}
-				hasTag, err := tagged.has(ctx, endpoint, f.From)
-				if err != nil {
-					return nil, fmt.Errorf("--fail-on-new: find the tags of %s: %w", f.From, err)
-				}
-				if hasTag {
-					found = append(found, newExposure{endpoint, f.To.Column, f.From, tag})
-				}
+// check adds the findings of --fail-on-new for one tag to a summary.
+func (c *probeCall) check(
+	ctx context.Context, tag string, target *tracedService, m *traced.Probe, s *probeSummary,
+) error {
+	tagged := taggedColumns{api: c.server.api(), tag: tag, of: target, tables: map[application.Store][]string{}}
+	if err := tagged.checkTag(ctx); err != nil {
+		return err
+	}
+	for _, endpoint := range slices.Sorted(maps.Keys(m.Endpoints)) {
+		for _, f := range m.Endpoints[endpoint].Seen {
+			isListed := func(e newExposure) bool { return e.Endpoint == endpoint && e.From == f.From }
+			if f.To.Table != "" || target.isKnownToShow(endpoint, f.From) || slices.ContainsFunc(s.New, isListed) {
+				continue
+			}
+			hasTag, err := tagged.has(ctx, endpoint, f.From)
+			if err != nil {
+				return err
+			}
+			if hasTag {
+				s.New = append(s.New, newExposure{endpoint, f.To.Column, f.From, tag})
 			}
 		}
 	}
-	return found, nil
+
+	// The values of an empty table could be in any response that loads it.
+	for _, e := range s.Endpoints {
+		for _, column := range e.Columns {
+			if column.Role != probe.Loaded || column.Reason != probe.NoRows {
+				continue
+			}
+			hasTag, err := tagged.has(ctx, e.Name, traced.Place{Table: c.rename(column.Table), Column: column.Column})
+			if err != nil {
+				return err
+			}
+			if hasTag && !slices.Contains(s.Unchecked, column.Table) {
+				s.Unchecked = append(s.Unchecked, column.Table)
+			}
+		}
+	}
+	return nil
 }
 
 // isKnownToShow reports whether a column is in an endpoint's response according to its marks, to the results that
@@ -90,12 +105,9 @@ type taggedColumns struct {
 func (t *taggedColumns) checkTag(ctx context.Context) error {
 	r, err := apiclient.Tagged(ctx, t.api, t.tag, apiclient.NodeRef{}, 1)
 	if err == nil && r.Answer.TotalCount == 0 {
-		err = fmt.Errorf("nothing has the tag %s", t.tag)
+		return fmt.Errorf("nothing has the tag %s", t.tag)
 	}
-	if err != nil {
-		return fmt.Errorf("--fail-on-new: %w", err)
-	}
-	return nil
+	return err
 }
 
 // has reports whether a column that an endpoint loads has the tag, and not only possibly.

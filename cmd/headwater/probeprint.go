@@ -20,6 +20,8 @@ type probeSummary struct {
 	// Unmatched has the endpoints and tables that its traces lack. Their results take effect once these have them.
 	Unmatched []string      `json:"unmatched,omitempty"`
 	New       []newExposure `json:"new,omitempty"`
+	// Unchecked has the empty tables with columns that --fail-on-new is about.
+	Unchecked []string `json:"unchecked,omitempty"`
 	*probe.Report
 }
 
@@ -201,6 +203,9 @@ func (p *probePrinter) printNotes() {
 	if p.LostWrites > 0 {
 		p.line("incomplete: no value that the tests sent is in the database, although %s should have stored some; "+
 			"is it the one that they used, and did they leave their rows?", plural(p.LostWrites, "request"))
+	}
+	if len(p.Unchecked) > 0 {
+		p.line("incomplete: tagged columns were not checked, because these tables are empty: %s", p.list(p.Unchecked))
 	}
 	if p.hasHiddenKey {
 		p.line("note: * replaces a part of a field's name that may be a value.")

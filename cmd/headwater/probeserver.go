@@ -150,27 +150,48 @@ func (s *tracedService) load(ctx context.Context) error {
 	return nil
 }
 
-// versionsSince returns the versions that have handled requests since a time, or else the one that was last to.
-func (s *tracedService) versionsSince(began time.Time) (versions []string) {
-	const skew = time.Minute // of the clocks
+// lastVersion returns the one that has handled the last request, or an empty string.
+func (s *tracedService) lastVersion() string {
 	var last application.VersionUse
 	for _, t := range s.traffic {
 		for _, v := range t.Versions {
 			if v.Last.After(last.Last) {
 				last = v
 			}
+		}
+	}
+	return last.Version
+}
+
+// versionsSince returns the versions that have handled requests since a time.
+func (s *tracedService) versionsSince(began time.Time) (versions []string) {
+	const skew = time.Minute // of the clocks
+	for _, t := range s.traffic {
+		for _, v := range t.Versions {
 			if v.Last.After(began.Add(-skew)) {
 				versions = append(versions, v.Version)
 			}
 		}
 	}
-	return slices.Compact(slices.Sorted(slices.Values(append(versions, last.Version))))
+	return slices.Compact(slices.Sorted(slices.Values(versions)))
 }
 
-// endpoints returns the endpoints with the columns that their statements load and write.
-func (s *tracedService) endpoints(ctx context.Context) (endpoints []probe.Endpoint, _ error) {
+// ofVersion returns the traffic of an endpoint without the accesses that only other versions have had.
+func ofVersion(t application.Traffic, version string) *application.Traffic {
+	isIt := func(v application.VersionUse) bool { return v.Version == version }
+	if slices.ContainsFunc(t.Versions, isIt) {
+		t.Accesses = slices.DeleteFunc(slices.Clone(t.Accesses), func(a application.Access) bool {
+			return len(a.Versions) > 0 && !slices.ContainsFunc(a.Versions, isIt)
+		})
+	}
+	return &t
+}
+
+// endpoints returns the endpoints with the columns that the statements of a version load and write.
+func (s *tracedService) endpoints(ctx context.Context, version string) (endpoints []probe.Endpoint, _ error) {
 	api := s.server.api()
 	for name, t := range s.traffic {
+		own := ofVersion(*t, version)
 		e := probe.Endpoint{Name: name}
 		if slices.ContainsFunc(t.Accesses, func(a application.Access) bool { return a.Statement != nil || a.Partial }) {
 			r, err := apiclient.EndpointNeeds(ctx, api, nodeRef(s.Endpoint(name)))
@@ -181,7 +202,9 @@ func (s *tracedService) endpoints(ctx context.Context) (endpoints []probe.Endpoi
 				return nil, fmt.Errorf("find the columns that %s uses: %w", name, err)
 			}
 			for i := range r.Needs.Needs {
-				e.Uses = append(e.Uses, usesOfNeed(&r.Needs.Needs[i], t)...)
+				if n := &r.Needs.Needs[i]; accessOf(n, own) != nil || accessOf(n, t) == nil {
+					e.Uses = append(e.Uses, usesOfNeed(n, own)...)
+				}
 			}
 		}
 		if len(t.Days) > 0 || t.Probes == nil { // otherwise only an earlier probe has named it
@@ -189,6 +212,17 @@ func (s *tracedService) endpoints(ctx context.Context) (endpoints []probe.Endpoi
 		}
 	}
 	return endpoints, nil
+}
+
+// accessOf returns the access that has the statement of a need, or nil.
+func accessOf(n *apiclient.Need, t *application.Traffic) *application.Access {
+	statement := traced.Parsable(n.Statement)
+	for i := range t.Accesses {
+		if a := &t.Accesses[i]; a.Statement != nil && traced.Parsable(a.Statement.SQL) == statement {
+			return a
+		}
+	}
+	return nil
 }
 
 // usesOfNeed returns the uses of one statement of an endpoint, with the names that its traces have for the table.
@@ -203,20 +237,17 @@ func usesOfNeed(n *apiclient.Need, t *application.Traffic) (uses []probe.Use) {
 		return s.Kind == "TABLE" && !isUnknown && slices.ContainsFunc(names, isName)
 	}
 	var tables []string
-	var statement application.Access
+	statement := cmp.Or(accessOf(n, t), &application.Access{})
 	for _, a := range t.Accesses {
 		for _, s := range a.Stores {
 			if isNeeded(s) && !slices.Contains(tables, s.Name) {
 				tables = append(tables, s.Name)
 			}
 		}
-		if a.Statement != nil && traced.Parsable(a.Statement.SQL) == traced.Parsable(n.Statement) {
-			statement = a
-		}
 	}
 	for _, table := range tables { // several are dates of one table
 		if traced.Undated(table) == traced.Undated(tables[0]) {
-			uses = append(uses, usesOfTable(n, table, &statement)...)
+			uses = append(uses, usesOfTable(n, table, statement)...)
 		}
 	}
 	return uses

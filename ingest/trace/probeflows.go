@@ -87,7 +87,7 @@ func (p *probeBuilder) addResult(r *traced.Result) {
 	note := func(verdicts map[graph.ID]traced.Verdict, table graph.Name, samples map[string]int) {
 		for column, n := range samples {
 			v := traced.NotSeen
-			if n <= 0 {
+			if n <= 0 || p.operation.unprobedVersion != "" { // another version may show more
 				v = traced.Undecided
 			}
 			for _, id := range []graph.ID{table.Of(column).ID(), table.ID()} {

@@ -281,6 +281,8 @@ func (p *Probe) addSample(t *target, text string, in *request, limit int) bool {
 		isPlainer := len(in.folded) < len(earlier.folded) || len(in.folded) == 0 && id >= earlier.firstText
 		if isPlainer && t.kind != writtenColumn {
 			t.samples[id] = in
+		} else if earlier == freshRow && in == oldRow {
+			t.samples[id] = repeatedRow
 		}
 		return true
 	}

@@ -179,6 +179,9 @@ func (e *endpoint) candidates(tables map[string]*table) []*candidate {
 	})
 }
 
+// mayWriteBack reports whether an endpoint that writes a column may only save what it has loaded from there.
+func (c *candidate) mayWriteBack() bool { return c.loads && !c.inserts }
+
 func (c *candidate) add(u Use) {
 	if u.Loads && (!c.loads || u.Step < c.firstRead) {
 		c.firstRead = u.Step
@@ -210,8 +213,8 @@ func (t *table) noteRefusal(err error) error {
 }
 
 // The samples of a written column have one of these in place of a request. Each request that writes a table is taken
-// to have written one of its newest rows.
-var freshRow, oldRow = new(request), new(request)
+// to have written one of its newest rows. A repeated text is in such a row and in an old one.
+var freshRow, oldRow, repeatedRow = new(request), new(request), new(request)
 
 // sampleWritten adds the newest rows of a table to the samples of its written columns.
 func (p *Probe) sampleWritten(ctx context.Context, t *table, maxRows int) error {

@@ -152,8 +152,8 @@ var reasons = [...]struct{ code, text string }{
 	Recent: {"recent", "The times are those of the test run, which many rows share. Use times in the past."},
 	OtherValues: {"other-values", "A field is named like the column, but has other values. If they are computed, " +
 		"mark the field by hand. Otherwise, also request rows that the tests do not change or delete later."},
-	OldRows: {"old-rows", "A written column has the values of a loaded one, but may have had them before. " +
-		"Give the two different values in the test data."},
+	OldRows: {"old-rows", "A written column has the values of a loaded one, but may have them from elsewhere. " +
+		"Have the tests write values that it does not have yet."},
 	Static: {"static", "The application has texts of its own that are like the values. Use other values."},
 	Echo: {"echo", "The values in the responses were in their requests, or were written by them. " +
 		"Request rows by another key, or without changing them."},

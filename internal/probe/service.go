@@ -81,7 +81,8 @@ func findRoute(routes []route, method, path, operation string) (*route, []string
 			pattern := r.exact
 			if isLoose {
 				// A route such as /{slug} would take the requests of all the routes that no trace has shown.
-				pattern, fits = r.loose, fits && (r.literal > len("/") || strings.Contains(r.endpoint.Name, "*"))
+				isCatchAll := strings.Contains(r.endpoint.Name, "*") || strings.Contains(r.endpoint.Name, "path}")
+				pattern, fits = r.loose, fits && (r.literal > len("/") || isCatchAll)
 			}
 			if !fits {
 				continue

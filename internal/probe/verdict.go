@@ -110,7 +110,7 @@ func (j *judgement) weigh(t *target, sources []*source) map[*source]*evidence {
 // typedElsewhere returns the values of the requests to the other endpoints that write a column.
 func (j *judgement) typedElsewhere(written *target) map[match.Text]bool {
 	typed := map[match.Text]bool{}
-	writesIt := func(c *candidate) bool { return c.written == written && c.writes && (c.inserts || !c.loads) }
+	writesIt := func(c *candidate) bool { return c.written == written && c.writes && !c.mayWriteBack() }
 	for e, inputs := range j.inputs {
 		if e == j.endpoint || !slices.ContainsFunc(j.candidates[e], writesIt) {
 			continue
@@ -163,7 +163,6 @@ func (j *judgement) judgeWrite(c *candidate) {
 	isFilledByRequest := slices.ContainsFunc(j.inputs[j.endpoint], func(s *source) bool {
 		return found[s] != nil && found[s].isSeen
 	})
-	isWrittenBack := c.loads && !c.inserts
 	for _, s := range sources {
 		e := found[s]
 		switch {
@@ -175,7 +174,7 @@ func (j *judgement) judgeWrite(c *candidate) {
 		default:
 			isSibling := s.candidate.table == c.table && s.candidate.writes
 			isInOldRows := !e.isFresh && 2*len(e.bits) <= len(c.written.samples)
-			isInDoubt := isFilledByRequest || isWrittenBack || isSibling
+			isInDoubt := isFilledByRequest || c.mayWriteBack() || isSibling
 			isMutual := j.mutual[[2]*column{s.candidate.column, c.column}]
 			if isInDoubt && !e.isBesideRequest || isMutual {
 				e.isSeen, e.isOld = false, true

@@ -105,7 +105,7 @@ func (w *weigher) weigh() map[*source]*evidence {
 		switch {
 		case slices.Contains(owners, c.source):
 			e.bits[c.Value], e.isChanged = max(e.bits[c.Value], c.bits), e.isChanged || c.Quality != match.Equal
-			e.isFresh = e.isFresh || w.target.samples[c.Text] == freshRow && c.bits >= minBits
+			e.isFresh = e.isFresh || w.target.samples[c.Text] != oldRow && c.bits >= minBits
 		case len(owners) > 0:
 			e.rival, e.isExplained = owners[0], hasOwn[owners[0]] || isRequest(owners[0])
 		default:
@@ -132,7 +132,7 @@ func (w *weigher) claimsOn(text match.Text) (claims []claim) {
 	for _, h := range w.hits[text] { // sorted by compareHits
 		switch s := w.sources[h.of]; {
 		case s == nil, h.IsStatus && w.likeness(s) < namedAlike:
-		case !isRequest(s) && (w.typed[text] || w.mayBeFromClock(s, h)):
+		case !isRequest(s) && w.target.kind == writtenColumn && w.hasOtherOrigin(h):
 			w.evidenceOf(s).isOld = true
 		case w.isStatic(w.target, h):
 			static = append(static, claim{Hit: h.Hit, source: s})
@@ -172,11 +172,12 @@ func (w *weigher) claimsOn(text match.Text) (claims []claim) {
 	return claims
 }
 
-// mayBeFromClock reports whether a time may be in a written column only because both rows were written at once. Only
-// an earlier time in a row of the tests shows a copy.
-func (w *weigher) mayBeFromClock(s *source, h hit) bool {
-	isTime := w.target.kind == writtenColumn && s.candidate.family == columntype.Time
-	return isTime && (h.IsRecent || w.target.samples[h.Text] != freshRow)
+// hasOtherOrigin reports whether the value of a column may be in a written one without having been copied. A user has
+// typed it, both have it from the clock or from the program, or a text from before the tests mentions it.
+func (w *weigher) hasOtherOrigin(h hit) bool {
+	isMention := h.Quality != match.Equal && w.target.samples[h.Text] != freshRow
+	isGenerated := h.IsInstant || h.IsStatus
+	return w.typed[h.Text] || isGenerated || isMention
 }
 
 func (c *claim) isAsGood(other *claim) bool {

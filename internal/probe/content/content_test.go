@@ -11,6 +11,7 @@ func (l *lines) Text(field, text string) { *l = append(*l, field+"="+text) }
 func (*lines) Key(string)                {}
 
 func TestRead(t *testing.T) {
+	// Each case lists the texts of a body as FIELD=TEXT.
 	const multipart = "--b\r\nContent-Disposition: form-data; name=\"note\"\r\n\r\nhello\r\n" +
 		"--b\r\nContent-Disposition: form-data; name=\"cv\"; filename=\"ann.pdf\"\r\n" +
 		"Content-Type: application/pdf\r\n\r\n%PDF\r\n--b--\r\n"

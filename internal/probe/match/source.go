@@ -45,8 +45,8 @@ type Hit struct {
 	IsStatus bool
 	// IsPart is set if it is a part of a document.
 	IsPart bool
-	// IsRecent is set if it is a time of the test run.
-	IsRecent bool
+	// IsInstant is set if it is a time that is more precise than a date.
+	IsInstant bool
 	// Value tells the values of a source apart. It is only a number in order of appearance.
 	Value  int32
 	weight weight
@@ -300,11 +300,11 @@ func (s *Source) addTime(value string) (isTelling bool) {
 			}
 		}
 	}
+	for i := before; i < len(s.Hits); i++ {
+		s.Hits[i].IsInstant = !isDate
+	}
 	if isRecent {
 		s.Recent++
-		for i := before; i < len(s.Hits); i++ {
-			s.Hits[i].IsRecent = true
-		}
 	}
 	return !isRecent
 }

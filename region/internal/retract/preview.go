@@ -182,7 +182,9 @@ func (t *trial) describe(ctx context.Context, diff *undo.Difference, vanishes fu
 			continue
 		}
 		was, is := t.outline(ctx, subject, before, usedBefore), t.outline(ctx, subject, after, used)
-		lines := slices.Concat(details[key.Subject], lacking("- ", was, is), lacking("+ ", is, was))
+		changes := slices.Concat(lacking("- ", was, is), lacking("+ ", is, was))
+		isListed := func(line string) bool { return slices.Contains(details[key.Subject], line) }
+		lines := slices.Concat(details[key.Subject], slices.DeleteFunc(changes, isListed))
 		if before != nil && after != nil && before.SQL != after.SQL {
 			lines = append(lines, "different SQL")
 		}

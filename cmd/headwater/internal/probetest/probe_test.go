@@ -177,13 +177,37 @@ func TestNewExposureFailsTheCheck(t *testing.T) {
 		"GET /readers/{id}#*.street  [identity by desk; seen]")
 }
 
+func TestCheckIsIncompleteWithoutTaggedRows(t *testing.T) {
+	l, har := tested(t, "postgres")
+	l.run(0, "tag", "set", "pii", "lib.public.readers#email")
+	dbtest.Execute(t, l.db, "delete from readers")
+	servertest.WantParts(t, l.probe(5, "--fail-on-new", "pii", har),
+		"these tables are empty: readers", "Nothing was sent")
+}
+
+func TestResultSaysNothingAboutOtherVersions(t *testing.T) {
+	l, har := tested(t, "postgres")
+	l.uses["GET /readers"] = append(l.uses["GET /readers"], "select note from parcels")
+	l.sendTraces("test", "lib_test", "2")
+	if out := l.probe(0, "--version", "1", "--full", har); strings.Contains(out, "parcels#note, loaded") {
+		t.Errorf("only version 2 loads the notes:\n%s", out)
+	}
+
+	// What was not seen in version 1 may be shown by version 2.
+	l.sendTraces("production", "lib", "2")
+	servertest.WantParts(t, l.run(0, "lineage", "--down", "--full", "lib.public.readers#hash"), "; undecided]",
+		"may show other columns than a probe has seen: it runs version 2")
+	servertest.WantParts(t, l.run(0, "doubts"), "Run headwater probe with the tests of that version.")
+}
+
 func TestResultHoldsForAllDatesOfATable(t *testing.T) {
 	t.Parallel()
 	l := newLibrary(t, "postgres")
 	l.request("GET", "/readers.csv", "")
 	har := l.saveHAR()
 	dbtest.Execute(t, l.db, "alter table readers rename to readers_20270103",
-		"create table readers_20270101 (like readers_20270103)", "create table readers_20270102 (like readers_20270103)")
+		"create table readers_20270101 (like readers_20270103)",
+		"create table readers_20270102 (like readers_20270103)")
 	for environment, days := range map[string][]int{"test": {1, 2, 3}, "production": {4, 5, 6}} {
 		l.uses["GET /readers.csv"] = nil
 		for _, day := range days {
