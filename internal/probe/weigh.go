@@ -107,7 +107,8 @@ func (w *weigher) weigh() map[*source]*evidence {
 			e.bits[c.Value], e.isChanged = max(e.bits[c.Value], c.bits), e.isChanged || c.Quality != match.Equal
 			e.isFresh = e.isFresh || w.target.samples[c.Text] != oldRow && c.bits >= minBits
 		case len(owners) > 0:
-			e.rival, e.isExplained = owners[0], hasOwn[owners[0]] || isRequest(owners[0])
+			e.rival = owners[0]
+			e.isExplained = hasOwn[e.rival] && !areTwins(c.source, e.rival) || isRequest(e.rival)
 		default:
 			e.rival = c.rivals[slices.IndexFunc(c.rivals, func(s *source) bool { return s != c.source })]
 		}
@@ -152,6 +153,8 @@ func (w *weigher) claimsOn(text match.Text) (claims []claim) {
 			for i := len(claims) - len(rivals); i < len(claims); i++ {
 				claims[i].rivals = rivals
 			}
+		case c.Start == claims[last].Start && c.End == claims[last].End && areTwins(c.source, claims[last].source):
+			w.evidenceOf(c.source).rival = claims[last].source
 		}
 	}
 
@@ -179,6 +182,10 @@ func (w *weigher) hasOtherOrigin(h hit) bool {
 	isGenerated := h.IsInstant || h.IsStatus
 	return w.typed[h.Text] || isGenerated || isMention
 }
+
+// areTwins reports whether two sources with the same value are in one table. One may then be computed from the other,
+// as HTML is from Markdown, so that a response with either has the values of both.
+func areTwins(a, b *source) bool { return a != b && a.Table != "" && a.Table == b.Table }
 
 func (c *claim) isAsGood(other *claim) bool {
 	return c.Start == other.Start && c.End == other.End && c.Quality == other.Quality
