@@ -87,7 +87,7 @@ func TestProbedService(t *testing.T) {
 		c.flushTraces()
 		admin.await(doubts, `{"doubts":[{"message":"the service desk`)
 		admin.want(doubts,
-			"it runs version 2, but the results of probes are for another version; run headwater probe again")
+			"it runs version 2, but the results of probes are for another version")
 		admin.want(impact, impactBefore)
 
 		c.mutate(`retract(source: "probe", since: "2020-01-01T00:00:00Z", apply: true)`)

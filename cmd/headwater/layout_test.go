@@ -127,7 +127,7 @@ var layout = map[string][]string{
 	"analysis/backfill": {"internal/jobs/jobstate", "internal/jobs/runuse", "analysis/affected", "analysis/script", "graph", "graph/view", "ingest/derive", "ingest/sql", "ingest/sql/syntax"},
 
 	// What needs a table or a column.
-	"internal/traced": {"graph"},
+	"internal/traced": {"graph", "internal/identity/dated"},
 	"internal/need": {
 		"analysis/script", "graph", "graph/plan", "graph/view", "ingest/application", "ingest/metadata", "ingest/sql",
 		"ingest/sql/syntax", "ingest/task", "internal/identity/dated", "internal/phrase", "internal/traced",

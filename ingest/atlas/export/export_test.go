@@ -43,7 +43,7 @@ var entries = []string{
 	`{"entity": ` + entity("old", "hive_table", "db.a@c", "DELETED", 30, "") + `}`,
 }
 
-var wanted = []string{"db.b at 50: DROP", "db.a at 20: ", "create db.b at 49: [{x [{hive://c db.a#x    false false false}]}]"}
+var wanted = []string{"db.b at 50: DROP", "db.a at 20: ", "create db.b at 49: [{x [{hive://c db.a#x    false false false 0}]}]"}
 
 func archive(t *testing.T, namesAndContents ...string) []byte {
 	var b bytes.Buffer
@@ -114,7 +114,7 @@ func TestRead(t *testing.T) {
 		"no_export":     {archive(t, "notes.txt", "hello"), nil, "no export of Atlas"},
 		"lineage_without_process": {
 			archive(t, "l.json", entries[0], "a.json", entries[3], "b.json", entries[4]),
-			append(wanted[:2:2], "hive_column_lineage db.a#x -> db.b#x at 1: [{x [{hive://c db.a#x    false false false}]}]"), "",
+			append(wanted[:2:2], "hive_column_lineage db.a#x -> db.b#x at 1: [{x [{hive://c db.a#x    false false false 0}]}]"), "",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
