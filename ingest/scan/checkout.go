@@ -72,6 +72,12 @@ func NameOf(name string) string {
 	if s, err := parseSettings(string(usertext.Convert(text))); err == nil && s.Name != "" {
 		return s.Name
 	}
+	return nameInRepository(name)
+}
+
+// nameInRepository is NameOf for a folder whose settings have no name.
+func nameInRepository(name string) string {
+	full, _ := filepath.Abs(name)
 	c := checkoutOf(full)
 	return redact.Text(path.Join(path.Base(cmp.Or(c.project, filepath.ToSlash(c.root))), c.prefix))
 }

@@ -60,6 +60,8 @@ func (f *Files) text(file string) (text string, guessed usertext.Guess, err erro
 
 // A folder is one on disk.
 type folder struct {
+	// isFile is set if only one file of the folder is scanned.
+	isFile   bool
 	root     string
 	paths    []string
 	links    []string
@@ -78,7 +80,7 @@ func walk(ctx context.Context, name string) (*folder, error) {
 		return nil, fmt.Errorf("%s: %w", redact.Text(name), err)
 	}
 	if info, err := os.Stat(root); err == nil && info.Mode().IsRegular() {
-		return &folder{root: filepath.Dir(root), paths: []string{filepath.Base(root)}}, nil
+		return &folder{root: filepath.Dir(root), paths: []string{filepath.Base(root)}, isFile: true}, nil
 	} else if err == nil && !info.IsDir() {
 		return nil, fmt.Errorf("%s: %w", redact.Text(name), errSpecial)
 	}

@@ -116,11 +116,14 @@ func Folder(ctx context.Context, name string, o Options) (ingest.Listing, error)
 	if err != nil {
 		return ingest.Listing{}, err
 	}
-	o.Name = cmp.Or(o.Name, NameOf(name))
 	s, err := newScanner(ctx, Files{Paths: f.paths, Read: f.read}, o)
 	if err != nil {
 		return ingest.Listing{}, err
 	}
+	if !f.isFile { // the settings beside a file name its folder
+		s.name = cmp.Or(s.name, s.settings.Name)
+	}
+	s.name = cmp.Or(s.name, nameInRepository(name))
 	c := checkoutOf(f.root)
 	s.settings.URL = cmp.Or(s.settings.URL, c.url())
 	if o.Commit != "" && s.settings.URL != "" {
