@@ -6,7 +6,8 @@
 //  2. Package parser reads each file, and evaluates programs (programs.go). What a file does counts as the files that run it make it
 //     do (jobs.go). Others take the values of their variables from around them (values.go, templates.go), and bare queries their tables
 //     (targets.go).
-//  3. Platforms that are used without a host get one (servers.go). Dynamic SQL, synonyms and calls are resolved (procedures.go).
+//  3. Platforms that are used without a host get one (servers.go), and SQL gets a current schema (currentschemas.go).
+//     Dynamic SQL, synonyms and calls are resolved (procedures.go).
 //  4. The DDL of all files makes a catalog (ddl.go, sequence.go). The files whose parsers asked for it, or for what other files
 //     read (wanted.go), are read again.
 //  5. The SQL is analyzed in the order of its dependencies, for problems and counts (analyze.go).
