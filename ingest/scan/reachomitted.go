@@ -15,7 +15,7 @@ import (
 // limitOmitted sets the reach of a problem that has kept some statements from being analyzed. That is their targets,
 // and what the job makes of these. A target whose name is partly known may be any table that fits, among those which
 // the job or its file names. If nothing is known of it, the problem has no limit.
-func (j *job) limitOmitted(p ingest.Problem, f jobFile, moves func() []move) {
+func (j *job) limitOmitted(p ingest.Problem, f jobFile) {
 	var r reach
 	var patterns []namePattern
 	knowsSources := true
@@ -66,7 +66,7 @@ func (j *job) limitOmitted(p ingest.Problem, f jobFile, moves func() []move) {
 		r.mentioned.Add(pattern.writesIn(f)...)
 		r.mentioned.Unnamed, r.mentioned.UnnamedLine = r.mentioned.Unnamed|mention.Writes, int32(p.Line)
 	}
-	r.passOn(moves())
+	r.passOn(j.moves())
 	j.limit(p, r)
 }
 
@@ -82,7 +82,7 @@ var nameVariable = regexp.MustCompile(`\$\{[^}]*\}`)
 // patternOf returns false for a path, and for a name that any table may have.
 func patternOf(name string) (namePattern, bool) {
 	name = nameVariable.ReplaceAllString(name, "$$")
-	last := strings.Trim(name[strings.LastIndexByte(name, '.')+1:], "\"`[]")
+	last := unqualified(name)
 	x := namePattern{schema: mention.Named(name, 0).Schema}
 	fitsAny := x.schema == 0 && strings.Trim(last, "$_") == ""
 	if fitsAny || !strings.Contains(last, "$") || strings.Contains(name, "/") {
@@ -93,13 +93,18 @@ func patternOf(name string) (namePattern, bool) {
 	return x, err == nil
 }
 
+// unqualified returns the last part of the name of a table, without its quotes.
+func unqualified(name string) string {
+	return strings.Trim(name[strings.LastIndexByte(name, '.')+1:], "\"`[]")
+}
+
 func (x namePattern) mayBeIn(schema mention.Word) bool {
 	return x.schema == 0 || schema == 0 || schema == x.schema
 }
 
 // fits reports whether the pattern may be the name of a table.
 func (x namePattern) fits(name string) bool {
-	last := strings.Trim(name[strings.LastIndexByte(name, '.')+1:], "\"`[]")
+	last := unqualified(name)
 	return x.mayBeIn(mention.Named(name, 0).Schema) && (x.table.MatchString(last) || strings.Contains(last, "$"))
 }
 
@@ -124,8 +129,8 @@ type move struct {
 	to   graph.Name
 }
 
-// movesOf returns those of a job. Unlike its lineage, they have the tables that it drops or renames.
-func (s *scanner) movesOf(j *job) (moves []move) {
+// moves returns those of a job. Unlike its lineage, they have the tables that it drops or renames.
+func (j *job) moves() (moves []move) {
 	for _, step := range j.steps {
 		for _, out := range step.Outputs {
 			for _, in := range step.Inputs {
@@ -134,21 +139,26 @@ func (s *scanner) movesOf(j *job) (moves []move) {
 		}
 	}
 	for _, c := range j.scripts {
-		a, names, _ := analyzeStep(&c.Step, s.name, nil)
-		add := func(from, to *sql.Table) {
-			if n, ok := names.DataStore(to); ok {
-				moves = append(moves, move{mention.Named(from.String(), 0), n})
-			}
+		moves = append(moves, c.moves...)
+	}
+	return moves
+}
+
+// moves returns those of a script.
+func (c analyzedScript) moves() (moves []move) {
+	add := func(from, to *sql.Table) {
+		if n, ok := c.names.DataStore(to); ok {
+			moves = append(moves, move{mention.Named(from.String(), 0), n})
 		}
-		for _, t := range slices.Concat(a.Targets, a.Flows) {
-			for _, in := range t.Inputs {
-				add(in, t.Table)
-			}
+	}
+	for _, t := range slices.Concat(c.analysis.Targets, c.analysis.Flows) {
+		for _, in := range t.Inputs {
+			add(in, t.Table)
 		}
-		for _, change := range a.Changes {
-			if change.Table != nil && change.To != nil {
-				add(change.Table, change.To)
-			}
+	}
+	for _, change := range c.analysis.Changes {
+		if change.Table != nil && change.To != nil {
+			add(change.Table, change.To)
 		}
 	}
 	return moves

@@ -27,7 +27,6 @@ func (s *scanner) limitProgramProblems() {
 	}
 	s.each("", len(s.jobs), func(i int) {
 		j := s.jobs[i]
-		moves := sync.OnceValue(func() []move { return s.movesOf(j) })
 		for _, p := range j.problems {
 			if j.reaches[p] == nil && j.program != "" {
 				j.limitByTraces(p, s.programs.TracesOf(p.Where).Reaches, files)
@@ -36,7 +35,7 @@ func (s *scanner) limitProgramProblems() {
 				j.limitByReason(p)
 			}
 			if j.reaches[p] == nil {
-				j.limitOmitted(p, files[p.Where], moves)
+				j.limitOmitted(p, files[p.Where])
 			}
 			if j.reaches[p] == nil {
 				j.limitMissingScript(p, files[p.Where].text)

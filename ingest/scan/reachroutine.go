@@ -1,6 +1,7 @@
 package scan
 
 import (
+	"maps"
 	"regexp"
 	"slices"
 	"sort"
@@ -25,32 +26,70 @@ type section struct {
 // identifier matches an unquoted name in SQL.
 var identifier = regexp.MustCompile(`[\pL\w#@]+`)
 
-// sectionsOf returns those of a script, in order.
-func sectionsOf(c *script, a *sql.Analysis) (sections []*section) {
-	lineOf := c.LineFinder()
+// A routineLayout is how the statements of a script with routines can pass rows to each other.
+type routineLayout struct {
+	text string
+	// sections have no lines, and only the names of tables as their words.
+	sections []section
+	// isTransient has the tables that are temporary, dropped or renamed. They pass rows on without being in the graph.
+	isTransient map[mention.Word]bool
+}
+
+// routineOf returns the name of the function or procedure that a statement defines, or 0.
+func routineOf(statement *syntax.Statement, text string) mention.Word {
+	switch body := statement.Body.(type) {
+	case *syntax.CreateFunction:
+		return mention.Named(body.Name.In(text), 0).Name
+	case *syntax.Block:
+		if body.Kind == "FUNCTION" || body.Kind == "PROCEDURE" {
+			return mention.Named(body.Name.In(text), 0).Name
+		}
+	}
+	return 0
+}
+
+// layoutOf returns that of a script, or nil if it defines no routine.
+func layoutOf(a *sql.Analysis) *routineLayout {
+	isRoutine := func(statement *syntax.Statement) bool { return routineOf(statement, a.Text) != 0 }
+	if a.Script == nil || !slices.ContainsFunc(a.Script.Statements, isRoutine) {
+		return nil
+	}
+	l := &routineLayout{text: a.Text, isTransient: map[mention.Word]bool{}}
 	for _, statement := range a.Script.Statements {
-		x := &section{Span: statement.Span, words: map[mention.Word]bool{}}
-		x.first, x.last = lineOf(int(x.Start)), lineOf(int(max(x.Start, x.End-1)))
-		switch body := statement.Body.(type) {
-		case *syntax.CreateFunction:
-			x.routine = mention.Named(body.Name.In(a.Text), 0).Name
-		case *syntax.Block:
-			if body.Kind == "FUNCTION" || body.Kind == "PROCEDURE" {
-				x.routine = mention.Named(body.Name.In(a.Text), 0).Name
-			}
-		}
-		for _, word := range identifier.FindAllString(x.In(a.Text), -1) {
-			x.words[mention.Hash(word)] = true
-		}
-		sections = append(sections, x)
+		x := section{Span: statement.Span, routine: routineOf(statement, a.Text), words: map[mention.Word]bool{}}
+		l.sections = append(l.sections, x)
 	}
 	for _, t := range a.Targets {
-		i := sort.Search(len(sections), func(i int) bool { return sections[i].End > t.Statement.Start })
+		i := sort.Search(len(l.sections), func(i int) bool { return l.sections[i].End > t.Statement.Start })
 		for _, table := range append([]*sql.Table{t.Table}, t.Inputs...) {
-			if i < len(sections) {
-				sections[i].words[mention.Named(table.String(), 0).Name] = true
+			if i < len(l.sections) {
+				l.sections[i].words[mention.Named(table.String(), 0).Name] = true
 			}
 		}
+	}
+	for _, t := range slices.Concat(a.Tables, a.Declared, a.Outputs) {
+		if t.Temporary {
+			l.isTransient[mention.Named(t.String(), 0).Name] = true
+		}
+	}
+	for _, change := range a.Changes {
+		if change.Table != nil && (change.Verb == "DROP" || change.To != nil) {
+			l.isTransient[mention.Named(change.Table.String(), 0).Name] = true
+		}
+	}
+	return l
+}
+
+// sections returns those of a script with a layout, in order, with their lines and all their words.
+func (c *script) sections() (sections []*section) {
+	lineOf := c.LineFinder()
+	for _, x := range c.layout.sections {
+		x.first, x.last = lineOf(int(x.Start)), lineOf(int(max(x.Start, x.End-1)))
+		x.words = maps.Clone(x.words)
+		for _, word := range identifier.FindAllString(x.In(c.layout.text), -1) {
+			x.words[mention.Hash(word)] = true
+		}
+		sections = append(sections, &x)
 	}
 	return sections
 }
@@ -62,26 +101,17 @@ func (s *scanner) flowsOfOpenRoutines(file, text string, a *account) []mention.T
 	if a.isModel || len(a.scripts) != 1 || len(a.scripts[0].Outputs)+len(a.scripts[0].problems) > 0 {
 		return a.flows
 	}
-	analysis, _, _ := analyzeStep(&a.scripts[0].Step, s.name, nil)
-	sections := sectionsOf(a.scripts[0], analysis)
+	layout := a.scripts[0].layout
+	if layout == nil {
+		return a.flows
+	}
+	sections := a.scripts[0].sections()
 	open, ok := s.openRoutines(file, text, a, sections)
 	if !ok {
 		return a.flows
 	}
 
-	// A table that is temporary, dropped or renamed passes rows on without being in the graph.
-	isTransient := map[mention.Word]bool{}
-	for _, t := range slices.Concat(analysis.Tables, analysis.Declared, analysis.Outputs) {
-		if t.Temporary {
-			isTransient[mention.Named(t.String(), 0).Name] = true
-		}
-	}
-	for _, change := range analysis.Changes {
-		if change.Table != nil && (change.Verb == "DROP" || change.To != nil) {
-			isTransient[mention.Named(change.Table.String(), 0).Name] = true
-		}
-	}
-
+	// Rows pass on through calls and transient tables.
 	users := map[mention.Word][]*section{}
 	for _, x := range sections {
 		for word := range x.words {
@@ -95,12 +125,12 @@ func (s *scanner) flowsOfOpenRoutines(file, text string, a *account) []mention.T
 			continue
 		}
 		visited[x] = true
-		if x.routine == 0 && sharedState.MatchString(x.In(analysis.Text)) {
+		if x.routine == 0 && sharedState.MatchString(x.In(layout.text)) {
 			return a.flows
 		}
 		for word := range x.words {
 			isReached[word] = true
-			if word == x.routine || isTransient[word] {
+			if word == x.routine || layout.isTransient[word] {
 				open, users[word] = append(open, users[word]...), nil
 			}
 		}

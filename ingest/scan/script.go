@@ -54,6 +54,9 @@ type summary struct {
 	foreignDrops []syntax.Span
 	problems     []ingest.Problem
 	routines     routines.Script
+	moves        []move
+	// layout is nil unless the script defines a routine.
+	layout *routineLayout
 }
 
 // A change is a statement of DDL, without its syntax.
@@ -172,7 +175,7 @@ func summarize(c analyzedScript) *summary {
 			m.foreignDrops = append(m.foreignDrops, c.Statement.Span)
 		}
 	}
-	m.outcomes = c.outcomes()
+	m.outcomes, m.moves, m.layout = c.outcomes(), c.moves(), layoutOf(a)
 	return m
 }
 
