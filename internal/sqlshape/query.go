@@ -1,9 +1,16 @@
 package sqlshape
 
-import "regexp"
+import (
+	"slices"
+	"strings"
 
-// queryStart excludes a dot after the keyword, which would make it the start of a path, as in Graphite.
-var queryStart = regexp.MustCompile(`(?is)^(\s|\(|(--|#)[^\n]*\n|/\*.*?\*/)*(select|with)\b[^.]`)
+	"headwater/ingest/sql/syntax"
+)
 
-// IsQuery reports whether the first word of a text, after any comments and parentheses, is SELECT or WITH.
-func IsQuery(text string) bool { return queryStart.MatchString(text) }
+// IsQuery reports whether the first word of a text, after any comments and parentheses, is SELECT, WITH or one of some
+// further keywords in upper case. Before a dot, the word is the start of a path, as in Graphite.
+func IsQuery(text string, further ...string) bool {
+	word, rest := syntax.FirstWord(text)
+	isKeyword := word == "SELECT" || word == "WITH" || slices.Contains(further, word)
+	return isKeyword && rest != "" && !strings.HasPrefix(rest, ".")
+}

@@ -2,7 +2,6 @@ package models
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -12,6 +11,7 @@ import (
 	"headwater/ingest/naming"
 	"headwater/internal/budget"
 	"headwater/internal/problem"
+	"headwater/internal/sqlshape"
 )
 
 // A Materializer applies the rules for materializations to models. Its zero value has no rules.
@@ -26,8 +26,6 @@ func (*Project) Materializer(settings string, read func(file string) (string, er
 
 // A Transfer fills a table from another one, with columns that are not known.
 type Transfer struct{ From, To string }
-
-var bareQueryStart = regexp.MustCompile(`(?i)^[\s(]*(select|with)\b`)
 
 // Apply changes a model as the rules for its materialization say, and returns what they add that is not SQL. A query
 // takes the place of the model's own, and another statement becomes a hook.
@@ -47,7 +45,7 @@ func (z Materializer) Apply(m *Model) (transfers []Transfer) {
 	}
 
 	for _, sql := range statements {
-		if bareQueryStart.MatchString(sql) {
+		if sqlshape.IsQuery(sql) {
 			m.SQL, m.Lines = sql, []int{1}
 		} else {
 			m.Hooks = append(slices.Clip(m.Hooks), Hook{Name: fmt.Sprint(m.Materialization, len(m.Hooks)+1), SQL: sql})

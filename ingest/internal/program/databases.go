@@ -278,7 +278,7 @@ func (c *connection) execute(sql eval.Value, parameters []eval.Value) *eval.Unkn
 			}
 			r.transfer(t, append(parameters, text)...)
 		}
-	} else if queryStart.MatchString(plain) {
+	} else if beginsAsQuery(plain) {
 		c.rows = r.rowsFrom(Source{SQL: r.standalone(c.target, plain), Dialect: c.dialect, Database: c.db, id: c.id, doubt: r.collectedIn(text)})
 		c.rows.Rows, c.rows.Unchanged = append(c.rows.Rows, local...), local == nil
 	} else {

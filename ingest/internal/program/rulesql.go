@@ -147,7 +147,7 @@ func (r *reader) lastQueryIn(script string) int {
 	start, offset := -1, 0
 	for _, statement := range r.splitStatements(script) {
 		switch {
-		case queryStart.MatchString(statement) && !writingQuery.MatchString(statement):
+		case beginsAsQuery(statement) && !writingQuery.MatchString(statement):
 			start = offset
 		case onlyComments.MatchString(statement + "\n"):
 		case !idleStart.MatchString(statement) && !dropStart.MatchString(statement):

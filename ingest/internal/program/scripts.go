@@ -11,6 +11,7 @@ import (
 	"headwater/ingest/internal/program/frame"
 	"headwater/ingest/task"
 	"headwater/internal/problem"
+	"headwater/internal/sqlshape"
 )
 
 // A target is where SQL runs.
@@ -66,7 +67,6 @@ var (
 		`copy\s+(into\s|\S+\s*(\(|from\s|to\s)|\()|call\s+[\w.]+\s*\(|(create|drop|alter|refresh)\s+((or\s+replace|temp\w*|external|materialized|` +
 		`transient|unlogged|global)\s+)*(table|view)\s+(if\s|\S+\s*(\(|;|$|` +
 		`(as|like|using|add|rename|partition(ed)?|cluster|with|options|comment|stored|location|engine|to|on|cascade)\b))|(begin|use\s+\S+)\s*;)`)
-	queryStart = regexp.MustCompile(sqlLead + `(select|with|from|table|values)\b`)
 	// writingQuery matches a statement that begins like a query.
 	writingQuery = regexp.MustCompile(`(?i)\binsert\s+(into|overwrite)\b|\bmerge\s+into\b`)
 	// definitionStart matches one that defines something, with its name. temporary matches one of these that ends with the session.
@@ -90,6 +90,11 @@ func isStatement(v eval.Value) bool {
 	text = strings.TrimLeft(text[:min(len(text), head)], " \t\r\n(")
 	verb := strings.ToLower(text[:min(len(text), 2)])
 	return strings.Contains(" -- /* se wi in me re up de tr lo co ca cr dr al be us ", " "+verb+" ") && statementStart.MatchString(eval.Spell(text))
+}
+
+// beginsAsQuery reports whether a statement does, also in the short forms of Spark and DuckDB.
+func beginsAsQuery(sql string) bool {
+	return sqlshape.IsQuery(eval.Spell(sql), "FROM", "TABLE", "VALUES")
 }
 
 func isSQLFile(name string) bool {

@@ -206,7 +206,7 @@ func (r *reader) sparkStatement(text string) *frame.Frame {
 		r.defineView(match[1], r.observe(r.query(parts[1])))
 		return nil
 	}
-	if queryStart.MatchString(text) && !writingQuery.MatchString(text) {
+	if beginsAsQuery(text) && !writingQuery.MatchString(text) {
 		return r.observe(r.query(text))
 	}
 	var before []string

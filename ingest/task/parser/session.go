@@ -12,6 +12,7 @@ import (
 	"headwater/ingest/task"
 	"headwater/ingest/task/shell"
 	"headwater/internal/problem"
+	"headwater/internal/sqlshape"
 )
 
 // A session is a connection of a client. It turns the texts that the client gets into steps: it carries out the client's own
@@ -52,7 +53,6 @@ var (
 	setCommand      = regexp.MustCompile(`(?is)^set\s+(?:(?:hivevar|hiveconf|var):)?([\w.]+)\s*=(.*?);?$`)
 	createWidget    = regexp.MustCompile(`(?i)^create\s+widget\s`)
 	unknownCommand  = regexp.MustCompile(`^\$\{[^}]*\}`)
-	queryStart      = regexp.MustCompile(`(?i)^(select|with|\()`)
 	psqlCommand     = regexp.MustCompile(`(?m)^\s*\\[a-z]|\\g(?:exec|set)\b`)
 )
 
@@ -132,10 +132,10 @@ func (s *session) run(r *reader, text string) {
 				continue
 			}
 			statement = asQuery(statement)
-			if s.lead != "" && queryStart.MatchString(statement) {
+			if s.lead != "" && sqlshape.IsQuery(statement) {
 				statement, s.lead = s.lead+statement, ""
 			}
-			if queryStart.MatchString(statement) {
+			if sqlshape.IsQuery(statement) {
 				b.line = cmp.Or(b.line, at.line)
 			}
 			if s.branches > 0 && !namescope.EffectOf("postgres", statement).IsHarmless() {

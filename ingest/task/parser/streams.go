@@ -9,6 +9,7 @@ import (
 	"headwater/ingest/task"
 	"headwater/ingest/task/shell"
 	"headwater/internal/problem"
+	"headwater/internal/sqlshape"
 )
 
 // streams are the rows that enter and leave a session other than by SQL: through its standard input and output.
@@ -87,7 +88,7 @@ func (r *reader) printedRows(p printout) (list []rows) {
 			continue
 		}
 		text := analysis.Text[flow.Statement.Start:flow.Statement.End]
-		if rs := rowsOf(analysis, flow, table); len(rs.inputs) > 0 && queryStart.MatchString(text) && !assigningQuery.MatchString(text) {
+		if rs := rowsOf(analysis, flow, table); len(rs.inputs) > 0 && sqlshape.IsQuery(text) && !assigningQuery.MatchString(text) {
 			list = append(list, rs)
 		}
 	}
