@@ -233,8 +233,9 @@ var (
 	tableAfterFrom = regexp.MustCompile(`(?i)\b(?:from|join)\s+([A-Za-z_]\w*)(?:[^\w.(]|$)`)
 )
 
-// execute runs SQL with some parameters, and returns its rows.
-func (c *connection) execute(sql eval.Value, parameters []eval.Value) *eval.Unknown {
+// execute runs SQL with some parameters, and returns its rows. targets are the only data stores to which these go, if
+// that is known.
+func (c *connection) execute(sql eval.Value, parameters []eval.Value, targets ...task.Ref) *eval.Unknown {
 	r := c.r
 	c.rows, c.filled = r.m.Derived(), nil
 	if u, ok := sql.(*eval.Unknown); ok {
@@ -243,7 +244,7 @@ func (c *connection) execute(sql eval.Value, parameters []eval.Value) *eval.Unkn
 			return rows
 		}
 	}
-	text, ok := r.sqlOf(sql)
+	text, ok := r.sqlOf(sql, targets...)
 	if !ok {
 		return c.rows
 	}

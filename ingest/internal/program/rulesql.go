@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"headwater/ingest/internal/program/eval"
+	"headwater/ingest/internal/program/frame"
 	"headwater/ingest/internal/rules"
 	"headwater/ingest/task"
 	"headwater/internal/problem"
@@ -90,26 +91,22 @@ var copyingStatement = regexp.MustCompile(sqlLead + `(?:(?:with|use|set|begin|tr
 // run runs SQL. If it ends with a query, the rows of that go to the targets. It returns these rows.
 func (c *ruleCall) run(sql eval.Value, from, to side, targets []storeName) eval.Value {
 	r := c.r
-	execute := func(sql eval.Value) eval.Value {
-		if from.isSpark {
-			return r.sparkSQL(eval.Positional(sql))
-		}
-		return from.execute(sql, c.data())
+	var refs []task.Ref
+	if sql != nil && !c.isBuiltIn { // a query that is not known concerns only the targets
+		targets, refs = to.resolve(targets)
 	}
-
-	// A query that is not known concerns only the targets. A statement of SQLAlchemy has no text, but may be known.
-	if mayBeUnknown := sql != nil && !r.mentions("sqlalchemy"); mayBeUnknown && targets != nil && !c.isBuiltIn {
-		var refs []task.Ref
-		for _, n := range targets {
-			refs = append(refs, to.ref(n))
-		}
-		if _, ok := r.sqlOf(sql, refs...); !ok {
-			c.write(to, targets, r.m.Derived())
+	execute := func(sql eval.Value) eval.Value {
+		if !from.isSpark {
+			return from.execute(sql, c.data(), refs...)
+		} else if text, ok := r.sqlOf(sql, refs...); ok {
+			return r.sparkScript(text, eval.Args{})
+		} else if refs != nil {
 			return r.m.Derived()
 		}
+		return r.wrap(frame.Opaque(r.m.Line(), nil, nil))
 	}
 	text, isText := sql.(string)
-	if !isText || targets == nil {
+	if !isText || targets == nil || beginsUnknown(r.text(text)) {
 		rows := execute(sql)
 		if sql != nil {
 			c.write(to, targets, rows)

@@ -19,6 +19,8 @@ import (
 type storeName struct {
 	value  eval.Value
 	isPath bool
+	// resolved is its data store, or nil before [side.resolve].
+	resolved *task.Ref
 }
 
 func (c *ruleCall) names(templates []*rules.Template) (list []storeName) {
@@ -34,7 +36,8 @@ func (c *ruleCall) names(templates []*rules.Template) (list []storeName) {
 				v = rest
 			}
 			isFile = isFile || t.IsFile
-			list = append(list, storeName{v, isFile || strings.Contains(text, "/") || dataFile.MatchString(text)})
+			isPath := isFile || strings.Contains(text, "/") || dataFile.MatchString(text)
+			list = append(list, storeName{value: v, isPath: isPath})
 		}
 	}
 	return list
@@ -48,6 +51,9 @@ type side struct {
 
 // ref returns the data store with a name. It is empty if too little of that is known.
 func (s side) ref(n storeName) task.Ref {
+	if n.resolved != nil {
+		return *n.resolved
+	}
 	r := s.r
 	scheme, _, isURL := strings.Cut(r.m.Text(n.value), "://")
 	switch p := naming.PlatformOf(scheme); {
@@ -62,6 +68,16 @@ func (s side) ref(n storeName) task.Ref {
 		return (&bigQuery{connection: s.connection}).table(n.value)
 	}
 	return r.table(s.db, n.value)
+}
+
+// resolve returns some names so that they are not resolved again, and their data stores.
+func (s side) resolve(names []storeName) (resolved []storeName, refs []task.Ref) {
+	for _, n := range names {
+		ref := s.ref(n)
+		n.resolved = &ref
+		resolved, refs = append(resolved, n), append(refs, ref)
+	}
+	return resolved, refs
 }
 
 // isSame reports whether two sides are one database. Connections with different IDs may be different servers.

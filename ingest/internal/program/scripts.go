@@ -109,7 +109,7 @@ func (r *reader) sqlOf(v eval.Value, targets ...task.Ref) (string, bool) {
 	if !ok && v != nil {
 		text = r.m.Text(v)
 	}
-	if spelled := r.text(text); strings.HasPrefix(strings.TrimSpace(spelled), "${") {
+	if spelled := r.text(text); beginsUnknown(spelled) {
 		why := problem.DynamicSQL.New(variable.FindString(spelled))
 		if slices.Contains(targets, task.Ref{}) {
 			targets = nil
@@ -119,6 +119,9 @@ func (r *reader) sqlOf(v eval.Value, targets ...task.Ref) (string, bool) {
 	}
 	return text, strings.TrimSpace(text) != ""
 }
+
+// beginsUnknown reports whether SQL begins with a variable, so that it may be any statement.
+func beginsUnknown(sql string) bool { return strings.HasPrefix(strings.TrimSpace(sql), "${") }
 
 var variable = regexp.MustCompile(`\$\{[^}]*\}`)
 

@@ -153,11 +153,16 @@ var (
 
 // sparkSQL is spark.sql. A query is a frame, and any other statement is run.
 func (r *reader) sparkSQL(a eval.Args) eval.Value {
-	m := r.m
 	text, ok := r.sqlOf(a.Get(0, "sqlQuery"))
 	if !ok {
-		return r.wrap(frame.Opaque(m.Line(), nil, nil))
+		return r.wrap(frame.Opaque(r.m.Line(), nil, nil))
 	}
+	return r.sparkScript(text, a)
+}
+
+// sparkScript is sparkSQL for a text that is known.
+func (r *reader) sparkScript(text string, a eval.Args) eval.Value {
+	m := r.m
 	if keywords := m.Keywords(a); len(a.Keywords) > 0 && strings.Contains(text, "{") {
 		for name, v := range keywords.All() {
 			if df, ok := v.(dataFrame); ok {
