@@ -103,6 +103,9 @@ func (s *scanner) readJobs(models []*job) {
 
 // arrange makes the jobs and the catalog from what the roots do.
 func (s *scanner) arrange(roots []*root, models []*job) {
+	if s.isCancelled() {
+		roots, models = nil, nil // the later steps then have nothing to do
+	}
 	s.jobs = s.attribute(roots)
 	s.shareDeclarations()
 	s.chooseServers(models)

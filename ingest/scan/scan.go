@@ -150,6 +150,9 @@ func (s *scanner) read() {
 	s.readJobs(append(s.readProjects(projects), s.addTools()...))
 	s.completeModels(projects)
 	s.analyze()
+	if s.isCancelled() {
+		return
+	}
 	s.joinPartitionFiles()
 	s.readWorkbooks()
 	s.list(projects)
@@ -185,7 +188,7 @@ func newScanner(ctx context.Context, files Files, o Options) (*scanner, error) {
 		text, _, err := s.all.text(path)
 		return text, err
 	})
-	s.programs.Rules = s.rules
+	s.programs.Rules, s.programs.IsCancelled = s.rules, s.isCancelled
 	s.listing.Counts = ingest.Counts{Files: len(s.all.Paths), Skipped: map[string]int{}, Tasks: map[string]int{}}
 	return s, nil
 }
@@ -263,11 +266,13 @@ func (s *scanner) recognize(name string) (f file, p ingest.Problem) {
 	return file{text: text}, syntaxProblem(name, text)
 }
 
+func (s *scanner) isCancelled() bool { return s.ctx.Err() != nil }
+
 // each calls f for 0 to n-1 on all cores, unless the scan is cancelled. step names the work for Options.Progress, or is empty.
 func (s *scanner) each(step string, n int, f func(i int)) {
 	var done atomic.Int64
 	parallel.For(n, func(i int) {
-		if s.ctx.Err() != nil {
+		if s.isCancelled() {
 			return
 		}
 		f(i)

@@ -112,6 +112,9 @@ func (w *Work) isNew(key ...any) bool {
 
 // Read evaluates a program. It is safe for concurrent use.
 func (repo *Repository) Read(env Env, p Program) *Result {
+	if repo.IsCancelled != nil && repo.IsCancelled() {
+		return &Result{}
+	}
 	r := &reader{Repository: repo, Env: env, program: p, result: &Result{}, tasks: map[string]*Task{}}
 	r.work, r.analyses, r.mentioned = &r.result.Work, map[analysisKey]Analysis{}, map[string]bool{}
 	r.documents, r.templates = map[string]eval.Value{}, map[string]*jinja.Template{}

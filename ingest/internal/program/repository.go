@@ -20,6 +20,8 @@ type Repository struct {
 	read  func(path string) (string, error)
 	// Rules are those of the user, or nil. They must be set before the first call of a method.
 	Rules *rules.Set
+	// IsCancelled, unless nil, reports whether results are no longer needed. They are incomplete from then on.
+	IsCancelled func() bool
 	// bundles caches a function that returns their *bundle.Found, by the variables that it depends on.
 	bundles sync.Map
 	// modules has the files of Python and the folders with some, by their last part without the extension. isModule has their paths.

@@ -33,7 +33,7 @@ func (r *reader) runAll(source *eval.Source) (reached []eval.Position, whole boo
 		r.m = eval.New(startHost{r, start}, source)
 		r.m.Arguments, r.m.Parameters, r.m.EmptySettings = start.Arguments, start.Variables, maps.Clone(start.Empty)
 		r.m.Function, r.m.IsImported, r.m.Assigned = start.Function, isImported, r.noteSecret
-		r.m.Wrappers = wrappers{r}
+		r.m.Wrappers, r.m.IsCancelled = wrappers{r}, r.IsCancelled
 		r.m.CalledElsewhere = func(at eval.Position) bool { return r.isCalled(at) || isImported && called[at] }
 		var isWhole bool
 		isWhole, err = r.m.Run()

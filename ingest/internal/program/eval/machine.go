@@ -85,6 +85,8 @@ type Machine struct {
 	// CalledElsewhere, unless nil, reports whether another program calls a function, which is then no entry of this one.
 	CalledElsewhere func(Position) bool
 
+	// IsCancelled, unless nil, reports whether the result is no longer needed. Run then takes no further path.
+	IsCancelled func() bool
 	// Assigned, unless nil, is called with each string that is assigned to a name.
 	Assigned func(name, text string)
 	// Wrappers, unless nil, knows what some functions do without their code.
@@ -163,6 +165,9 @@ func (m *Machine) Run() (whole bool, err error) {
 	whole = true
 	for count := 1; ; count++ {
 		m.runPath()
+		if m.IsCancelled != nil && m.IsCancelled() {
+			return false, nil
+		}
 		mayBranch := budget.ProgramPaths.Check(count+1) == nil && m.steps < budget.Program.Steps.Max()/3
 		if hasBranch := m.nextPath(); hasBranch && mayBranch {
 			continue
