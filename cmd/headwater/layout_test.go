@@ -57,7 +57,7 @@ var layout = map[string][]string{
 	// Tasks and metadata, as they are defined.
 	"ingest/metadata":               {"graph", "ingest", "ingest/naming", "internal/budget", "internal/columntype"},
 	"ingest/task":                   {"internal/identity/dated", "ingest/internal/rules", "ingest/internal/namescope", "internal/fieldpath", "graph", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "internal/budget", "internal/mention"},
-	"ingest/task/parser":            {"internal/sqlshape", "internal/identity/dated", "ingest/internal/rules", "ingest/internal/pgsession", "ingest/internal/namescope", "ingest/internal/address", "ingest/internal/connector", "ingest/internal/program", "graph", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/task/parser/config", "ingest/task/shell", "internal/budget", "internal/usertext"},
+	"ingest/task/parser":            {"ingest/internal/sqlsearch", "internal/sqlshape", "internal/identity/dated", "ingest/internal/rules", "ingest/internal/pgsession", "ingest/internal/namescope", "ingest/internal/address", "ingest/internal/connector", "ingest/internal/program", "graph", "ingest", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/redact", "ingest/sql", "ingest/sql/syntax", "ingest/task", "ingest/task/parser/config", "ingest/task/shell", "internal/budget", "internal/usertext"},
 	"ingest/task/parser/config":     {"internal/budget", "internal/usertext"},
 	"ingest/task/shell":             {"ingest/redact", "internal/budget"},
 	"ingest/declared":               {"graph"},
@@ -87,7 +87,7 @@ var layout = map[string][]string{
 	"ingest/internal/pathpattern":    {},
 	"ingest/internal/rules":          {"ingest/internal/pathpattern", "internal/budget", "internal/usertext"},
 	"ingest/internal/vars":           {"ingest/internal/jinja", "ingest/task/shell", "internal/budget", "internal/usertext"},
-	"ingest/internal/program":        {"internal/sqlshape", "internal/identity/dated", "ingest/internal/rules", "ingest/internal/vars", "ingest/internal/namescope", "ingest/internal/pgsession", "ingest", "ingest/internal/address", "ingest/internal/connector", "ingest/internal/jinja", "ingest/internal/program/bundle", "ingest/internal/program/eval", "ingest/internal/program/frame", "ingest/internal/program/syntax", "ingest/naming", "ingest/task", "ingest/task/shell", "internal/budget"},
+	"ingest/internal/program":        {"ingest/internal/sqlsearch", "internal/sqlshape", "internal/identity/dated", "ingest/internal/rules", "ingest/internal/vars", "ingest/internal/namescope", "ingest/internal/pgsession", "ingest", "ingest/internal/address", "ingest/internal/connector", "ingest/internal/jinja", "ingest/internal/program/bundle", "ingest/internal/program/eval", "ingest/internal/program/frame", "ingest/internal/program/syntax", "ingest/naming", "ingest/task", "ingest/task/shell", "internal/budget"},
 	"ingest/internal/program/bundle": {"ingest/task/parser/config", "ingest/task/shell"},
 	"ingest/internal/program/eval":   {"ingest/internal/vars", "ingest/internal/jinja", "ingest/internal/program/syntax", "ingest/task/parser/config", "internal/budget"},
 	"ingest/internal/program/frame":  {"internal/budget"},
@@ -289,8 +289,9 @@ var layout = map[string][]string{
 	"gateway/internal/writergen": {},
 
 	// What one input may cost.
-	"internal/budget":       {},
-	"ingest/internal/jinja": {"internal/budget", "internal/usertext"},
+	"internal/budget":           {},
+	"ingest/internal/sqlsearch": {},
+	"ingest/internal/jinja":     {"internal/budget", "internal/usertext"},
 	"ingest/internal/models": {
 		"ingest/sql", "ingest/metadata", "ingest/naming", "ingest/internal/rulefiles", "ingest/internal/rules",
 		"ingest/internal/vars", "internal/budget", "internal/sqlshape",

@@ -7,6 +7,7 @@ import (
 
 	"headwater/ingest/internal/program/eval"
 	"headwater/ingest/internal/rules"
+	"headwater/ingest/internal/sqlsearch"
 	"headwater/internal/problem"
 )
 
@@ -39,7 +40,7 @@ func init() {
 }
 
 var (
-	widgetStatement = regexp.MustCompile(`(?i)\bcreate\s+widget\s+\w+\s+(\w+)\s+default\s+["']([^"']*)["']`)
+	widgetStatement = sqlsearch.MustCompile("create", `create\s+widget\s+\w+\s+(\w+)\s+default\s+["']([^"']*)["']`)
 	// widgetUse matches a widget or a variable in SQL. A dollar without braces is one only at the start of a name.
 	widgetUse = regexp.MustCompile(`\$\{([\w.]+)\}|\B\$([A-Za-z_]\w*)|\{\{\s*(\w+)\s*\}\}`)
 	// shellUse matches a variable of Python in a command, and runArgument a widget that %run sets.
@@ -50,7 +51,7 @@ var (
 // Widgets returns the default values of the widgets that some SQL of Databricks creates, by name.
 func Widgets(sql string) map[string]string {
 	defaults := map[string]string{}
-	for _, widget := range widgetStatement.FindAllStringSubmatch(sql, -1) {
+	for widget := range widgetStatement.All(sql) {
 		defaults[widget[1]] = widget[2]
 	}
 	return defaults

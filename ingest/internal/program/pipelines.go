@@ -6,6 +6,7 @@ import (
 
 	"headwater/ingest/internal/program/eval"
 	"headwater/ingest/internal/program/frame"
+	"headwater/ingest/internal/sqlsearch"
 	"headwater/internal/problem"
 )
 
@@ -118,7 +119,7 @@ func applyChanges(r *reader, a eval.Args) eval.Value {
 }
 
 var (
-	pipelineStatement = regexp.MustCompile(`(?i)\bcreate\s+(\w+\s+){0,4}(live\s+(table|view)|streaming\s+table|materialized\s+view)\s`)
+	pipelineStatement = sqlsearch.MustCompile("create", `create\s+(\w+\s+){0,4}(live\s+(table|view)|streaming\s+table|materialized\s+view)\s`)
 	liveSchema        = regexp.MustCompile(`(?i)\blive\.`)
 )
 

@@ -9,6 +9,7 @@ import (
 
 	"headwater/ingest/internal/program/eval"
 	"headwater/ingest/internal/program/frame"
+	"headwater/ingest/internal/sqlsearch"
 	"headwater/ingest/task"
 	"headwater/internal/problem"
 	"headwater/internal/sqlshape"
@@ -68,10 +69,10 @@ var (
 		`transient|unlogged|global)\s+)*(table|view)\s+(if\s|\S+\s*(\(|;|$|` +
 		`(as|like|using|add|rename|partition(ed)?|cluster|with|options|comment|stored|location|engine|to|on|cascade)\b))|(begin|use\s+\S+)\s*;)`)
 	// writingQuery matches a statement that begins like a query.
-	writingQuery = regexp.MustCompile(`(?i)\binsert\s+(into|overwrite)\b|\bmerge\s+into\b`)
+	writingQuery = sqlsearch.MustCompile("insert merge", `insert\s+(into|overwrite)\b|merge\s+into\b`)
 	// definitionStart matches one that defines something, with its name. temporary matches one of these that ends with the session.
 	definitionStart = regexp.MustCompile(sqlLead + "(?:create|drop|alter)\\s+(?:\\w+\\s+){0,4}?(?:table|view|catalog)\\s+(?:if\\s+(?:not\\s+)?exists\\s+)?([\\w.`\"$#{}]+)")
-	temporary       = regexp.MustCompile(`(?i)\bcreate\s+(\w+\s+){0,3}temp(orary)?\s|\binto\s+(#|temp)`)
+	temporary       = sqlsearch.MustCompile("create into", `create\s+(\w+\s+){0,3}temp(orary)?\s|into\s+(#|temp)`)
 	// idleStart matches one that does nothing with tables.
 	idleStart = regexp.MustCompile(sqlLead + `((show|describe|desc|explain|pragma|vacuum|optimize|analyze|msck|refresh\s+table|grant|revoke|uncache|commit|` +
 		`rollback|install|add\s+jar|(create|drop)\s+(database|schema|volume|widget))\b[^;]*|load\s+\w+|set\s[^;]*|begin|select\s+(1|version\(\)))?\s*;?\s*$`)
@@ -138,7 +139,11 @@ func unknownFragment(sql string) string {
 	if !isUnknown(sql) {
 		return ""
 	}
-	for _, m := range loneVariable.FindAllStringSubmatch(quotedOrEnd.ReplaceAllString(sql, ";"), -1) {
+	code := quotedOrEnd.ReplaceAllLiteralString(sql, ";")
+	if !isUnknown(code) { // the variables are mostly in strings
+		return ""
+	}
+	for _, m := range loneVariable.FindAllStringSubmatch(code, -1) {
 		if !slices.Contains(beforeValues, strings.ToLower(strings.TrimSpace(m[1]))) && !strings.Contains(m[2], "date") {
 			return m[2]
 		}

@@ -8,6 +8,7 @@ import (
 
 	"headwater/ingest/internal/program/eval"
 	"headwater/ingest/internal/program/frame"
+	"headwater/ingest/internal/sqlsearch"
 	"headwater/ingest/task"
 	"headwater/internal/problem"
 )
@@ -143,12 +144,12 @@ var (
 	viewStatement = regexp.MustCompile(sqlLead + "(?:create\\s+(?:or\\s+replace\\s+)?(?:global\\s+)?temp(?:orary)?\\s+view|cache\\s+(?:lazy\\s+)?table)\\s+" +
 		"`?(\\w+)`?\\s+as\\s")
 	// sessionSchema matches the schemas of global temporary views, and of the tables of a pipeline.
-	sessionSchema = regexp.MustCompile(`(?i)\b(global_temp|live)\.`)
+	sessionSchema = sqlsearch.MustCompile("global_temp live", `(global_temp|live)\.`)
 	// identifierCall matches a name that a statement computes from a string or a parameter.
-	identifierCall = regexp.MustCompile(`(?i)\bIDENTIFIER\s*\(((?:\s*(?:\|\||:\w+|'[^']*'|"[^"]*"))+)\s*\)`)
+	identifierCall = sqlsearch.MustCompile("identifier", `identifier\s*\(((?:\s*(?:\|\||:\w+|'[^']*'|"[^"]*"))+)\s*\)`)
 	identifierPart = regexp.MustCompile(`:(\w+)|'([^']*)'|"([^"]*)"`)
 	// mountedPath matches a path without a scheme in a statement, with what precedes it.
-	mountedPath = regexp.MustCompile("(?i)((?:\\blocation|\\bpath\\s*=?|\\bfrom)\\s*['\"]|\\.`)/")
+	mountedPath = sqlsearch.MustCompile("location path from .`", "((?:location|path\\s*=?|from)\\s*['\"]|\\.`)/")
 )
 
 // sparkSQL is spark.sql. A query is a frame, and any other statement is run.
@@ -183,7 +184,8 @@ func (r *reader) sparkScript(text string, a eval.Args) eval.Value {
 	})
 	text = r.withoutSessionSchemas(text)
 	if mountedPath.MatchString(text) && r.settings().isDatabricks {
-		text = m.Rewritten(mountedPath.ReplaceAllString(text, "${1}dbfs:/"), text)
+		inDBFS := func(start string) string { return strings.TrimSuffix(start, "/") + "dbfs:/" }
+		text = m.Rewritten(mountedPath.ReplaceAllStringFunc(text, inDBFS), text)
 	} else if r.spark.fileSystem != "" {
 		text = m.Substitute(text, mountedPath, func(groups []string) string { return groups[1] + r.onFileSystem("/") })
 	}
@@ -292,7 +294,7 @@ func (r *reader) sparkName(v eval.Value) (string, bool) {
 // sparkTable returns the frame of a table or a temporary view.
 func (r *reader) sparkTable(v eval.Value) *frame.Frame {
 	line, text := r.m.Line(), cmp.Or(r.text(v), "${table}")
-	if f := r.spark.views[strings.ToLower(sessionSchema.ReplaceAllString(text, ""))]; f != nil {
+	if f := r.spark.views[strings.ToLower(sessionSchema.ReplaceAllStringFunc(text, func(string) string { return "" }))]; f != nil {
 		return f.Alias(line, lastPart(text))
 	}
 	if !IsNamed(text, false) {

@@ -1,14 +1,15 @@
 package parser
 
 import (
-	"regexp"
 	"strings"
 
+	"headwater/ingest/internal/sqlsearch"
 	"headwater/ingest/naming"
 )
 
 // hadoopPath matches a location in the SQL of Hive, with the word before it. A path without a host is in Hadoop's file system.
-var hadoopPath = regexp.MustCompile(`(?i)\b((local\s+)?(?:inpath|location|directory)\s+['"])([^'"\n]+)`)
+var hadoopPath = sqlsearch.MustCompile("local inpath location directory",
+	`((local\s+)?(?:inpath|location|directory)\s+['"])([^'"\n]+)`)
 
 // QualifyPaths returns the SQL of Hive with the names that other tasks give to its files: without the folders of a run, and on
 // the server that fileSystem returns for a path without a host.

@@ -244,8 +244,14 @@ func (m *Machine) formatField(v Value, conversion, spec string) string {
 	return m.Text(v)
 }
 
+// A Pattern finds parts of a text, as a *regexp.Regexp does.
+type Pattern interface {
+	FindStringSubmatch(text string) []string
+	ReplaceAllStringFunc(text string, replace func(match string) string) string
+}
+
 // Substitute replaces each match of a pattern in a template by what value returns for its groups.
-func (m *Machine) Substitute(template string, pattern *regexp.Regexp, value func(groups []string) string) string {
+func (m *Machine) Substitute(template string, pattern Pattern, value func(groups []string) string) string {
 	parts, size := []string{template}, len(template)
 	text := pattern.ReplaceAllStringFunc(template, func(match string) string {
 		m.step(10)

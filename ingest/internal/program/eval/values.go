@@ -284,10 +284,11 @@ func (m *Machine) RowsOf(values ...Value) (all []Rows) {
 		}
 		for _, v := range values {
 			var found []Rows
+			isDistinct := false
 			switch x := v.(type) {
 			case string:
 				if IsVague(x) {
-					found = m.origins[x].rows
+					found, isDistinct = m.origins[x].rows, true
 				}
 			case Carrier:
 				found = x.Carried(m)
@@ -297,8 +298,12 @@ func (m *Machine) RowsOf(values ...Value) (all []Rows) {
 				}
 			}
 			m.step(1 + len(found)*(1+len(all)/widest))
+			earlier := all
 			for _, rows := range found {
-				if !slices.Contains(all, rows) {
+				if !isDistinct { // a text may have thousands, which need not be compared with each other
+					earlier = all
+				}
+				if !slices.Contains(earlier, rows) {
 					all = append(all, rows)
 				}
 			}
