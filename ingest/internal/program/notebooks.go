@@ -21,17 +21,26 @@ const databricksHeader = " Databricks notebook source"
 
 // isNotebook reports whether a file is one of Jupyter, or the source of one of Databricks. One with only SQL is a file of SQL.
 func isNotebook(file, text string) bool {
-	first, _, _ := strings.Cut(text, "\n")
 	switch extension := path.Ext(file); {
 	case extension == ".ipynb":
 		return true
-	case !strings.HasSuffix(strings.TrimSpace(first), databricksHeader):
+	case !hasDatabricksHeader(text):
 		return false
 	case extension == ".sql":
 		return otherCell.MatchString(text)
 	default:
 		return extension == ".py" || extension == ".scala"
 	}
+}
+
+func hasDatabricksHeader(text string) bool {
+	first, _, _ := strings.Cut(text, "\n")
+	return strings.HasSuffix(strings.TrimSpace(first), databricksHeader)
+}
+
+// IsNotebookOfSQL reports whether a file is a notebook of Databricks that has only SQL, and so is no program.
+func IsNotebookOfSQL(file, text string) bool {
+	return hasDatabricksHeader(text) && Kind(file, text) == ""
 }
 
 // otherCell matches the start of a cell that makes a notebook of SQL a program. Some exports lose the word MAGIC.

@@ -236,6 +236,11 @@ func (r *reader) runProgram(name string, arguments []string) {
 		return
 	}
 	if inner, text := r.open(kind, name, nil); inner != nil && kind == sqlType {
+		if program.IsNotebookOfSQL(file, text) { // it runs in Spark, whatever its caller connects to
+			own := *r.task
+			own.Dialect, own.Database = "spark", task.Database{Namespace: r.server("hive")}
+			inner.task = &own
+		}
 		inner.parse(kind, text)
 	} else if inner != nil {
 		inner.shell = nil
