@@ -178,8 +178,7 @@ func (repo *Repository) MayMoveData(file, text string) bool {
 	case kind == "notebook":
 		return true
 	case kind != "python":
-		return usesLibrary(text) || strings.Contains(text, " main(") || strings.Contains(text, "extends App") ||
-			callsWrapper(repo.Rules, text)
+		return usesLibrary(text) || callsWrapper(repo.Rules, text) || repo.hasMain(file, text)
 	}
 	own := repo.outline(file, func() string { return text })
 	own.usesLibrary = own.usesLibrary || own.importsUnknown && (tableLike.MatchString(text) || statementString.MatchString(text))
@@ -197,6 +196,32 @@ func (repo *Repository) MayMoveData(file, text string) bool {
 		level = next
 	}
 	return own.usesLibrary
+}
+
+var (
+	// supertype matches the name of a class or a trait that a definition in Scala inherits from.
+	supertype   = regexp.MustCompile(`\b(?:extends|with)\s+(?:\w+\.)*([A-Z]\w*)`)
+	scalaObject = regexp.MustCompile(`\bobject\s+\w+\s+extends\b`)
+)
+
+// hasMain reports whether a file of Java or Scala has an entry point. An object of Scala may inherit it.
+func (repo *Repository) hasMain(file, text string) bool {
+	inherits := languageOf(file) == syntax.Scala && scalaObject.MatchString(text)
+	visited := map[string]bool{"": true, file: true}
+	for queue := []string{text}; len(queue) > 0; queue = queue[1:] {
+		if strings.Contains(queue[0], " main(") || strings.Contains(queue[0], "extends App") {
+			return true
+		} else if !inherits {
+			return false
+		}
+		for _, m := range supertype.FindAllStringSubmatch(queue[0], -1) {
+			if base := repo.Class(file, "", m[1]); !visited[base] {
+				code, _ := repo.read(base) // one that can't be read has no entry point
+				visited[base], queue = true, append(queue, code)
+			}
+		}
+	}
+	return false
 }
 
 // installed are the packages that a folder of the same name does not hide: people name folders after the tools that run them.
