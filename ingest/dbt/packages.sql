@@ -13,7 +13,9 @@
 {{- table }}{{ adapter.quote(c) }}
 {%- if c in rename %} as {{ rename[c] }}{% elif prefix or suffix %} as {{ adapter.quote(prefix ~ c ~ suffix) }}{% endif %}{% if not loop.last %}, {% endif %}
 {%- else %}
-{{- table }}*{% if except %} except ({{ except | join(', ') }}){% endif %}
+{{- table }}*{% if except %} except (
+{%- for c in except %}{{ adapter.quote(c) if modules.re.search('[^\\w"`]', c) and c[:1] not in '"`' else c }}{% if not loop.last %}, {% endif %}{% endfor -%}
+){% endif %}
 {%- endfor %}
 {%- endmacro %}
 
