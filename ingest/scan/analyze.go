@@ -151,7 +151,7 @@ func (s *scanner) analyzeJob(j *job, functions *routines.Index) {
 				declared, start := s.catalog.declared[n], t.Statement.Start
 				if reason := misfit(t, a.Dialect); !reason.IsZero() {
 					report(start, reason, analyzed.reachOfColumns(start))
-				} else if columns := undeclaredColumns(t, declared); columns != nil {
+				} else if columns := undeclaredColumns(t, declared, s.catalog.interim[n]); columns != nil {
 					reason = problem.DefinitionLacksColumn.New(t.Table, columns[0], declared.file, declared.line)
 					report(start, reason, reach{writes: []graph.Name{n}, columnsOnly: true, writtenColumns: columns})
 				}
@@ -193,7 +193,8 @@ func misfit(t *sql.Target, dialect string) problem.Value {
 }
 
 // undeclaredColumns returns the columns that a statement writes although the table's DDL, if there is any, lacks them.
-func undeclaredColumns(t *sql.Target, declared *table) (columns []string) {
+// The table has the interim columns at least for a while.
+func undeclaredColumns(t *sql.Target, declared *table, interim []string) (columns []string) {
 	if declared == nil || t.Mode == "CREATE" {
 		return nil
 	}
@@ -202,7 +203,8 @@ func undeclaredColumns(t *sql.Target, declared *table) (columns []string) {
 		has := func(c metadata.Column) bool {
 			return strings.EqualFold(c.Name, outer) || strings.EqualFold(c.Name, out.Name)
 		}
-		if !out.Unnamed && !out.Star && out.Name != "" && !slices.ContainsFunc(declared.Columns, has) {
+		isNamed := !out.Unnamed && !out.Star && out.Name != ""
+		if isNamed && !slices.ContainsFunc(declared.Columns, has) && !containsFold(interim, outer) {
 			columns = append(columns, outer)
 		}
 	}

@@ -23,6 +23,8 @@ type catalog struct {
 	derived, some map[graph.Name][]string
 	// added has the columns that ALTER TABLE adds to tables without DDL.
 	added map[graph.Name][]string
+	// interim has those that scripts other than migrations add to declared tables. They may drop them again.
+	interim map[graph.Name][]string
 	// byEnd has the declared tables by their name in lower case, with and without its first parts.
 	byEnd    map[string][]*table
 	problems []ingest.Problem

@@ -59,6 +59,7 @@ func (s *scanner) readDDL() {
 	c := s.catalog
 	c.declared, c.folders, c.byEnd = map[graph.Name]*table{}, map[string]graph.Name{}, map[string][]*table{}
 	c.derived, c.added, c.problems = map[graph.Name][]string{}, map[graph.Name][]string{}, nil
+	c.interim = map[graph.Name][]string{}
 
 	// Tables are created before other files copy or alter them.
 	var runs [][]*script
@@ -113,13 +114,13 @@ func (s *scanner) applyToOthers(run []*script) {
 	})
 	for _, one := range run {
 		for _, x := range one.changes {
-			switch {
-			case !strings.Contains(x.verb, "COLUMN"):
-			case c.declared[x.table] != nil:
-				needsSchemas = needsSchemas || !isOwn[x.table]
-			case x.verb == "ADD COLUMN" && !one.isMigration():
+			added := c.added
+			if strings.Contains(x.verb, "COLUMN") && c.declared[x.table] != nil {
+				needsSchemas, added = needsSchemas || !isOwn[x.table], c.interim
+			}
+			if x.verb == "ADD COLUMN" && !one.isMigration() {
 				for _, column := range x.columns {
-					c.added[x.table] = append(c.added[x.table], column.Name)
+					added[x.table] = append(added[x.table], column.Name)
 				}
 			}
 		}
