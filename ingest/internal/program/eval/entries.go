@@ -259,17 +259,18 @@ func (m *Machine) callEntry(c candidate) {
 	}
 	var self Value = c.class
 	if !c.function.isStatic {
-		self = m.someInstance(c.class)
+		self = m.someInstance(c.class, c.class.node.IsObject && c.function.Name() == "main")
 	}
 	m.CallOpenly(c.function.boundTo(self), Args{})
 }
 
-// someInstance returns the last instance of a class, or a new one. Any method may have set the fields that are None in that.
-func (m *Machine) someInstance(c *Class) *Instance {
+// someInstance returns the last instance of a class, or a new one. Any method may have set the fields that are None in that,
+// unless the program starts with it.
+func (m *Machine) someInstance(c *Class, isStart bool) *Instance {
 	if c.last == nil {
 		m.instantiate(c, Args{}, true)
 		for name, v := range c.last.Fields.All() {
-			if v == nil {
+			if v == nil && !isStart {
 				c.last.Fields.Put(name, &Unknown{Name: name.(string)})
 			}
 		}

@@ -171,18 +171,25 @@ func (p *scala) value(at At) Node {
 	for p.accept(",") {
 		a.Targets = append(a.Targets, p.target())
 	}
+	declared := ""
 	if p.accept(":") {
-		p.typeName(true)
+		declared = p.typeName(true)
 	}
 	if !p.accept("=") {
 		return &Block{At: at} // a subclass has the value
 	}
 	if p.is("_") && !p.peek(1).is(".") {
 		p.take()
+		a.Value = &Const{At: at, Value: defaultValues[declared]}
 	} else {
 		a.Value = p.expression()
 	}
 	return a
+}
+
+// defaultValues are those of a var that is initialized with an underscore, by its type. For other types it is null.
+var defaultValues = map[string]any{
+	"Boolean": false, "Byte": 0, "Short": 0, "Int": 0, "Long": 0, "Char": 0, "Float": 0.0, "Double": 0.0,
 }
 
 // target parses a pattern that takes a value apart: a name, a tuple, or Array(a, b).
