@@ -140,6 +140,18 @@ const maxSyntaxProblems = 100
 
 var variableInName = regexp.MustCompile(`\$\{[^}]*\}|\{\{[^}]*\}\}`)
 
+// isStaging reports whether a script creates a table and finally drops it, so that its name matters to no other job.
+func isStaging(a *sql.Analysis, t *sql.Table) bool {
+	var changes []sql.Change
+	for _, c := range a.Changes {
+		if c.Table == t || c.To == t {
+			changes = append(changes, c)
+		}
+	}
+	creates := func(c sql.Change) bool { return c.Verb == "CREATE" && c.Table == t }
+	return slices.ContainsFunc(changes, creates) && changes[len(changes)-1].Verb == "DROP"
+}
+
 // SyntaxProblems returns the first problem of each statement that the analysis of the step's SQL could not parse completely or
 // does not follow, and the names of tables that have a variable without a value, or depend on a setting that is not followed.
 func (s *Step) SyntaxProblems(a *sql.Analysis) (problems []ingest.Problem) {
@@ -157,6 +169,9 @@ func (s *Step) SyntaxProblems(a *sql.Analysis) (problems []ingest.Problem) {
 	}
 	for _, t := range a.Tables {
 		if v := variableInName.FindString(dated.OfRuns(t.String())); v != "" && !variables[v] && len(problems) < maxSyntaxProblems {
+			if isStaging(a, t) {
+				continue
+			}
 			variables[v] = true
 			at := strings.Index(strings.ToLower(s.SQL), strings.ToLower(v))
 			reason := problem.VariableInName.New(v, t)
