@@ -41,6 +41,7 @@ func (s *scanner) analyze() {
 	})
 	for _, j := range s.jobs {
 		s.declareResults(j)
+		s.completeCopies(j)
 	}
 }
 

@@ -28,7 +28,7 @@ func (s *scanner) limitProgramProblems() {
 	s.each("", len(s.jobs), func(i int) {
 		j := s.jobs[i]
 		for _, p := range j.problems {
-			if j.reaches[p] == nil && j.program != "" {
+			if j.reaches[p] == nil {
 				j.limitByTraces(p, s.programs.TracesOf(p.Where).Reaches, files)
 			}
 			if j.reaches[p] == nil {

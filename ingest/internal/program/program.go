@@ -132,8 +132,10 @@ func (repo *Repository) Read(env Env, p Program) *Result {
 		}
 		r.finishTasks()
 		r.reportUnknownOrigins(&r.result.Work)
+		r.noteFills(&r.result.Work)
 		for _, t := range r.result.Tasks {
 			r.reportUnknownOrigins(&t.Work)
+			r.noteFills(&t.Work)
 		}
 		r.reportMistakes(source)
 		repo.record(p.Path, reached, r.Traces)
@@ -180,6 +182,8 @@ type reader struct {
 	mentioned map[string]bool
 	// platforms are those of the drivers that the program's own file imports.
 	platforms func() []string
+	// item is the scope of the item of a rule that is being applied, or nil.
+	item *itemScope
 	// troubles counts the problems and the frames of unknown origin, including repeated ones.
 	troubles int
 	*pathState
@@ -294,10 +298,19 @@ func (r *reader) problem(why problem.Value) {
 }
 
 func (r *reader) problemAt(line int, reason problem.Value) {
+	if p := r.addProblem(line, reason); r.item != nil {
+		r.item.problems = append(r.item.problems, p)
+	}
+}
+
+// addProblem adds one to the current work, unless that has it, and returns it.
+func (r *reader) addProblem(line int, reason problem.Value) ingest.Problem {
 	r.noteTrouble()
-	if p := (ingest.Problem{Where: r.program.Path, Line: line}.Because(reason.Edit(eval.Spell))); !r.m.Importing() && r.work.isNew(p) {
+	p := ingest.Problem{Where: r.program.Path, Line: line}.Because(reason.Edit(eval.Spell))
+	if !r.m.Importing() && r.work.isNew(p) {
 		r.work.Problems = append(r.work.Problems, p)
 	}
+	return p
 }
 
 // text returns a value as a string with ${name} for what is not known. It is empty for nil.

@@ -31,6 +31,8 @@ type ruleCall struct {
 	values *eval.Dict
 	// frames are the DataFrames that the rule's reads refer to for that item.
 	frames []eval.Value
+	// scope collects the problems of that item, or is nil.
+	scope *itemScope
 }
 
 // apply records what the call does. It returns its result, and whether the rules have found any SQL or table in it.
@@ -49,7 +51,7 @@ func (c *ruleCall) apply() (result eval.Value, hasActed bool) {
 	var results []eval.Value
 	c.eachItem(func(c *ruleCall) {
 		c.values = c.variables()
-		if v := c.applyOnce(); v != nil {
+		if v := c.applyToItem(); v != nil {
 			results = append(results, v)
 		}
 	})
@@ -106,6 +108,7 @@ func (c *ruleCall) applyOnce() eval.Value {
 	}
 	r.m.Effect()
 	from, to := c.connections()
+	targets = c.noteTargets(to, targets, statements)
 
 	var result eval.Value
 	for _, sql := range statements {
@@ -257,6 +260,7 @@ func (c *ruleCall) write(to side, targets []storeName, values ...eval.Value) {
 // store adds a transfer to a data store, unless that is not known.
 func (c *ruleCall) store(to side, target storeName, t Transfer, values ...eval.Value) {
 	if t.To = to.ref(target); t.To.Name != "" {
+		t.isDescribed = !c.isBuiltIn
 		to.noteInsert(t.To, values...)
 		c.r.transfer(t, values...)
 	}

@@ -23,8 +23,7 @@ type Confined struct {
 
 // confine reports a problem that concerns only the readers of some tables and the sources of others.
 func (r *reader) confine(line int, reason problem.Value, reads, writes []task.Ref) {
-	r.problemAt(line, reason)
-	c := Confined{ingest.Problem{Where: r.program.Path, Line: line}.Because(reason.Edit(eval.Spell)), reads, writes}
+	c := Confined{r.addProblem(line, reason), reads, writes}
 	if !r.m.Importing() && r.work.isNew(c.Problem, reads, writes) {
 		r.Confined = append(r.Confined, c)
 	}
@@ -41,8 +40,15 @@ type Reach struct {
 
 // problemWithin reports a problem with its reach.
 func (r *reader) problemWithin(line int, reason problem.Value, reach Reach) {
-	r.problemAt(line, reason)
-	reach.Problem = ingest.Problem{Where: r.program.Path, Line: line}.Because(reason.Edit(eval.Spell))
+	if r.item != nil && reach.File == "" && reach.Writes == nil { // the item may know more
+		r.problemAt(line, reason)
+		return
+	}
+	reach.Problem = r.addProblem(line, reason)
+	r.addReach(reach)
+}
+
+func (r *reader) addReach(reach Reach) {
 	if !r.m.Importing() && r.work.isNew(reach.Problem, reach.File, reach.Reads, reach.Writes) {
 		r.Reaches = append(r.Reaches, reach)
 	}
