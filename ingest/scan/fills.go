@@ -21,7 +21,8 @@ func (s *scanner) fills(j *job, step *task.Step, kind program.FillKind) bool {
 		return len(list) == 1 && (name == list[0].Name || strings.HasSuffix(list[0].Name, "."+name))
 	}
 	return slices.ContainsFunc(s.programs.TracesOf(cmp.Or(j.program, j.File)).Fills, func(f program.Fill) bool {
-		return f.Kind == kind && isOnly(f.To, step.Outputs) && (kind != program.Copied || isOnly(f.From, step.Inputs))
+		hasSource := kind != program.Copied || isOnly(f.From, step.Inputs)
+		return f.Kind == kind && isOnly(f.To, step.Outputs) && hasSource
 	})
 }
 
@@ -41,7 +42,8 @@ func (s *scanner) completeCopies(j *job) {
 		out.From = slices.DeleteFunc(out.From, func(x task.Source) bool { return x.Ref == from && x.Column == "" })
 		for _, name := range columns {
 			if !strings.Contains(name, ".") { // nested fields go with their column
-				out.Columns = append(out.Columns, task.Column{Name: name, From: []task.Source{{Ref: from, Column: name}}})
+				sources := []task.Source{{Ref: from, Column: name}}
+				out.Columns = append(out.Columns, task.Column{Name: name, From: sources})
 			}
 		}
 	}

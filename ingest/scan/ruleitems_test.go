@@ -21,12 +21,13 @@ kit.copy_all([{"from": "raw.a", "to": "mart.a"}, `
 		{"jobs/j.yml", steps + `- {sql: "select x from raw.b {{ more }}", table: mart.b}`, 1},
 		{"jobs/j.yml", steps + "- {sql: missing.sql, table: mart.b}", 1},
 	} {
-		l, err := Folder(t.Context(), writeFiles(t, map[string]string{SettingsFile: rules, c.file: c.text}), Options{})
+		files := map[string]string{SettingsFile: rules, c.file: c.text}
+		l, err := Folder(t.Context(), writeFiles(t, files), Options{})
 		if err != nil {
 			t.Fatal(err)
 		}
 		if len(l.Problems) == 0 || l.Counts.Whole != c.whole {
-			t.Errorf("%s: %d tables are fully traced, want %d; problems: %v", c.text, l.Counts.Whole, c.whole, l.Problems)
+			t.Errorf("%s: %d fully traced, want %d; problems: %v", c.text, l.Counts.Whole, c.whole, l.Problems)
 		}
 	}
 }

@@ -33,7 +33,8 @@ func init() {
 // nil.
 func (r *reader) hadoopPath(v eval.Value) eval.Value {
 	u, ok := v.(*eval.Unknown)
-	if !ok || u.Callee == nil || lastPart(u.Callee.QualifiedName()) != "Path" || len(u.Args.List) == 0 {
+	isPath := ok && u.Callee != nil && lastPart(u.Callee.QualifiedName()) == "Path"
+	if !isPath || len(u.Args.List) == 0 {
 		return nil
 	}
 	var parts []string

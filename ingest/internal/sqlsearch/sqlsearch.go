@@ -28,13 +28,16 @@ func MustCompile(keywords, expression string) *Pattern {
 }
 
 func isWordByte(c byte) bool {
-	return c == '_' || '0' <= c && c <= '9' || 'a' <= c|0x20 && c|0x20 <= 'z'
+	isDigit, isLetter := '0' <= c && c <= '9', 'a' <= c|0x20 && c|0x20 <= 'z'
+	return c == '_' || isDigit || isLetter
 }
 
 // find returns the bounds of the first match from an offset on. start is -1 if there is none.
 func (p *Pattern) find(text string, from int) (start, end int) {
 	for i := from; i < len(text); i++ {
-		if !p.isFirst[text[i]] || i > 0 && isWordByte(text[i-1]) && isWordByte(text[i]) {
+		if !p.isFirst[text[i]] {
+			continue
+		} else if i > 0 && isWordByte(text[i-1]) && isWordByte(text[i]) {
 			continue
 		}
 		rest := text[i:]

@@ -23,7 +23,8 @@ func TestPatternMatchesAsRegexpDoes(t *testing.T) {
 		if got, want := fast.ReplaceAllStringFunc(text, mark), plain.ReplaceAllStringFunc(text, mark); got != want {
 			t.Fatalf("got %q, want %q", got, want)
 		}
-		if all := slices.Collect(fast.All(text)); !slices.EqualFunc(all, plain.FindAllStringSubmatch(text, -1), slices.Equal) {
+		all := slices.Collect(fast.All(text))
+		if !slices.EqualFunc(all, plain.FindAllStringSubmatch(text, -1), slices.Equal) {
 			t.Fatalf("%q: got %q", text, all)
 		}
 		got, want := fast.FindStringSubmatch(text), plain.FindStringSubmatch(text)
