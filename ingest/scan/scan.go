@@ -6,7 +6,8 @@
 //  2. Package parser reads each file, and evaluates programs (programs.go). What a file does counts as the files that run it make it
 //     do (jobs.go). Others take the values of their variables from around them (values.go, templates.go), and bare queries their tables
 //     (targets.go).
-//  3. Platforms that are used without a host get one (servers.go). Dynamic SQL, synonyms and calls are resolved (procedures.go).
+//  3. Platforms that are used without a host get one (servers.go), and SQL gets a current schema (currentschemas.go).
+//     Dynamic SQL, synonyms and calls are resolved (procedures.go).
 //  4. The DDL of all files makes a catalog (ddl.go, sequence.go). The files whose parsers asked for it, or for what other files
 //     read (wanted.go), are read again.
 //  5. The SQL is analyzed in the order of its dependencies, for problems and counts (analyze.go).
@@ -152,6 +153,9 @@ func (s *scanner) read() {
 	s.readJobs(append(s.readProjects(projects), s.addTools()...))
 	s.completeModels(projects)
 	s.analyze()
+	if s.isCancelled() {
+		return
+	}
 	s.joinPartitionFiles()
 	s.readWorkbooks()
 	s.list(projects)
@@ -187,7 +191,7 @@ func newScanner(ctx context.Context, files Files, o Options) (*scanner, error) {
 		text, _, err := s.all.text(path)
 		return text, err
 	})
-	s.programs.Rules = s.rules
+	s.programs.Rules, s.programs.IsCancelled = s.rules, s.isCancelled
 	s.listing.Counts = ingest.Counts{Files: len(s.all.Paths), Skipped: map[string]int{}, Tasks: map[string]int{}}
 	return s, nil
 }
@@ -265,11 +269,13 @@ func (s *scanner) recognize(name string) (f file, p ingest.Problem) {
 	return file{text: text}, syntaxProblem(name, text)
 }
 
+func (s *scanner) isCancelled() bool { return s.ctx.Err() != nil }
+
 // each calls f for 0 to n-1 on all cores, unless the scan is cancelled. step names the work for Options.Progress, or is empty.
 func (s *scanner) each(step string, n int, f func(i int)) {
 	var done atomic.Int64
 	parallel.For(n, func(i int) {
-		if s.ctx.Err() != nil {
+		if s.isCancelled() {
 			return
 		}
 		f(i)

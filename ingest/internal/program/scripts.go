@@ -9,8 +9,10 @@ import (
 
 	"headwater/ingest/internal/program/eval"
 	"headwater/ingest/internal/program/frame"
+	"headwater/ingest/internal/sqlsearch"
 	"headwater/ingest/task"
 	"headwater/internal/problem"
+	"headwater/internal/sqlshape"
 )
 
 // A target is where SQL runs.
@@ -66,12 +68,11 @@ var (
 		`copy\s+(into\s|\S+\s*(\(|from\s|to\s)|\()|call\s+[\w.]+\s*\(|(create|drop|alter|refresh)\s+((or\s+replace|temp\w*|external|materialized|` +
 		`transient|unlogged|global)\s+)*(table|view)\s+(if\s|\S+\s*(\(|;|$|` +
 		`(as|like|using|add|rename|partition(ed)?|cluster|with|options|comment|stored|location|engine|to|on|cascade)\b))|(begin|use\s+\S+)\s*;)`)
-	queryStart = regexp.MustCompile(sqlLead + `(select|with|from|table|values)\b`)
 	// writingQuery matches a statement that begins like a query.
-	writingQuery = regexp.MustCompile(`(?i)\binsert\s+(into|overwrite)\b|\bmerge\s+into\b`)
+	writingQuery = sqlsearch.MustCompile("insert merge", `insert\s+(into|overwrite)\b|merge\s+into\b`)
 	// definitionStart matches one that defines something, with its name. temporary matches one of these that ends with the session.
 	definitionStart = regexp.MustCompile(sqlLead + "(?:create|drop|alter)\\s+(?:\\w+\\s+){0,4}?(?:table|view|catalog)\\s+(?:if\\s+(?:not\\s+)?exists\\s+)?([\\w.`\"$#{}]+)")
-	temporary       = regexp.MustCompile(`(?i)\bcreate\s+(\w+\s+){0,3}temp(orary)?\s|\binto\s+(#|temp)`)
+	temporary       = sqlsearch.MustCompile("create into", `create\s+(\w+\s+){0,3}temp(orary)?\s|into\s+(#|temp)`)
 	// idleStart matches one that does nothing with tables.
 	idleStart = regexp.MustCompile(sqlLead + `((show|describe|desc|explain|pragma|vacuum|optimize|analyze|msck|refresh\s+table|grant|revoke|uncache|commit|` +
 		`rollback|install|add\s+jar|(create|drop)\s+(database|schema|volume|widget))\b[^;]*|load\s+\w+|set\s[^;]*|begin|select\s+(1|version\(\)))?\s*;?\s*$`)
@@ -92,6 +93,11 @@ func isStatement(v eval.Value) bool {
 	return strings.Contains(" -- /* se wi in me re up de tr lo co ca cr dr al be us ", " "+verb+" ") && statementStart.MatchString(eval.Spell(text))
 }
 
+// beginsAsQuery reports whether a statement does, also in the short forms of Spark and DuckDB.
+func beginsAsQuery(sql string) bool {
+	return sqlshape.IsQuery(eval.Spell(sql), "FROM", "TABLE", "VALUES")
+}
+
 func isSQLFile(name string) bool {
 	name = strings.TrimSuffix(strings.TrimSuffix(strings.TrimSuffix(name, ".j2"), ".jinja2"), ".jinja")
 	return slices.Contains([]string{".sql", ".hql", ".ddl", ".bql"}, strings.ToLower(path.Ext(name)))
@@ -104,7 +110,7 @@ func (r *reader) sqlOf(v eval.Value, targets ...task.Ref) (string, bool) {
 	if !ok && v != nil {
 		text = r.m.Text(v)
 	}
-	if spelled := r.text(text); strings.HasPrefix(strings.TrimSpace(spelled), "${") {
+	if spelled := r.text(text); beginsUnknown(spelled) {
 		why := problem.DynamicSQL.New(variable.FindString(spelled))
 		if slices.Contains(targets, task.Ref{}) {
 			targets = nil
@@ -114,6 +120,9 @@ func (r *reader) sqlOf(v eval.Value, targets ...task.Ref) (string, bool) {
 	}
 	return text, strings.TrimSpace(text) != ""
 }
+
+// beginsUnknown reports whether SQL begins with a variable, so that it may be any statement.
+func beginsUnknown(sql string) bool { return strings.HasPrefix(strings.TrimSpace(sql), "${") }
 
 var variable = regexp.MustCompile(`\$\{[^}]*\}`)
 
@@ -130,7 +139,11 @@ func unknownFragment(sql string) string {
 	if !isUnknown(sql) {
 		return ""
 	}
-	for _, m := range loneVariable.FindAllStringSubmatch(quotedOrEnd.ReplaceAllString(sql, ";"), -1) {
+	code := quotedOrEnd.ReplaceAllLiteralString(sql, ";")
+	if !isUnknown(code) { // the variables are mostly in strings
+		return ""
+	}
+	for _, m := range loneVariable.FindAllStringSubmatch(code, -1) {
 		if !slices.Contains(beforeValues, strings.ToLower(strings.TrimSpace(m[1]))) && !strings.Contains(m[2], "date") {
 			return m[2]
 		}
