@@ -5,84 +5,90 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log"
-	"os"
-	"os/exec"
-	"strings"
+	"net/http"
+	"slices"
 
 	"golang.org/x/sync/errgroup"
+
+	"headwater/internal/kube"
 )
 
-// render returns the manifests of the chart with some of its examples.
-func render(examples ...string) (release, error) {
-	cmd := exec.Command("helm", "template", "hw", ".", "--namespace", "default", "--kube-version", "1.30.0",
-		"--set", "secret.data.token="+token+",secret.data.cluster-token="+clusterToken)
-	for _, name := range examples {
-		cmd.Args = append(cmd.Args, "-f", "examples/"+name+".yaml")
+// selectScenarios returns the scenarios with some names, or all if there are none.
+func selectScenarios(o options, names []string) ([]scenario, error) {
+	all := scenarios
+	if o.from != "" {
+		all = append([]scenario{{name: "former", run: upgradeFrom(cmp.Or(o.fromChart, o.chart))}}, all...)
 	}
-	cmd.Dir, cmd.Stderr = "deploy/helm/headwater", os.Stderr
-	text, err := cmd.Output()
-	if err != nil {
-		return nil, err
+	var known []string
+	for _, s := range all {
+		known = append(known, s.name)
 	}
-	return parseRelease(string(text))
+	for _, name := range names {
+		if !slices.Contains(known, name) {
+			return nil, fmt.Errorf("there is no scenario %q, only %v", name, known)
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(all), func(s scenario) bool {
+		return len(names) > 0 && !slices.Contains(names, s.name)
+	}), nil
 }
 
-// rehearseChart installs a single server and a cluster, upgrades them unless from is empty, and then restarts them.
-func rehearseChart(ctx context.Context, n *network, program, from string) error {
-	alone, aloneErr := render("server")
-	cluster, err := render("region", "gateways")
-	if err := cmp.Or(aloneErr, err); err != nil {
+// rehearseChart runs scenarios in one Kubernetes cluster.
+func rehearseChart(ctx context.Context, nw *network, o options, names []string) error {
+	selected, err := selectScenarios(o, names)
+	if err != nil {
 		return err
 	}
-	first := cmp.Or(from, program)
-	server, serverErr := startSet(ctx, n, alone, "hw-server", first)
-	region, regionErr := startSet(ctx, n, cluster, "hw-region", first)
-	gateway, err := startSet(ctx, n, cluster, "hw-gateway", first)
-	if err := cmp.Or(serverErr, regionErr, err); err != nil {
+	api, err := startControlPlane(ctx, nw.dir+"/kubernetes")
+	if err != nil {
 		return err
 	}
-	job := cluster["Job"]["hw-catalog"]
-	install := cluster.container(job, 0)
-	if from != "" { // an earlier release may have no catalog files
-		var copies []string
-		for _, p := range region.pods {
-			copies = append(copies, p.host+":8080")
-		}
-		install.args = []string{"admin", "region", "set", "eu", strings.Join(copies, ","), "--server", gateway.url}
-	}
-	if err := n.complete(install, first, job.Spec.BackoffLimit); err != nil {
+	n, err := startNode(ctx, api, nw, map[string]string{
+		"headwater:" + formerImage: o.from, "headwater:" + currentImage: o.program, "headwater:" + nextImage: o.program,
+	})
+	if err != nil {
 		return err
 	}
-	ready := func() error { return errors.Join(server.checkReady(), region.checkReady(), gateway.checkReady()) }
-	if err := await(ctx, ready); err != nil {
-		return err
-	}
-	log.Print("the cluster has formed")
 
-	steps := []string{"restart"}
-	if from != "" {
-		steps = []string{"upgrade", "restart"}
+	var running errgroup.Group
+	running.SetLimit(o.parallel)
+	errs := make([]error, len(selected))
+	for i, s := range selected {
+		running.Go(func() error {
+			errs[i] = s.runOn(ctx, n, o.chart)
+			return nil
+		})
 	}
-	onServer := &load{events: server.url, queries: server.url}
-	onCluster := &load{events: region.url, queries: gateway.url}
-	for _, step := range steps {
-		stopServer, stopCluster := onServer.start(ctx), onCluster.start(ctx)
-		var rolling errgroup.Group
-		for _, s := range []*statefulSet{server, region, gateway} {
-			rolling.Go(func() error { return s.roll(ctx, program) })
-		}
-		err := errors.Join(rolling.Wait(), n.complete(cluster.container(job, 0), program, job.Spec.BackoffLimit))
-		single, replicated := stopServer(), stopCluster()
-		log.Printf("%s of the single server: %s", step, single)
-		log.Printf("%s of the cluster: %s", step, replicated)
-		if err := errors.Join(err, onServer.verify(), onCluster.verify()); err != nil {
-			return fmt.Errorf("%s: %w", step, err)
-		}
-		log.Print("no acknowledged event is lost")
-		if step == "restart" && replicated.events.failed > 0 {
-			return errors.New("the cluster has rejected events, although its primary can hand over")
-		}
+	return errors.Join(running.Wait(), errors.Join(errs...))
+}
+
+// runOn runs a scenario in a namespace that admits only restricted pods, and deletes that afterwards.
+func (s scenario) runOn(ctx context.Context, n *node, chart string) error {
+	labels := kube.Object{"pod-security.kubernetes.io/enforce": "restricted"}
+	namespace := kube.Object{"metadata": kube.Object{"name": s.name, "labels": labels}}
+	if err := n.api.Do(ctx, http.MethodPost, "/api/v1/namespaces", namespace, nil); err != nil {
+		return err
 	}
-	return nil
+
+	service := func(component string) func() string {
+		return func() string { return n.services.url(s.name + "-" + component) }
+	}
+	r := &release{ctx: ctx, name: s.name, chart: chart, node: n}
+	r.set("image.tag=" + currentImage)
+	if s.single {
+		r.values = append(r.values, "-f", chart+"/examples/server.yaml")
+		r.load = &load{events: service("server"), queries: service("server"), token: token}
+	} else {
+		r.values = append(r.values, "-f", chart+"/examples/region.yaml", "-f", chart+"/examples/gateways.yaml")
+		r.load = &load{events: service("region"), queries: service("gateway"), token: token}
+	}
+	if !s.ownSecret {
+		r.set("secret.data.token=" + token + ",secret.data.cluster-token=" + clusterToken)
+	}
+
+	loading, stopLoad := context.WithCancel(ctx)
+	r.load.start(loading)
+	s.run(r)
+	stopLoad()
+	return errors.Join(r.err, n.api.Do(ctx, http.MethodDelete, "/api/v1/namespaces/"+s.name, nil, nil))
 }

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -9,6 +10,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"go.yaml.in/yaml/v3"
 	"golang.org/x/sync/errgroup"
@@ -27,7 +29,7 @@ type service struct {
 var needImages = []string{"HEADWATER_KAFKA", "HEADWATER_STORE", "HEADWATER_INIT"}
 
 func (s service) container(name string) *container {
-	c := &container{host: name, args: s.Command, writable: []string{"/data", "/tmp"}}
+	c := &container{name: name, host: name, args: s.Command, writable: []string{"/data", "/tmp"}}
 	for key, value := range s.Environment {
 		if !slices.Contains(needImages, key) {
 			c.env = append(c.env, key+"="+os.Expand(value, func(variable string) string {
@@ -41,14 +43,17 @@ func (s service) container(name string) *container {
 
 // up returns once a service is healthy, or has completed if it has no health check.
 func (s service) up(ctx context.Context, n *network, c *container, program string) error {
-	if s.Healthcheck.Test == nil {
-		retries, _ := strconv.Atoi(strings.TrimPrefix(s.Restart, "on-failure:")) // otherwise there are none
-		return n.complete(c, program, retries)
-	}
-	if err := n.start(c, program); err != nil {
+	if err := cmp.Or(n.attach(c), n.publish(func(hosts map[string]string) { hosts[c.host] = c.ip })); err != nil {
 		return err
 	}
-	return await(ctx, func() error { return c.command(s.Healthcheck.Test[1:]).Run() })
+	if s.Healthcheck.Test == nil {
+		retries, _ := strconv.Atoi(strings.TrimPrefix(s.Restart, "on-failure:")) // otherwise there are none
+		return c.complete(program, retries)
+	}
+	if err := c.start(program); err != nil {
+		return err
+	}
+	return awaitFor(ctx, 5*time.Minute, func() error { return c.command(s.Healthcheck.Test[1:]).Run() })
 }
 
 // rehearseCompose starts Headwater's services in the order of their dependencies, and asks about the sample data.

@@ -17,12 +17,19 @@ import (
 
 // A load is four producers and a reader. None of them repeats a request.
 type load struct {
-	events, queries string // URLs
+	// events and queries return URLs.
+	events, queries func() string
 
-	mu sync.Mutex // guards acknowledged and all tallies
-	// acknowledged has the table of each event that has a receipt.
+	mu    sync.Mutex // guards the fields below
+	token string
+	// acknowledged has the table of each event that has a receipt. The first verified of them have been found.
 	acknowledged []string
+	verified     int
+	outcome      outcome
 }
+
+// requestPause is how long a client waits between two requests.
+const requestPause = 400 * time.Millisecond
 
 type tally struct {
 	sent, failed int
@@ -39,7 +46,7 @@ func (o outcome) String() string {
 func (t tally) String() string {
 	text := fmt.Sprintf("the slowest took %.1f s, and %d of %d failed", t.slowest.Seconds(), t.failed, t.sent)
 	if t.lastError != nil {
-		text += ": " + t.lastError.Error()
+		text += ": " + strings.TrimSpace(t.lastError.Error())
 	}
 	return text
 }
@@ -48,12 +55,22 @@ func newClient() *http.Client {
 	return &http.Client{Timeout: 30 * time.Second, Transport: &http.Transport{}}
 }
 
-func post(c *http.Client, url, body string) (string, error) {
-	request, err := http.NewRequest(http.MethodPost, url, strings.NewReader(body))
+func (l *load) setToken(token string) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.token = token
+}
+
+// send sends a GET request if the body is empty, and otherwise a POST.
+func (l *load) send(c *http.Client, url, body string) (string, error) {
+	method := map[bool]string{true: http.MethodGet, false: http.MethodPost}[body == ""]
+	request, err := http.NewRequest(method, url, strings.NewReader(body))
 	if err != nil {
 		return "", err
 	}
-	request.Header = http.Header{"Authorization": {"Bearer " + token}, "Content-Type": {"application/json"}}
+	l.mu.Lock()
+	request.Header = http.Header{"Authorization": {"Bearer " + l.token}, "Content-Type": {"application/json"}}
+	l.mu.Unlock()
 	response, err := c.Do(request)
 	if err != nil {
 		return "", err
@@ -66,29 +83,30 @@ func post(c *http.Client, url, body string) (string, error) {
 	return string(answer), err
 }
 
-// find returns an error unless a server has all of some tables.
-func find(c *http.Client, url string, tables []string) error {
+func (l *load) query(c *http.Client, query string) (string, error) {
+	body, _ := json.Marshal(map[string]string{"query": query}) // strings always encode
+	return l.send(c, l.queries()+"/graphql", string(body))
+}
+
+// find returns an error unless the servers have all of some tables.
+func (l *load) find(c *http.Client, tables []string) error {
 	var fields string
 	for i, table := range tables {
 		fields += fmt.Sprintf(`t%d: node(of: {namespace: "db", name: %q}) { name } `, i, table)
 	}
-	body, _ := json.Marshal(map[string]string{"query": "{" + fields + "}"}) // strings always encode
-	answer, err := post(c, url+"/graphql", string(body))
+	answer, err := l.query(c, "{ __typename "+fields+"}")
 	for _, table := range tables {
 		if err == nil && !strings.Contains(answer, `"name":"`+table+`"`) {
-			err = fmt.Errorf("%s is missing: %.300s", table, answer)
+			err = fmt.Errorf("%s is missing: %.500s", table, answer)
 		}
 	}
 	return err
 }
 
-// start runs the clients until stop is called.
-func (l *load) start(ctx context.Context) (stop func() outcome) {
-	ctx, cancel := context.WithCancel(ctx)
-	var clients sync.WaitGroup
-	var o outcome
+// start runs the clients until ctx ends.
+func (l *load) start(ctx context.Context) {
 	repeat := func(t *tally, request func(*http.Client) error) {
-		for c := newClient(); retry.Sleep(ctx, 100*time.Millisecond); {
+		for c := newClient(); retry.Sleep(ctx, requestPause); {
 			began := time.Now()
 			err := request(c)
 			l.mu.Lock()
@@ -99,25 +117,28 @@ func (l *load) start(ctx context.Context) (stop func() outcome) {
 			l.mu.Unlock()
 		}
 	}
-
-	// The reader asks for the first table, once that is there.
-	if await(ctx, func() error { return l.produce(newClient()) }) == nil && await(ctx, l.verify) == nil {
-		first := l.acknowledged[:1]
-		clients.Go(func() { repeat(&o.queries, func(c *http.Client) error { return find(c, l.queries, first) }) })
-	}
 	for range 4 {
-		clients.Go(func() { repeat(&o.events, l.produce) })
+		go repeat(&l.outcome.events, l.produce)
 	}
-	return func() outcome {
-		cancel()
-		clients.Wait()
-		return o
-	}
+	go repeat(&l.outcome.queries, func(c *http.Client) error {
+		l.mu.Lock()
+		first := l.acknowledged[:min(1, l.verified)]
+		l.mu.Unlock()
+		return l.find(c, first)
+	})
+}
+
+// takeOutcome returns how requests have fared since the last call.
+func (l *load) takeOutcome() (o outcome) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	o, l.outcome = l.outcome, o
+	return o
 }
 
 func (l *load) produce(c *http.Client) error {
 	table := "t" + strings.ToLower(rand.Text())
-	_, err := post(c, l.events+"/api/v1/lineage", fmt.Sprintf(`{"eventTime": %q,
+	_, err := l.send(c, l.events()+"/api/v1/lineage", fmt.Sprintf(`{"eventTime": %q,
 		"job": {"namespace": "jobs", "name": %q}, "outputs": [{"namespace": "db", "name": %[2]q}]}`,
 		time.Now().Format(time.RFC3339), table))
 	if err == nil {
@@ -128,15 +149,21 @@ func (l *load) produce(c *http.Client) error {
 	return err
 }
 
-// verify returns an error if an acknowledged event is missing. The clients must not be running.
-func (l *load) verify() error {
-	ctx, cancel := context.WithTimeout(context.Background(), time.Minute) // events are applied after their receipts
-	defer cancel()
+// verify looks for all events that have been acknowledged so far, and returns how many there are.
+func (l *load) verify(ctx context.Context) (int, error) {
+	l.mu.Lock()
+	all := l.acknowledged
+	l.mu.Unlock()
 	c := newClient()
-	for tables := range slices.Chunk(l.acknowledged, 20) {
-		if err := await(ctx, func() error { return find(c, l.queries, tables) }); err != nil {
-			return err
+	defer c.CloseIdleConnections()
+	for tables := range slices.Chunk(all, 20) {
+		// Events are applied after their receipts.
+		if err := awaitFor(ctx, time.Minute, func() error { return l.find(c, tables) }); err != nil {
+			return 0, fmt.Errorf("an acknowledged event is lost: %w", err)
 		}
 	}
-	return nil
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.verified = len(all)
+	return len(all), nil
 }

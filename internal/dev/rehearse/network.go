@@ -5,20 +5,28 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
 	"sync"
-	"syscall"
 	"time"
 )
 
 // user is that of the image.
 const user = 65532
 
-// token and clusterToken are the secrets of the rehearsal.
-var token, clusterToken = rand.Text(), rand.Text()
+// hub is the address of the rehearsal itself.
+const hub = "10.99.0.1"
+
+// secretPrefix begins all tokens of the rehearsal, so that they can be looked for in logs.
+var secretPrefix = rand.Text()
+
+// token and clusterToken are the secrets that a deployment begins with.
+var token, clusterToken = newToken(), newToken()
+
+func newToken() string { return secretPrefix + rand.Text() }
 
 // A network is a bridge with containers. A hosts file that they share takes the place of DNS.
 type network struct {
@@ -27,13 +35,14 @@ type network struct {
 	mu    sync.Mutex // guards the fields below
 	hosts map[string]string
 	used  int // addresses
-	roots map[string]bool
+	// attached has the containers that have an address.
+	attached map[*container]bool
 }
 
-// A container is one run of a program. Runs with the same host name share their files.
+// A container is a program with a root folder and an address. Containers with the same name share their files.
 type container struct {
-	host      string
-	args, env []string
+	name, host string
+	args, env  []string
 	// files are read-only, and writable lists the folders that are volumes.
 	files    map[string][]byte
 	writable []string
@@ -55,29 +64,36 @@ func shell(commands ...string) error {
 
 func newNetwork() (*network, error) {
 	dir, err := os.MkdirTemp("", "rehearse")
-	n := &network{dir: dir, hosts: map[string]string{}, roots: map[string]bool{}, used: 1}
+	n := &network{dir: dir, attached: map[*container]bool{}, hosts: map[string]string{}, used: 1}
 	return n, errors.Join(err, shell("mount -t tmpfs tmpfs /run", "ip link set lo up",
 		"ip link add hub address 02:00:00:00:00:01 type bridge",
-		"ip addr add 10.99.0.1/24 dev hub", "ip link set hub up"))
+		"ip addr add "+hub+"/16 dev hub", "ip link set hub up"))
 }
 
-// register gives a host an address that nobody has had, and tells all containers. root may be empty.
-func (n *network) register(host, root string) (ip string, err error) {
+// publish changes what names resolve to, in all containers.
+func (n *network) publish(change func(hosts map[string]string)) (err error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	n.used++
-	n.hosts[host] = fmt.Sprint("10.99.0.", n.used)
-	if root != "" {
-		n.roots[root] = true
+	before := maps.Clone(n.hosts)
+	change(n.hosts)
+	if maps.Equal(before, n.hosts) {
+		return nil
 	}
-	var text []byte
+	for c := range n.attached {
+		err = errors.Join(err, n.writeHosts(c))
+	}
+	return err
+}
+
+// writeHosts writes the hosts file of a container, which always has its own name. n.mu is held.
+func (n *network) writeHosts(c *container) error {
+	text := fmt.Appendln(nil, c.ip, c.host)
 	for name, ip := range n.hosts {
-		text = fmt.Appendln(text, ip, name)
+		if name != c.host {
+			text = fmt.Appendln(text, ip, name)
+		}
 	}
-	for root := range n.roots {
-		err = errors.Join(err, replaceFile(filepath.Join(root, "etc/hosts"), text))
-	}
-	return n.hosts[host], err
+	return replaceFile(filepath.Join(c.root, "etc/hosts"), text)
 }
 
 func replaceFile(name string, data []byte) error {
@@ -85,24 +101,40 @@ func replaceFile(name string, data []byte) error {
 		os.Rename(name+".new", name))
 }
 
-// start runs a container at a new address.
-func (n *network) start(c *container, program string) (err error) {
-	name, _, _ := strings.Cut(c.host, ".")
-	c.root = filepath.Join(n.dir, name)
-	c.ip, err = n.register(c.host, c.root)
+// attach gives a container its root folder, and an address that nobody has had.
+func (n *network) attach(c *container) error {
+	n.mu.Lock()
+	n.used++
+	c.root, c.ip = filepath.Join(n.dir, c.name), fmt.Sprintf("10.99.%d.%d", n.used/250, n.used%250+1)
+	n.attached[c] = true
+	err := n.writeHosts(c)
+	n.mu.Unlock()
+	inside := "ip -n " + c.ip
+	return errors.Join(err, shell("ip netns add "+c.ip,
+		"ip link add "+c.ip+" master hub up type veth peer name eth0 netns "+c.ip,
+		inside+" addr add "+c.ip+"/16 dev eth0", inside+" link set eth0 up", inside+" link set lo up"))
+}
+
+// detach takes a container's address away. It then answers nothing, not even with a refusal.
+func (n *network) detach(c *container) error {
+	n.mu.Lock()
+	delete(n.attached, c)
+	n.mu.Unlock()
+	return shell("ip link del "+c.ip, "ip netns del "+c.ip)
+}
+
+// start runs a program in a container that is attached. Its output is appended to the file c.root+".log".
+func (c *container) start(program string) (err error) {
 	for path, data := range c.files {
 		err = errors.Join(err, replaceFile(filepath.Join(c.root, path), data))
 	}
 	for _, path := range c.writable {
 		err = errors.Join(err, os.MkdirAll(c.root+path, 0o755), os.Chown(c.root+path, user, user))
 	}
-	if err != nil {
-		return err
+	if c.cmd == nil {
+		err = errors.Join(err, shell("touch -a "+c.root+"/headwater", "mount --bind "+program+" "+c.root+"/headwater"))
 	}
-	inside := "ip -n " + c.ip
-	if err := shell("touch -a "+c.root+"/headwater", "mount --bind "+program+" "+c.root+"/headwater",
-		"ip netns add "+c.ip, "ip link add "+c.ip+" master hub up type veth peer name eth0 netns "+c.ip,
-		inside+" addr add "+c.ip+"/24 dev eth0", inside+" link set eth0 up", inside+" link set lo up"); err != nil {
+	if err != nil {
 		return err
 	}
 	output, err := os.OpenFile(c.root+".log", os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
@@ -122,30 +154,16 @@ func (c *container) command(args []string) *exec.Cmd {
 	return cmd
 }
 
-// wait waits until a container has ended. Its address then answers nothing, not even with a refusal.
-func (c *container) wait() error {
-	if err := errors.Join(c.cmd.Wait(), shell("ip link del "+c.ip, "ip netns del "+c.ip)); err != nil {
-		return fmt.Errorf("%s: %w", c.host, err)
-	}
-	return nil
-}
-
-// stop returns an error unless a container exits with 0 within its grace period.
-func (c *container) stop(grace time.Duration) error {
-	defer time.AfterFunc(grace, func() { _ = c.cmd.Process.Kill() }).Stop()
-	return errors.Join(c.cmd.Process.Signal(syscall.SIGTERM), c.wait())
-}
-
 // complete runs a container until it succeeds, and at most 1+retries times.
-func (n *network) complete(c *container, program string, retries int) error {
+func (c *container) complete(program string, retries int) error {
 	for ; ; retries-- {
-		if err := n.start(c, program); err != nil {
+		if err := c.start(program); err != nil {
 			return err
 		}
-		if err := c.wait(); err == nil || retries == 0 {
+		if err := c.cmd.Wait(); err == nil || retries == 0 {
 			return err
 		}
-		time.Sleep(10 * time.Second) // the shortest pause of a job in Kubernetes
+		time.Sleep(time.Second)
 	}
 }
 
@@ -155,7 +173,7 @@ func (n *network) checkLogs() error {
 	for _, file := range logs {
 		text, readErr := os.ReadFile(file)
 		err = errors.Join(err, readErr)
-		if bytes.Contains(text, []byte(token)) || bytes.Contains(text, []byte(clusterToken)) {
+		if bytes.Contains(text, []byte(secretPrefix)) {
 			return fmt.Errorf("%s contains a token", file)
 		}
 	}
