@@ -28,6 +28,7 @@ import (
 	"headwater/gateway/tagging"
 	"headwater/ingest/derive"
 	"headwater/internal/cluster/call"
+	"headwater/internal/cluster/membership"
 	"headwater/internal/service/inventory"
 	"headwater/member"
 	"headwater/region/rpc"
@@ -167,6 +168,7 @@ func (s *Gateway) routes() (http.Handler, error) {
 	s.router.handle("/graphiql", access.Public, web.GraphiQL())
 	s.router.handle("/graphiql/", access.Public, web.GraphiQL())
 	s.router.handleFunc("POST "+gateway.CatalogPath, access.Members, s.Gateway.ServeCatalog)
+	s.router.handleFunc("POST "+membership.GatewaysPath, access.Members, acceptMembership(s.changeMembers))
 	s.router.handle(call.Prefix, access.Members, s.Gateway.CallHandler())
 	members := s.Gateway.MembersHandler(authorOf)
 	s.router.handle("GET "+gateway.MembersPath, access.Read, members)

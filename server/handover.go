@@ -23,14 +23,14 @@ const (
 )
 
 // supervise runs beside a primary with failover. It lets waiting clients in once the region is ready, and hands the
-// region over if its disk fails or stop ends. It returns after that last handover, or when ctx ends.
+// region over if its disk fails, a member asks for it, or stop ends. It returns after a handover, or when ctx ends.
 func (s *Region) supervise(ctx, stop context.Context, role *switchboard.Role) {
 	copies := len(s.config.Failover)
 	for notBefore := time.Now(); retry.Sleep(ctx, superviseInterval); {
 		if stop.Err() != nil {
 			s.front.stopping.Store(true)
 			if copies > 2 { // a successor without a standby would accept no events
-				s.handOver(role, "this copy is stopping")
+				s.handOver(role, "this copy is stopping", nil)
 			}
 			return
 		}
@@ -39,22 +39,28 @@ func (s *Region) supervise(ctx, stop context.Context, role *switchboard.Role) {
 		if err == nil && s.readiness.hasCaughtUp() {
 			role.Open()
 		}
-		switch {
+		var handedOver bool
+		switch successors := s.successors.Swap(nil); {
+		case successors != nil:
+			handedOver = s.handOver(role, "a member of the cluster has asked for it", *successors)
 		case !errors.Is(err, ingest.ErrNoSpace), time.Now().Before(notBefore), s.standbys.CheckHandover(copies) != nil:
-		case s.handOver(role, err.Error()):
+		default:
+			handedOver = s.handOver(role, err.Error(), nil)
+			notBefore = time.Now().Add(handoverPause)
+		}
+		if handedOver {
 			select { // the region ends as soon as it has stored that it is superseded
 			case <-ctx.Done():
 			case <-stop.Done():
 			}
 			return
-		default:
-			notBefore = time.Now().Add(handoverPause)
 		}
 	}
 }
 
 // handOver has a standby take over while clients wait, and then relays them there. It reports whether that has worked.
-func (s *Region) handOver(role *switchboard.Role, why string) bool {
+// successors has the addresses of the standbys to choose from, or is nil.
+func (s *Region) handOver(role *switchboard.Role, why string, successors []string) bool {
 	log := s.logger.With("region", s.config.Region)
 	if err := s.standbys.CheckHandover(len(s.config.Failover)); err != nil {
 		log.Info("no handover is possible", "why", err)
@@ -79,7 +85,7 @@ func (s *Region) handOver(role *switchboard.Role, why string) bool {
 		_ = s.Node.WaitSettled(flushing, s.Node.Receipt()) // the successor does the rest
 	}
 
-	successor, err := s.standbys.Resign(context.Background(), s.peers)
+	successor, err := s.standbys.ResignTo(context.Background(), s.peers, successors)
 	if err != nil {
 		log.Warn("the handover has failed", "err", err)
 		s.front.Hold(0)

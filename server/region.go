@@ -71,6 +71,8 @@ type Region struct {
 	// standbys is nil if the region is served alone.
 	standbys *standby.Source
 	peers    term.Client
+	// successors is set when a member has asked for a handover, until supervise begins it.
+	successors atomic.Pointer[[]string]
 	// partialWalks answers gateways. It is nil if the region is served alone.
 	partialWalks *rpc.Handler
 	// serving ends when the region stops, and with it subscriptions and the change streams that gateways follow.
@@ -174,6 +176,9 @@ func openRegion(ctx context.Context, c RegionConfig, shared *front, logger *slog
 	o.BatchBytes = int(c.buffer(192))
 	if c.ServeGateways {
 		if s.standbys, err = standby.NewSource(c.Region, c.Data, s.Log, graphWithIndexes{s.graphForStandbys(), filepath.Join(c.Data, "graph")}, logger); err != nil {
+			return nil, err
+		}
+		if err := s.standbys.SetReplicated(c.Durability == replicatedDurability); err != nil {
 			return nil, err
 		}
 		if err := s.standbys.Announce(ctx, s.peers); err != nil {

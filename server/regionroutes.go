@@ -15,6 +15,7 @@ import (
 	"headwater/ingest/source"
 	"headwater/ingest/trace"
 	"headwater/internal/cluster/call"
+	"headwater/internal/cluster/membership"
 	"headwater/internal/cluster/shared"
 	"headwater/internal/cluster/undo"
 	"headwater/region/bus/embedded"
@@ -132,6 +133,7 @@ func (s *Region) routeGateways() (err error) {
 	s.router.handle(call.Prefix, access.Members, s.whileComplete(calls))
 	s.router.handle("PUT "+gateway.RestrictionPath, access.Members, s.router.restriction)
 	s.router.handle(term.Path, access.Members, s.standbys)
+	s.router.handleFunc("POST "+membership.HandoverPath, access.Members, acceptMembership(s.requestHandover))
 	s.router.handle(standby.LogPath, access.Members, s.standbys)
 	s.router.handle(standby.GraphPath, access.Members, s.standbys)
 	followed := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

@@ -159,7 +159,7 @@ func clientToken(token, file string) (string, error) {
 		return token, nil
 	}
 	if file == "" {
-		if token = os.Getenv("HEADWATER_TOKEN"); token != "" {
+		if token = strings.TrimSpace(os.Getenv("HEADWATER_TOKEN")); token != "" {
 			return token, nil
 		}
 		file = os.Getenv("HEADWATER_TOKEN_FILE")

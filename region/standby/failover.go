@@ -70,6 +70,9 @@ type election struct {
 	granted   term.Grant
 	grantedAt time.Time
 	wanted    uint64
+	// successors are those that the primary named when it last said, at resignedAt, that it has resigned.
+	successors []string
+	resignedAt time.Time
 	// waiting says why there is no primary.
 	waiting error
 }
@@ -113,7 +116,7 @@ func (e *election) observe(a term.Answer, own term.State) {
 		return
 	}
 	if a.Resigned {
-		e.noteResignation()
+		e.noteResignation(a.Successors)
 		return
 	}
 	e.heard, e.wanted = time.Now(), 0
@@ -239,6 +242,11 @@ func (e *election) decide(own term.Status, hasGraph bool) (d decision) {
 	case silence < e.After:
 	case !hasGraph:
 		e.waiting = errors.New("it was lost before this standby had copied the graph")
+	case own.Roster.Unreplicated:
+		e.waiting = errors.New("it ran without the setting failover, so it may have acknowledged events that no " +
+			"standby has. Start it again; or, if it is lost, give up such events with `headwater takeover`")
+	case e.isPassedOver(e.self):
+		e.waiting = errors.New("it is handing over to another copy")
 	default:
 		d = e.decideTakeover(own, silence, wanted)
 	}
@@ -285,7 +293,7 @@ func (e *election) decideTakeover(own term.Status, silence time.Duration, wanted
 		case v.Following:
 			e.waiting = fmt.Errorf("it does not answer this standby, but it answers the one at %s", v.Address)
 			return d
-		case !v.Failover || v.Full && !own.Full || silence >= 2*e.After:
+		case !v.Failover || v.Full && !own.Full || silence >= 2*e.After, e.isPassedOver(v.Address):
 		case own.Full && !v.Full:
 			e.waiting = fmt.Errorf("the standby at %s has enough free disk space, and will take over", v.Address)
 			return d

@@ -97,6 +97,28 @@ func TestElection(t *testing.T) {
 			time.Sleep(resignationTime / 2)
 			b.want("wants 2")
 		},
+		"a_handover_goes_to_the_named_successor": func(b *ballot) {
+			resign := func(to string) {
+				b.answer("a", func(a *term.Answer) { a.Standby, a.Resigned, a.Successors = false, true, []string{to} })
+			}
+			resign("c")
+			b.want("wants 0")
+			b.answer("c", func(a *term.Answer) { a.End = 6 })
+			resign("b")
+			b.want("wants 1")
+		},
+		"a_successor_that_does_not_act_is_not_awaited_for_ever": func(b *ballot) {
+			b.answer("a", func(a *term.Answer) { a.Standby, a.Resigned, a.Successors = false, true, []string{"c"} })
+			b.lose("a")
+			time.Sleep(resignationTime)
+			b.want("wants 1")
+		},
+		"a_primary_that_waited_for_no_standby_is_not_replaced": func(b *ballot) {
+			b.own.Roster.Unreplicated = true
+			b.lose("a")
+			time.Sleep(time.Hour)
+			b.want("wants 0, begins 0, founds false: it ran without the setting failover")
+		},
 		"an_old_grant_is_not_used": func(b *ballot) {
 			b.grant(1, "b")
 			b.lose("a")

@@ -42,6 +42,13 @@ func (s *Source) CheckHandover(copies int) error {
 // Resign asks the standbys to take over, and returns the address of the new primary, which may still be starting. Err
 // returns an error from the call on. If Resign fails, the copy is the primary as before, unless a takeover has begun.
 func (s *Source) Resign(ctx context.Context, c term.Client) (successor string, err error) {
+	return s.ResignTo(ctx, c, nil)
+}
+
+// ResignTo is Resign with the addresses of the standbys that should take over, or nil for any. Standbys of earlier
+// releases ignore them.
+func (s *Source) ResignTo(ctx context.Context, c term.Client, successors []string) (successor string, err error) {
+	s.successors.Store(&successors)
 	s.resigned.Store(true)
 	defer func() { s.resigned.Store(err == nil) }()
 	ctx, cancel := context.WithTimeout(ctx, resignationTime)
@@ -65,7 +72,8 @@ func (s *Source) Resign(ctx context.Context, c term.Client) (successor string, e
 }
 
 // noteResignation makes a takeover due at once. e.mu is held.
-func (e *election) noteResignation() {
+func (e *election) noteResignation(successors []string) {
+	e.successors, e.resignedAt = successors, time.Now()
 	if e.OnHandover != nil {
 		e.OnHandover()
 	}
@@ -76,6 +84,12 @@ func (e *election) noteResignation() {
 		e.primary, e.waiting = "", errors.New("it is handing over to another copy")
 		time.AfterFunc(relayGrace, e.unfollow)
 	}
+}
+
+// isPassedOver reports whether a primary that has just resigned wants another successor than the standby at an address.
+// e.mu is held.
+func (e *election) isPassedOver(address string) bool {
+	return len(e.successors) > 0 && time.Since(e.resignedAt) < grantTime && !slices.Contains(e.successors, address)
 }
 
 // isFull reports whether the standby's disk would keep it from accepting events as the primary. f may be nil.

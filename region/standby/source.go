@@ -46,8 +46,9 @@ type Source struct {
 	log    *log.Log
 	term   *term.File
 	lease  *lease
-	// resigned is set during and after a handover.
-	resigned atomic.Bool
+	// resigned is set during and after a handover, which goes to one of successors if these are set.
+	resigned   atomic.Bool
+	successors atomic.Pointer[[]string]
 
 	mu       sync.Mutex // guards the fields below
 	standbys map[string]*follower
@@ -110,6 +111,21 @@ func (s *Source) Superseded() error {
 		return fmt.Errorf("%w: %s has taken over in term %d. Keep the folder %s, and run `headwater standby --of %[2]s` on it",
 			ErrSuperseded, r.Primary.Address, r.Term, s.sender.dir)
 	}
+}
+
+// SetReplicated records in the roster whether the region waits for a standby before it acknowledges an event. Call it
+// before the region accepts any.
+func (s *Source) SetReplicated(replicated bool) error {
+	return s.term.Update(func(t *term.State) {
+		if !t.Primary() || t.Roster.Unreplicated != replicated {
+			return
+		}
+		t.Roster.Version++
+		t.Roster.Unreplicated = !replicated
+		if replicated {
+			t.Roster.Floor = s.log.End().Offset // the whole log may have been acknowledged
+		}
+	})
 }
 
 // Roster returns the copies of the region.
@@ -222,7 +238,11 @@ func (s *Source) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 			s.mu.Unlock()
 		}
 		err := s.term.Learn(q.From)
-		return term.Status{State: s.term.State(), End: s.log.End().Offset, Resigned: s.resigned.Load()}, err
+		status := term.Status{State: s.term.State(), End: s.log.End().Offset, Resigned: s.resigned.Load()}
+		if status.Resigned {
+			status.Successors = *s.successors.Load()
+		}
+		return status, err
 	})
 }
 

@@ -47,6 +47,8 @@ type Status struct {
 	// Resigned is set by a primary that asks its standbys to take over, and Handover by a standby that understands this.
 	Resigned bool `json:"resigned,omitzero"`
 	Handover bool `json:"handover,omitzero"`
+	// Successors, unless empty, has the addresses of the standbys that a primary which has resigned wants to take over.
+	Successors []string `json:"successors,omitzero"`
 	// Full is set by a standby that has too little free disk space to accept events.
 	Full bool `json:"full,omitzero"`
 }
