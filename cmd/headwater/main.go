@@ -18,6 +18,7 @@ import (
 
 	"headwater/internal/memory"
 	"headwater/internal/scanprocess"
+	"headwater/internal/service/rollout"
 )
 
 // A command is a subcommand. setup defines its flags, and returns the function that runs it after they have been
@@ -163,6 +164,9 @@ const heapShare = 0.7
 func main() {
 	if len(os.Args) == 2 && os.Args[1] == scanprocess.Argument {
 		scanprocess.Main()
+	}
+	if len(os.Args) > 1 && os.Args[1] == rollout.Argument {
+		os.Exit(rollout.Main(os.Args[2:], os.Stderr))
 	}
 	self = scanprocess.Self()
 	// Go does not know the memory limit of a container, and lets garbage grow to the size of what is in use. If the limit can't be

@@ -52,6 +52,13 @@ catalog:
   # The key of the Secret with the job's token. Once you have access policies, it must be an admin's.
   tokenKey: token
 
+# Jobs check each upgrade beforehand, and then replace the pods in a safe order. They need a Role for the release's own
+# StatefulSets, pods and volume claims.
+rollout:
+  enabled: true
+  # Replaces all pods at once, which a new cluster token needs unless you rotate it in steps.
+  allowDowntime: false
+
 ingress:
   # The host name for the web UI and queries. A single server also accepts events there.
   host: ""
@@ -68,7 +75,7 @@ monitoring:
   labels: {}
   tokenKey: token
 
-# These values apply to every server's pod. The job also uses the labels and the scheduling settings.
+# These values apply to every server's pod. The jobs also use the labels, the scheduling settings and securityContext.
 pod:
   labels: {}
   annotations: {}
@@ -76,6 +83,8 @@ pod:
   tolerations: []
   serviceAccountName: ""
   priorityClassName: ""
+  # If set, it replaces the user and the groups 65532. On OpenShift, which assigns them, use {runAsNonRoot: true}.
+  securityContext: {}
   env: []
   volumes: []
   volumeMounts: []

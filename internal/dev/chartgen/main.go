@@ -97,6 +97,7 @@ var rules = map[string]schema{
 	".eventsHost":        matching("|" + dnsName),
 	".region.name":       matching(`[A-Za-z0-9][\w.-]{0,63}`),
 	".replicas":          oneOf(1, 3, 5),
+	".securityContext":   of("object"),
 	".pod.env":           listOf(variable),
 	".storage.size":      quantity,
 	".requests":          mapOf(orNumber(quantity)),

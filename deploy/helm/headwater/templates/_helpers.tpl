@@ -62,18 +62,21 @@ labels: {{- include "headwater.labels" . | nindent 2 }}
 {{- mergeOverwrite $own (deepCopy $values.settings) | toYaml }}
 {{- end }}
 
+{{/*
+Not empty if jobs roll out upgrades. It takes the root context. With --reuse-values, Helm leaves out the values that the
+installed chart did not have, so templates have their defaults too.
+*/}}
+{{- define "headwater.hasRollout" -}}
+{{ if ne (toString (.Values.rollout).enabled) "false" }}true{{ end }}
+{{- end }}
+
 {{/* What all pods have in common. It takes the root context. */}}
 {{- define "headwater.pod" -}}
-automountServiceAccountToken: false
 # Links would set variables that begin with HEADWATER_, as settings do.
 enableServiceLinks: false
-securityContext:
-  runAsNonRoot: true
-  runAsUser: 65532
-  runAsGroup: 65532
-  fsGroup: 65532
-  fsGroupChangePolicy: OnRootMismatch
-  seccompProfile: {type: RuntimeDefault}
+{{- $context := dict "runAsNonRoot" true "fsGroupChangePolicy" "OnRootMismatch" "seccompProfile" (dict "type" "RuntimeDefault") }}
+{{- $own := .Values.pod.securityContext | default (dict "runAsUser" 65532 "runAsGroup" 65532 "fsGroup" 65532) }}
+securityContext: {{ mergeOverwrite $context (deepCopy $own) | toJson }}
 priorityClassName: {{ quote .Values.pod.priorityClassName }}
 nodeSelector: {{ toJson .Values.pod.nodeSelector }}
 tolerations: {{ toJson .Values.pod.tolerations }}

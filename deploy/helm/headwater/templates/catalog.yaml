@@ -24,6 +24,7 @@ metadata:
   annotations:
     helm.sh/hook: post-install,post-upgrade,post-rollback
     helm.sh/hook-delete-policy: before-hook-creation
+    helm.sh/hook-output-log-policy: hook-failed
 spec:
   # The job fails until the servers are up.
   backoffLimit: 6
@@ -32,6 +33,7 @@ spec:
       labels: {{ merge (include "headwater.labels" $this | fromYaml) $.Values.pod.labels | toJson }}
     spec:
       {{- include "headwater.pod" . | nindent 6 }}
+      automountServiceAccountToken: false
       restartPolicy: Never
       containers:
         - name: headwater

@@ -5,12 +5,16 @@
 {{- $name := include "headwater.name" $this }}
 {{- $replicas := int ($values.replicas | default 1) }}
 {{- $settings := include "headwater.settings" $this }}
+{{- $settingsName := printf "%s-%s" $name (sha256sum $settings | trunc 10) }}
 {{- $secret := quote $.Values.secret.name }}
 ---
-# The settings are a Secret, because URLs in them can contain passwords.
+# The settings are a Secret, because URLs in them can contain passwords. Its name changes with them, so that a wrong
+# setting does not reach the pods that are still running.
 apiVersion: v1
 kind: Secret
-metadata: {{- include "headwater.metadata" $this | nindent 2 }}
+metadata:
+  name: {{ $settingsName }}
+  labels: {{- include "headwater.labels" $this | nindent 4 }}
 data:
   headwater.yaml: {{ b64enc $settings | quote }}
 ---
@@ -31,7 +35,12 @@ spec:
   # Members become ready only after they have found each other.
   publishNotReadyAddresses: true
   selector: {{- include "headwater.labels" $this | nindent 4 }}
-  ports: [{name: http, port: 8080, targetPort: http}]
+  # Members speak TLS on these ports. A service mesh would otherwise take the protocol from the name.
+  ports:
+    - {name: http, port: 8080, targetPort: http, appProtocol: tcp}
+    {{- if eq $component "gateway" }}
+    - {name: raft, port: 8090, targetPort: raft, appProtocol: tcp}
+    {{- end }}
 {{- if gt $replicas 1 }}
 ---
 apiVersion: policy/v1
@@ -45,8 +54,11 @@ spec:
 ---
 apiVersion: apps/v1
 kind: StatefulSet
-metadata: {{- include "headwater.metadata" $this | nindent 2 }}
+metadata:
+  {{- include "headwater.metadata" $this | nindent 2 }}
+  annotations: {headwater/storage-size: {{ quote $values.storage.size }}}
 spec:
+  # There is no updateStrategy here, because the jobs in rollout.yaml change it during an upgrade.
   replicas: {{ $replicas }}
   serviceName: {{ $name }}-pods
   podManagementPolicy: Parallel
@@ -59,10 +71,12 @@ spec:
   template:
     metadata:
       labels: {{ merge (include "headwater.labels" $this | fromYaml) $.Values.pod.labels | toJson }}
-      {{- $checksum := dict "checksum/settings" (list $settings $.Values.secret.data | toJson | sha256sum) }}
+      {{- $keys := $.Values.secret.data | default (lookup "v1" "Secret" $.Release.Namespace $.Values.secret.name).data }}
+      {{- $checksum := dict "checksum/settings" (list $settings $keys | toJson | sha256sum) }}
       annotations: {{ merge $checksum $.Values.pod.annotations | toJson }}
     spec:
       {{- include "headwater.pod" $ | nindent 6 }}
+      automountServiceAccountToken: false
       serviceAccountName: {{ $.Values.pod.serviceAccountName | default "default" | quote }}
       terminationGracePeriodSeconds: 90
       affinity:
@@ -84,6 +98,8 @@ spec:
             - --raft=$(POD_NAME).{{ include "headwater.domain" $this }}:8090
             - --serves=http://$(POD_NAME).{{ include "headwater.domain" $this }}:8080
             {{- end }}
+          # The rollout reports why a container has stopped.
+          terminationMessagePolicy: FallbackToLogsOnError
           env:
             - name: POD_NAME
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
@@ -139,7 +155,7 @@ spec:
             {{- with $.Values.pod.volumeMounts }}{{ toYaml . | nindent 12 }}{{ end }}
       volumes:
         - {name: tmp, emptyDir: {}}
-        - {name: settings, secret: {secretName: {{ $name }}}}
+        - {name: settings, secret: {secretName: {{ $settingsName }}}}
         - {name: secrets, secret: {secretName: {{ $secret }}}}
         {{- with $.Values.pod.volumes }}{{ toYaml . | nindent 8 }}{{ end }}
   volumeClaimTemplates:
@@ -150,6 +166,6 @@ spec:
         storageClassName: {{ quote . }}
         {{- end }}
         resources:
-          requests: {storage: {{ quote $values.storage.size }}}
+          requests: {storage: {{ include "headwater.claimSize" $this | quote }}}
 {{- end }}
 {{- end }}
