@@ -1,6 +1,7 @@
 // The geometry of a picture: what the layout gets to know of it, and where its cards and lines then are.
 import type {Layout, LayoutEdge, LayoutNode, LayoutOptions, Point, Size} from './layout'
 import type {Card, Line, Picture} from './model'
+import {route, type Box, type Connection, type Stroke} from './route'
 
 /** The heights of the parts of a card, as in picture.css. */
 export const lineHeight = 16
@@ -78,14 +79,15 @@ export function toLayout(picture: Picture, room?: Size, previous?: Record<string
   return {nodes: [...nodes.values()], edges, options: {leastGap: crowded ? 48 : 32, ...(room && {room})}}
 }
 
-export type Box = Point & Size
-
-/** A line, and the arrowhead at its end, in the syntax of SVG. */
-export interface Route {
+/** A line, and how it is drawn. */
+export interface Route extends Stroke {
   line: Line
-  path: string
-  arrow: string
 }
+
+/** The gear of a card reaches this far beyond its left side. */
+const gearInset = 10
+/** Lines that lead back end this far below the others, so that an arrow does not cover a line that leaves. */
+const backOffset = 13
 
 /** Returns where the cards are, by ID, and the routes of the lines. */
 export function arrange(picture: Picture, layout: Layout): {boxes: Map<string, Box>; routes: Route[]} {
@@ -95,40 +97,21 @@ export function arrange(picture: Picture, layout: Layout): {boxes: Map<string, B
     const {x, y, width} = layout.nodes[node]!
     boxes.set(id, {x, y: Math.round(y + top), width, height: cardHeight(card)})
   }
-  const routes = picture.lines.map((line, i) => {
-    const [from, to] = [places.get(line.from)!, places.get(line.to)!]
-    const [a, b] = [boxes.get(line.from)!, boxes.get(line.to)!]
-    if (from.node === to.node) {
-      const x = a.x + a.width / 2
-      return routeOf(line, [{x, y: a.y + a.height}], {x, y: b.y}, {x: 0, y: 1})
+  const connections = picture.lines.map((line, i): Connection => {
+    const [source, target] = [places.get(line.from)!.card, places.get(line.to)!.card]
+    const [from, to] = [boxes.get(line.from)!, boxes.get(line.to)!]
+    const [start, end] = [from.y + port(source, line.fromRow), to.y + port(target, line.toRow)]
+    return {
+      from,
+      to,
+      forward: [start, end],
+      backward: [start + (line.fromRow ? 0 : backOffset), end + (line.toRow ? 0 : backOffset)],
+      inset: target.producers.length > 0 && !line.toRow ? gearInset : 0,
+      waypoints: layout.waypoints[i]!,
     }
-    const back = layout.back[i]!
-    const gear = to.card.producers.length > 0 && !line.toRow ? 10 : 0
-    const start = {x: a.x + (back ? 0 : a.width), y: a.y + port(from.card, line.fromRow)}
-    const tip = {x: back ? b.x + b.width : b.x - gear, y: b.y + port(to.card, line.toRow)}
-    return routeOf(line, [start, ...layout.waypoints[i]!], tip, {x: back ? -1 : 1, y: 0})
   })
-  return {boxes, routes}
-}
-
-/** Leads a line through some points to the tip of an arrowhead that points in a direction. */
-function routeOf(line: Line, points: Point[], tip: Point, {x: dx, y: dy}: Point): Route {
-  const [length, half] = [8, 4.5]
-  const base = {x: tip.x - dx * length, y: tip.y - dy * length}
-  const corner = (side: number) => `L${base.x + side * dy * half} ${base.y + side * dx * half}`
-  return {line, path: svgPath([...points, base]), arrow: `M${tip.x} ${tip.y}${corner(1)}${corner(-1)}Z`}
-}
-
-/** Returns curves between layers, and straight lines through each. */
-function svgPath(points: Point[]): string {
-  const parts = points.map((b, i) => {
-    const a = points[i - 1]
-    if (!a) return `M${b.x} ${b.y}`
-    if (a.y === b.y || i % 2 === 0) return `L${b.x} ${b.y}`
-    const middle = (a.x + b.x) / 2
-    return `C${middle} ${a.y} ${middle} ${b.y} ${b.x} ${b.y}`
-  })
-  return parts.join('')
+  const strokes = route([...boxes.values()], connections)
+  return {boxes, routes: picture.lines.map((line, i) => ({line, ...strokes[i]!}))}
 }
 
 export function dashes(l: Line): number[] {

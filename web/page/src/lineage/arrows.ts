@@ -1,5 +1,5 @@
 // The arrow keys move from card to card.
-import type {Box} from './arrange'
+import type {Box} from './route'
 
 const directions: Record<string, [number, number]> = {
   ArrowLeft: [-1, 0],

@@ -4,7 +4,7 @@ import {memo, useEffect, useMemo, useRef, useState, type KeyboardEvent, type Mou
 import {isComponent} from '../component/mode'
 import {t} from '../messages'
 import {Loading} from '../state'
-import {arrange, dashes, margins, opacity, readableZoom, roomIn, toLayout, type Box, type Route} from './arrange'
+import {arrange, dashes, margins, opacity, readableZoom, roomIn, toLayout, type Route} from './arrange'
 import {CardView, type CardActions} from './card'
 import type {Layout, Point, Size} from './layout'
 import type {Request} from './layout.worker'
@@ -13,6 +13,7 @@ import {Outside} from './outside'
 import type {Card, Line, Picture, Tone} from './model'
 import {nextCard} from './arrows'
 import {pack} from './pack'
+import type {Box} from './route'
 
 /** A picture with its layout, its cards and their boxes by ID, and its lines. One with a new key is laid out and fitted afresh. */
 interface Drawn {key: string; picture: Picture; layout: Layout; cards: Map<string, Card>; boxes: Map<string, Box>; routes: (Route & {shape: Path2D})[]}

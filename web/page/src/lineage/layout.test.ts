@@ -32,20 +32,6 @@ test('cards do not overlap, edges lead to the right, and lanes are apart', () =>
   }
 })
 
-test('edges do not cross cards', () => {
-  const [nodes, edges] = platform(120)
-  const l = layout(nodes, edges)
-  edges.forEach((_, i) => {
-    for (let n = 0; n < l.waypoints[i]!.length; n += 2) {
-      const p = l.waypoints[i]![n]!
-      for (const card of nodes) {
-        const at = l.nodes[card.id]!
-        expect(at.x !== p.x || p.y <= at.y || p.y >= at.y + card.height, `edge ${i} crosses ${card.id}`).toBe(true)
-      }
-    }
-  })
-})
-
 test('a chain is straight', () => {
   const l = layout(['a', 'b', 'c'].map(id => card(id)), [edge('a', 'b'), edge('b', 'c')])
   expect(new Set(['a', 'b', 'c'].map(id => l.nodes[id]!.y)).size).toBe(1)

@@ -36,10 +36,8 @@ export interface LayoutOptions {
 export interface Layout {
   /** Each node has the width of its layer. */
   nodes: Record<string, Point & {width: number}>
-  /** For each edge, pairs of points at the left and the right side of each layer that it passes. */
+  /** For each edge, the room that is left for it, at the left side of each layer that it passes. */
   waypoints: Point[][]
-  /** The edges that lead back, from the left side of a card to the right side of another. */
-  back: boolean[]
   lanes: Lane[]
   width: number
   height: number
@@ -103,7 +101,6 @@ export function layout(nodes: LayoutNode[], edges: LayoutEdge[], {room, leastGap
       own = 0
     }
     connect(before, end, own, l.reversed ? e.fromY : e.toY)
-    if (l.reversed) routes[l.edge]!.reverse()
   }
   for (const s of slots) layers[s.layer]!.push(s)
 
@@ -115,7 +112,7 @@ export function layout(nodes: LayoutNode[], edges: LayoutEdge[], {room, leastGap
     if (room && (lanes.at(-1)?.bottom ?? 0) <= room.height) break
   }
 
-  const placed: Layout = {nodes: {}, waypoints: edges.map(() => []), back: edges.map(() => false), lanes, width: 0, height: lanes.at(-1)?.bottom ?? 0}
+  const placed: Layout = {nodes: {}, waypoints: [], lanes, width: 0, height: lanes.at(-1)?.bottom ?? 0}
   const widths = layers.map(layer => Math.max(0, ...layer.map(s => s.width)))
   // A gap that many edges cross is wider. Where the room is short, that extra shrinks, unless even that would not help.
   const extras = layers.slice(0, -1).map(layer => 24 + Math.min(70, 3 * layer.reduce((n, s) => n + s.right.length, 0)))
@@ -128,13 +125,7 @@ export function layout(nodes: LayoutNode[], edges: LayoutEdge[], {room, leastGap
   for (const s of slots) {
     if (s.node >= 0) placed.nodes[nodes[s.node]!.id] = {x: lefts[s.layer]!, y: s.y, width: widths[s.layer]!}
   }
-  for (const l of links) {
-    placed.back[l.edge] = l.reversed
-    for (const s of routes[l.edge]!) {
-      const sides = [{x: lefts[s.layer]!, y: s.y}, {x: lefts[s.layer]! + widths[s.layer]!, y: s.y}]
-      placed.waypoints[l.edge]!.push(...(l.reversed ? sides.reverse() : sides))
-    }
-  }
+  placed.waypoints = routes.map(route => route.map(s => ({x: lefts[s.layer]!, y: s.y})))
   return placed
 }
 

@@ -3,7 +3,8 @@ import {useReactFlow, useStore} from '@xyflow/react'
 import {ArrowDown, ArrowLeft, ArrowRight, ArrowUp} from 'lucide-react'
 import type {ReactNode} from 'react'
 import {t} from '../messages'
-import {margins, type Box} from './arrange'
+import {margins} from './arrange'
+import type {Box} from './route'
 
 const sides = [
   {side: 'left', Icon: ArrowLeft, dx: 1, dy: 0},

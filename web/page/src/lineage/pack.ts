@@ -1,11 +1,12 @@
 // A layout for maps whose layers do not fit the window.
 import type {Layout, LayoutEdge, LayoutNode, Size} from './layout'
 
-const [leastGap, widestGap, rowGap] = [24, 120, 12]
+/** The least gaps have room for the lines that pass between the cards. */
+const [leastGap, widestGap, rowGap] = [36, 120, 16]
 
 /**
  * Fills columns with the nodes of a layered layout in their order, so that data still flows mostly to the right. It is
- * never wider than the room. Edges take the direct way, also behind cards.
+ * never wider than the room.
  */
 export function pack(nodes: LayoutNode[], edges: LayoutEdge[], layered: Layout, room: Size): Layout {
   const width = Math.max(...nodes.map(n => n.width))
@@ -13,7 +14,7 @@ export function pack(nodes: LayoutNode[], edges: LayoutEdge[], layered: Layout, 
   const columns = Math.ceil(nodes.length / rows)
   const gap = Math.min(widestGap, Math.floor((room.width - columns * width) / Math.max(1, columns - 1)))
   const tallest = Math.max(...nodes.map(n => n.height))
-  const below = Math.max(rowGap, Math.min(4 * rowGap, Math.floor(room.height / rows) - tallest))
+  const below = Math.max(rowGap, Math.min(3 * rowGap, Math.floor(room.height / rows) - tallest))
 
   const at = (n: LayoutNode) => layered.nodes[n.id]!
   const placed: Layout['nodes'] = {}
@@ -27,7 +28,6 @@ export function pack(nodes: LayoutNode[], edges: LayoutEdge[], layered: Layout, 
   return {
     nodes: placed,
     waypoints: edges.map(() => []),
-    back: edges.map(e => placed[e.to]!.x < placed[e.from]!.x),
     lanes: [],
     width: columns * (width + gap) - gap,
     height,
