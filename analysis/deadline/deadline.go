@@ -215,7 +215,8 @@ func (c *chains) predict(core Core) *Prediction {
 		p.explain(phrase.New("NOT_WRITTEN", "{0}: its tasks ran but did not write the expected data", outlook))
 	}
 	if !p.Done && (lacking || len(c.gaps) > 0 && len(last) == 0) {
-		p.State, p.Blame = Unknown, nil
+		// Without the jobs of the missing region, the rest would seem to finish early.
+		p.State, p.Blame, p.CriticalPath, p.Finish = Unknown, nil, nil, time.Time{}
 		p.explain(phrase.New("UNPREDICTABLE_GAP",
 			"cannot be predicted while region {0} is unavailable", c.gaps[0].Region))
 	}
