@@ -70,7 +70,8 @@ func SecurityWith(ctx context.Context, v view.View, x *Index, o SecurityOptions)
 	rows := append(x.levelRows(), x.crossingRows()...)
 	var ids []graph.ID
 	for _, row := range rows {
-		ids = append(ids, row.nodes[0], row.path[0], row.path[max(0, len(row.path)-2)])
+		ids = append(ids, row.path[0], row.path[max(0, len(row.path)-2)])
+		ids = append(ids, row.nodes[:min(len(row.nodes), 1+maxOtherColumns)]...)
 	}
 	nodes := map[graph.ID]*securityNode{}
 	r.Gaps = slices.Clone(x.Gaps)
@@ -262,7 +263,7 @@ func (row *securityRow) describe(x *Index, nodes map[graph.ID]*securityNode) (_ 
 	if hops > 0 {
 		reason += row.mark.whyInService()
 	}
-	reason += "." + row.otherColumns(x)
+	reason += "." + row.otherColumns(x, nodes)
 	if x.isGuess(x.Find(row.path[0], row.tag)) {
 		reason += " The tag was inferred from a name or description."
 	}
@@ -283,25 +284,53 @@ func (x *Index) isGuess(m *Mark) bool {
 	})
 }
 
+// maxOtherColumns is how many further columns a row names. The rest are counted.
+const maxOtherColumns = 20
+
 // otherColumns returns the sentence about the further columns of a row, or "" if it has none.
-func (row *securityRow) otherColumns(x *Index) string {
-	same, lessSure := 0, 0
-	for _, id := range row.nodes[1:] {
-		switch m := x.Find(id, row.tag); {
-		case !id.IsColumn():
-		case m != nil && CompareCertainty(m, row.mark) > 0:
-			lessSure++
-		default:
-			same++
+func (row *securityRow) otherColumns(x *Index, nodes map[graph.ID]*securityNode) string {
+	var same, lessSure columnList
+	for i, id := range row.nodes[1:] {
+		if !id.IsColumn() {
+			continue
+		}
+		list := &same
+		if m := x.Find(id, row.tag); m != nil && CompareCertainty(m, row.mark) > 0 {
+			list = &lessSure
+		}
+		list.count++
+		if n := nodes[id]; n != nil && i < maxOtherColumns {
+			list.names = append(list.names, n.name.Column)
 		}
 	}
 	switch {
-	case same > 0 && lessSure > 0:
-		return fmt.Sprintf(" This also applies to %s in the same data store, and possibly to %d more.", report.Plural(same, "other column"), lessSure)
-	case same > 0:
-		return fmt.Sprintf(" This also applies to %s in the same data store.", report.Plural(same, "other column"))
-	case lessSure > 0:
-		return fmt.Sprintf(" This may also apply to %s in the same data store.", report.Plural(lessSure, "other column"))
+	case same.count > 0 && lessSure.count > 0:
+		return fmt.Sprintf(" This also applies to %s in the same data store%s; and possibly to %d more%s.",
+			report.Plural(same.count, "other column"), same, lessSure.count, lessSure)
+	case same.count > 0:
+		return fmt.Sprintf(" This also applies to %s in the same data store%s.",
+			report.Plural(same.count, "other column"), same)
+	case lessSure.count > 0:
+		return fmt.Sprintf(" This may also apply to %s in the same data store%s.",
+			report.Plural(lessSure.count, "other column"), lessSure)
 	}
 	return ""
+}
+
+// A columnList counts columns, and has the names of some or all of them.
+type columnList struct {
+	names []string
+	count int
+}
+
+// String returns the names after a colon, or "" if there are none.
+func (l columnList) String() string {
+	if len(l.names) == 0 {
+		return ""
+	}
+	text := strings.Join(slices.Sorted(slices.Values(l.names)), ", ")
+	if l.count > len(l.names) {
+		text += fmt.Sprintf(" and %d more", l.count-len(l.names))
+	}
+	return ": " + text
 }

@@ -89,7 +89,7 @@ func TestPossibleTagsAreToldApart(t *testing.T) {
 		"outputs": [{"namespace": "hive://m:9083", "name": "dw.mixed"}]}}`})
 	askServer(t, url, "tag", "set", "pii", "ods.users.email")
 	eventually(t, "the possible tags", func() bool {
-		return strings.Contains(askServer(t, url, "report", "security"), "This may also apply to 2 other columns")
+		return strings.Contains(askServer(t, url, "report", "security"), "This may also apply to 2 other columns in the same data store: aa, zz.")
 	})
 	found := askServer(t, url, "search", "--tag", "pii", "--type", "column")
 	if possible := strings.Index(found, "(possibly)"); possible < strings.LastIndex(found, "#email") {
