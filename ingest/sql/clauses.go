@@ -4,11 +4,12 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strings"
 
 	"headwater/ingest/sql/syntax"
 )
 
-// A RowClause is a filter or a GROUP BY.
+// A RowClause is a filter, the condition of a PIVOT, or a GROUP BY.
 type RowClause struct {
 	Groups bool
 	// Text is on one line and has no comments. Query is the CTE or the subquery that it is in, or empty.
@@ -30,6 +31,13 @@ func (a *Analysis) RowClauses(c Clip) (clauses []RowClause) {
 	byStart := map[int32]RowClause{}
 	for _, id := range a.r.nodesBelow(write) {
 		n := &a.r.nodes[id]
+		if x, ok := n.tree.(*syntax.Pivot); ok && len(x.For) > 0 {
+			at := x.For[0].Range()
+			clause := RowClause{Text: a.pivotCondition(x), Line: a.Line(at.Start)}
+			clause.OnPath = onPath[id] || byStart[at.Start].OnPath
+			clause.Query, clause.Block = o.locate(at)
+			byStart[at.Start] = clause
+		}
 		if n.tree == nil || n.op != OpFilter && n.op != OpAggregate {
 			continue
 		}
@@ -52,6 +60,22 @@ func (a *Analysis) RowClauses(c Clip) (clauses []RowClause) {
 		clauses = append(clauses, byStart[start])
 	}
 	return clauses
+}
+
+// pivotCondition returns the part of a PIVOT that selects the rows for each of its columns.
+func (a *Analysis) pivotCondition(x *syntax.Pivot) string {
+	var keys, values []string
+	for _, e := range x.For {
+		keys = append(keys, syntax.Flat(a.Text, a.Script.Dialect, e.Range(), nil))
+	}
+	for i := range x.In {
+		values = append(values, syntax.Flat(a.Text, a.Script.Dialect, x.In[i].Span, nil))
+	}
+	text := "PIVOT FOR " + strings.Join(keys, ", ")
+	if len(values) > 0 { // otherwise the values come from the data
+		text += " IN (" + strings.Join(values, ", ") + ")"
+	}
+	return text
 }
 
 // positionNames returns the names of the items that a GROUP BY has by position, by the offsets of these numbers.
