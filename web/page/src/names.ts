@@ -7,11 +7,16 @@ interface Named {
   restricted?: boolean
 }
 
-/** Returns the name of a node as it is shown. After a file name or a title, a dot would not set a column apart. */
-export function shownName({name, path, restricted}: Named): string {
-  if (!path || (restricted && name === path)) return briefName(name)
-  return briefName(name) + (/[/ ]/.test(name) ? ' › ' : '.') + path
-}
+/** After a file name or a title, a dot would not set a column apart. */
+const separatorAfter = (store: string): string => (/[/ ]/.test(store) ? ' › ' : '.')
+
+/** Joins the name of a data store and a column, if there is one. */
+export const columnName = (store: string, column: string | null | undefined): string =>
+  column ? store + separatorAfter(store) + column : store
+
+/** Returns the name of a node as it is shown. */
+export const shownName = ({name, path, restricted}: Named): string =>
+  briefName(name) + (!path || (restricted && name === path) ? '' : separatorAfter(name) + path)
 
 export interface Placed {
   name: string

@@ -54,7 +54,8 @@ export function Failure({error, retry}: {error: Error; retry?: () => void}) {
 }
 
 export interface Note {
-  kind: 'gap' | 'cut' | 'info' | 'added' | 'gone' | 'changed' | 'legend'
+  /** The kinds legend and line explain the dot and a style of line. */
+  kind: 'gap' | 'cut' | 'info' | 'added' | 'gone' | 'changed' | 'legend' | 'line'
   text: string
   title?: string
   action?: () => void
@@ -67,12 +68,14 @@ export interface Note {
 /** Lists what is missing from a picture, and what its lines mean. Missing regions go to the banner, unless inPlace is set. */
 export function Notes({notes, busy, inPlace}: {notes: Note[]; busy?: boolean; inPlace?: boolean}) {
   if (notes.length === 0 && !busy) return null
+  const legend = notes.filter(n => n.kind === 'legend' || n.kind === 'line')
   return (
     <ul className="notes" aria-live="polite">
       {busy && <li><Spinner size={13} /></li>}
-      {notes.map(n => n.region && !inPlace
+      {notes.filter(n => !legend.includes(n)).map(n => n.region && !inPlace
         ? <InBanner key={n.text} region={n.region} text={n.text}><NoteItem note={n} /></InBanner>
         : <NoteItem key={n.text} note={n} />)}
+      {legend.length > 0 && <li className="key"><details><summary>{t('legend')}</summary>{legend.map(n => <p key={n.text} className={n.kind}>{n.text}</p>)}</details></li>}
     </ul>
   )
 }

@@ -49,6 +49,8 @@ export interface View {
   inactive: boolean
   /** Whether the edges and tagged nodes in which a probe has not seen the values are shown. */
   unseen: boolean
+  /** Whether the path of a column shows what lies beyond table-level edges. */
+  possible: boolean
   /** Whether other environments than production and that of the root are left out. */
   production: boolean
   /** Which side is shown as a table instead of the picture. */
@@ -63,7 +65,7 @@ export interface View {
   deadline: string
   /** The name of the report that is shown instead of all else, or firstReport. */
   report: string
-  /** The kind and the owner of the report's rows, or empty for all. */
+  /** The kind and the owner of the rows of a report or of an impact, or empty for all. */
   kind: string
   owner: string
   /** The report's options, each as name=value. */
@@ -92,7 +94,7 @@ export interface View {
 
 export const initial: View = {
   of: '', selected: '', process: '', up: 1, down: 1, grown: [], path: '', open: [], hidden: [], pinned: [], by: '', at: '', compare: false, direct: true, whole: false, table: '',
-  unimportant: false, inactive: false, unseen: false, production: false, change: 'DATA', rows: '', newType: '', selectOnly: false, deadline: '',
+  unimportant: false, inactive: false, unseen: false, possible: false, production: false, change: 'DATA', rows: '', newType: '', selectOnly: false, deadline: '',
   columnUp: -1, columnDown: -1, unfolded: [], allLines: false, trail: [], report: '', kind: '', owner: '', options: [], sort: '', descending: false,
   symptom: '', about: '', tab: '', filter: '', line: '', browse: '', folder: [], find: '', tag: '', unhealthy: false, incidents: false,
 }

@@ -63,7 +63,7 @@ test.each(cases)('%s, seed %i', {timeout: 2 * patience}, async (kind, seed) => {
   const view = {
     table: {up: pick([0, 1, 2, 4]), down: pick([0, 1, 3])},
     'grown table': {pinned: pick(tables).id},
-    column: {selected, direct: pick([true, false])},
+    column: {selected, direct: pick([true, false]), possible: true},
     impact,
     'impact of a column': {...impact, selected, newType: pick(['', 'varchar'])},
     inputs: {table: 'up'},

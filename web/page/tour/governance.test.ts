@@ -61,7 +61,7 @@ async function sendTask(url: string, token = ''): Promise<void> {
 
 test('personal data is followed from the first page to its source', {timeout: patience}, async () => {
   await page.goto(demo.url)
-  await click('Where does personal data end up?')
+  await click('Where does sensitive data end up?')
   await page.getByText(/\d+ findings/).waitFor()
   await expectAccessible(page, 'report')
   await click('/account › Email')

@@ -192,8 +192,8 @@ describe('the demo', () => {
       await page.getByRole('region', {name: 'Breaks'}).getByText('team:platform').first().waitFor()
     })
 
-    question('where does personal data end up', async () => {
-      await click(button('Where does personal data end up?'))
+    question('where does sensitive data end up', async () => {
+      await click(button('Where does sensitive data end up?'))
       await page
         .getByRole('row', {name: /recipients\.csv › email/})
         .first()

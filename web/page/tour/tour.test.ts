@@ -62,7 +62,7 @@ test('the night that went wrong leads from the deadline to its cause', async () 
   await page.locator('summary', {hasText: 'Watch'}).click()
   await page.getByText('No notification receivers are configured').waitFor()
   await page.locator('summary', {hasText: 'Deadlines'}).click()
-  await page.getByRole('button', {name: 'Mark as core'}).click()
+  await page.getByRole('button', {name: 'Save deadline'}).click()
   await page.getByRole('button', {name: /^finance_nightly.dwd_settlements-.*P2/}).waitFor()
   await checkAccessibility('cause')
 }, patience)
@@ -231,11 +231,11 @@ test('the lineage of a column that was cut is marked, also as CSV', () => withAn
     expect(await downloaded(() => page.getByRole('button', {name: 'Download CSV'}).click())).toContain('INCOMPLETE')
   }), patience)
 
-test('usage without a log is not known, and a cut list of dashboards is marked', () => withAnswers('query Dashboards',
+test('usage without a log is not known, and a cut list of dashboards is marked', () => withAnswers('query Destinations',
   route => route.continue({postData: route.request().postData()!.replace(/limit: \d+/, 'limit: 2')}), async () => {
     await search('crm.users', 'crm.users')
     await page.getByRole('region', {name: 'Usage'}).getByText('no query log covers this').waitFor()
-    await page.getByRole('region', {name: 'Dashboards'}).locator('.notes .cut').waitFor()
+    await page.locator('.destinations .notes .cut').waitFor()
     await checkAccessibility('dashboards')
   }), patience)
 

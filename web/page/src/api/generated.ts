@@ -1083,9 +1083,9 @@ export type DeadlineQueryVariables = Exact<{
 
 
 export type DeadlineQuery = { deadlines: { complete: boolean, deadlines: Array<{ name: string, why: string | null, timeZone: string, due: string | null, node:
-        | { id: string }
-        | { id: string }
-        | { id: string }
+        | { id: string, name: string }
+        | { id: string, name: string }
+        | { id: string, name: string }
       , blame: { error: string | null, process: { id: string, name: string, owners: Array<string> } } | null, criticalPath: Array<{ state: ChainTaskState, error: string | null, start: string, finish: string, latestFinish: string, process: { id: string, name: string } }>, silent: Array<{ name: string }>, failedTests: Array<{ kind: FindingKind, since: string, until: string | null, evidence: string, node:
           | { __typename: 'Column', id: string, name: string, owners: Array<string> }
           | { __typename: 'DataStore', id: string, name: string, owners: Array<string> }
@@ -1177,7 +1177,7 @@ export type AffectedQuery = { impact: { tracedDays: number | null, certain: bool
         | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
         | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
         | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
-      , lines: Array<{ number: number, text: string }>, process: { id: string, name: string, owners: Array<string>, processKind: string } | null, columns: Array<{ path: string }>, usage: { reads: number } | null }>, owners: Array<{ owner: string | null, breaks: number, changes: number }>, tests: Array<{ dataStore: string, name: string, reason: string, doubt: string | null }>, excluded: Array<{ reason: string, from:
+      , lines: Array<{ number: number, text: string }>, process: { id: string, name: string, owners: Array<string>, processKind: string } | null, columns: Array<{ path: string }>, usage: { reads: number, loggedDays: number } | null }>, owners: Array<{ owner: string | null, breaks: number, changes: number }>, tests: Array<{ dataStore: string, name: string, reason: string, doubt: string | null }>, excluded: Array<{ reason: string, from:
         | { name: string }
         | { name: string }
         | { name: string }
@@ -1380,21 +1380,23 @@ export type PathsQuery = { paths: { paths: Array<Array<string>>, complete: boole
       | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
     >, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
 
-export type DashboardSummaryFragment = { id: string, name: string, kind: string, owners: Array<string>, url: string | null };
+export type DestinationFragment = { id: string, namespace: string, name: string, kind: string, owners: Array<string>, url: string | null, producers: Array<{ owners: Array<string> }> };
 
-export type DashboardsQueryVariables = Exact<{
+export type DestinationsQueryVariables = Exact<{
   of: NodeRef;
   granularity: Granularity;
+  kinds: Array<string> | string;
   asOf?: string | null | undefined;
   unimportant: boolean;
+  skipUnseen: boolean;
 }>;
 
 
-export type DashboardsQuery = { lineage: { complete: boolean, nodes: Array<{ node:
-        | { __typename: 'Column', id: string, dataStore: { id: string, name: string, kind: string, owners: Array<string>, url: string | null } }
-        | { __typename: 'DataStore', id: string, name: string, kind: string, owners: Array<string>, url: string | null }
-        | { __typename: 'Process' }
-       }>, edges: Array<{ sources: Array<{ process: { name: string, tags: Array<{ name: string }> } | null }> }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
+export type DestinationsQuery = { lineage: { complete: boolean, nodes: Array<{ node:
+        | { __typename: 'Column', path: string, id: string, dataStore: { id: string, namespace: string, name: string, kind: string, owners: Array<string>, url: string | null, producers: Array<{ owners: Array<string> }> } }
+        | { __typename: 'DataStore', id: string, namespace: string, name: string, kind: string, owners: Array<string>, url: string | null, producers: Array<{ owners: Array<string> }> }
+        | { __typename: 'Process', id: string }
+       }>, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, probe: ProbeVerdict | null }>, hidden: { unseen: number }, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
 
 export type UsageQueryVariables = Exact<{
   of: NodeRef;
@@ -1925,15 +1927,19 @@ fragment NodeSummary on Node {
     type
   }
 }`, {"fragmentName":"NodeDetails"}) as unknown as TypedDocumentString<NodeDetailsFragment, unknown>;
-export const DashboardSummaryFragmentDoc = new TypedDocumentString(`
-    fragment DashboardSummary on DataStore {
+export const DestinationFragmentDoc = new TypedDocumentString(`
+    fragment Destination on DataStore {
   id
+  namespace
   name
   kind
   owners
   url
+  producers {
+    owners
+  }
 }
-    `, {"fragmentName":"DashboardSummary"}) as unknown as TypedDocumentString<DashboardSummaryFragment, unknown>;
+    `, {"fragmentName":"Destination"}) as unknown as TypedDocumentString<DestinationFragment, unknown>;
 export const DistancesFragmentDoc = new TypedDocumentString(`
     fragment Distances on Lineage {
   nodes {
@@ -3440,6 +3446,7 @@ export const DeadlineDocument = new TypedDocumentString(`
       due
       node {
         id
+        name
       }
       blame {
         process {
@@ -3714,6 +3721,7 @@ export const AffectedDocument = new TypedDocumentString(`
       }
       usage {
         reads
+        loggedDays
       }
     }
     owners {
@@ -4842,8 +4850,8 @@ fragment NodeSummary on Node {
     type
   }
 }`) as unknown as TypedDocumentString<PathsQuery, PathsQueryVariables>;
-export const DashboardsDocument = new TypedDocumentString(`
-    query Dashboards($of: NodeRef!, $granularity: Granularity!, $asOf: DateTime, $unimportant: Boolean!) {
+export const DestinationsDocument = new TypedDocumentString(`
+    query Destinations($of: NodeRef!, $granularity: Granularity!, $kinds: [String!]!, $asOf: DateTime, $unimportant: Boolean!, $skipUnseen: Boolean!) {
   lineage(
     of: $of
     direction: DOWNSTREAM
@@ -4851,29 +4859,30 @@ export const DashboardsDocument = new TypedDocumentString(`
     depth: 100
     limit: 1000
     asOf: $asOf
-    filter: {dataStoreKinds: ["DASHBOARD"], showUnimportant: $unimportant}
+    filter: {dataStoreKinds: $kinds, showUnimportant: $unimportant, skipUnseen: $skipUnseen}
   ) {
     nodes {
       node {
         __typename
-        ...DashboardSummary
+        id
+        ...Destination
         ... on Column {
-          id
+          path
           dataStore {
-            ...DashboardSummary
+            ...Destination
           }
         }
       }
     }
     edges {
-      sources {
-        process {
-          name
-          tags {
-            name
-          }
-        }
-      }
+      from
+      to
+      kinds
+      coarse
+      probe
+    }
+    hidden {
+      unseen
     }
     complete
     truncated {
@@ -4885,13 +4894,17 @@ export const DashboardsDocument = new TypedDocumentString(`
     }
   }
 }
-    fragment DashboardSummary on DataStore {
+    fragment Destination on DataStore {
   id
+  namespace
   name
   kind
   owners
   url
-}`) as unknown as TypedDocumentString<DashboardsQuery, DashboardsQueryVariables>;
+  producers {
+    owners
+  }
+}`) as unknown as TypedDocumentString<DestinationsQuery, DestinationsQueryVariables>;
 export const UsageDocument = new TypedDocumentString(`
     query Usage($of: NodeRef!) {
   usage(of: $of) {

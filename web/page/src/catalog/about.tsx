@@ -20,6 +20,7 @@ import {isWebUrl} from '../lineage/text'
 import {isModel, Link} from '../link'
 import {formatShortTime, formatTime, t, term, type Message} from '../messages'
 import {incompleteTag, missingFrom} from '../missing'
+import {ownersOf} from '../owners'
 import {useHasRegions} from '../regions'
 import {isSite} from '../site/mode'
 import {Notes, Paged} from '../state'
@@ -107,11 +108,13 @@ function Facts({node, runs, isWhole}: {node: Details; isWhole: boolean; runs: Ru
   const model = node.__typename === 'DataStore' ? node.producers.find(isModel) : undefined
   const job = useApi(DetailsDocument, {of: {id: model?.id ?? ''}}, {enabled: model !== undefined}).data?.node
   const settings = job?.tags.filter(tag => tag.value && !tag.from && tag.name !== incompleteTag) ?? []
-  const owners = node.owners.map(owner => (
+  const {names, ofJobs} = ownersOf(node)
+  const owners = names.map(owner => (
     <Link key={owner} to={{find: everything, owner}}>
       {owner}
     </Link>
   ))
+  if (ofJobs) owners.push(<small key="">{t('ownerOfJob')}</small>)
   const facts: [Message, ReactNode][] = [
     ['owner', owners.length > 0 ? owners : t(isWhole ? 'noOwner' : 'notKnown')],
     ['environment', environmentOf(node)],

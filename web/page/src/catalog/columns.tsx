@@ -66,7 +66,11 @@ export function Columns({id, isWritten, tests}: {id: string; isWritten: boolean;
                 {hasTypes && <th className="type">{t('type')}</th>}
                 <th className="meaning">{t('description')}</th>
                 {hasTests && <th className="tests">{t('tests')}</th>}
-                {reads && <th className="reads number">{t('queries')}</th>}
+                {usage && reads && (
+                  <th className="reads number">
+                    {t('queries')} <small>{t('inLoggedDays', usage.days.length)}</small>
+                  </th>
+                )}
                 {!isSite && <th className="questions-of">{t('lineage')}</th>}
               </tr>
             </thead>

@@ -17,7 +17,7 @@ export function Description({text}: {text: string | null}): ReactNode {
   if (!text) return null
   if (isWithheld(text)) return <p className="quiet">{text}</p>
   const isLong = text.length > foldedLength || text.split('\n').length > foldedLines
-  const plain = <p>{text}</p>
+  const plain = <p className="plain">{text}</p>
   return (
     <div className="description">
       <div className={isLong && !open ? 'folded' : ''} onFocus={() => setOpen(true)}>

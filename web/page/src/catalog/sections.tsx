@@ -2,7 +2,7 @@
 import {lazy, Suspense, useState, type ReactNode} from 'react'
 import {useApi} from '../api/client'
 import {DetailsDocument, HistoryDocument, NeighboursDocument, type DetailsQuery} from '../api/generated'
-import {Dashboards} from '../lineage/dashboards'
+import {Destinations} from '../lineage/destinations'
 import {Task} from '../lineage/task'
 import {verdictsAround} from '../lineage/unseen'
 import {Usage} from '../lineage/usage'
@@ -76,7 +76,7 @@ export function Neighbours({store}: {store: Extract<Details, {__typename: 'DataS
           )
         })}
       <Links title={t('consumers')} list={store.consumers} />
-      {store.storeKind !== 'DASHBOARD' && <Dashboards id={store.id} />}
+      {store.storeKind !== 'DASHBOARD' && <Destinations id={store.id} />}
       <Usage id={store.id} kind={store.storeKind} />
     </>
   )

@@ -1,10 +1,13 @@
 // The tree of all data stores or jobs. A folder is read when it is opened.
 import {ChevronDown, ChevronRight} from 'lucide-react'
-import {useState, type KeyboardEvent, type ReactNode} from 'react'
+import {useMemo, useState, type CSSProperties, type KeyboardEvent, type ReactNode} from 'react'
 import {useApi} from '../api/client'
 import {BranchesDocument} from '../api/generated'
 import {KindIcon} from '../lineage/card'
+import {fitText, textWidth} from '../lineage/fittext'
 import {shortNamespace} from '../lineage/graph'
+import {distinctElisions} from '../lineage/label'
+import {useResizable, type Side} from '../lineage/resizable'
 import {platformOf, systemOf} from '../lineage/systems'
 import {Link} from '../link'
 import {language, t} from '../messages'
@@ -20,20 +23,26 @@ export interface Place {
   node: string
 }
 
+const side: Side = {side: 'left', storageKey: 'treeWidth', standard: 300, narrowest: 200}
+
 export function Tree({place}: {place: Place}): ReactNode {
+  const [width, handle] = useResizable(side, t('treeWidth'))
   return (
-    <nav className="tree" aria-label={t('browse')} onKeyDown={moveByArrow}>
-      <button className="skip" onClick={() => document.querySelector('article')?.focus()}>
-        {t('skipTree')}
-      </button>
-      <div className="kinds">
-        {(['DATASTORE', 'PROCESS'] as const).map(kind => (
-          <Link key={kind} to={folderView(kind, [])} aria-current={kind === place.kind}>
-            {t(`tree ${kind}`)}
-          </Link>
-        ))}
+    <nav className="side browse" aria-label={t('browse')} style={{'--width': `${width}px`} as CSSProperties}>
+      <div className="tree" onKeyDown={moveByArrow}>
+        <button className="skip" onClick={() => document.querySelector('article')?.focus()}>
+          {t('skipTree')}
+        </button>
+        <div className="kinds">
+          {(['DATASTORE', 'PROCESS'] as const).map(kind => (
+            <Link key={kind} to={folderView(kind, [])} aria-current={kind === place.kind}>
+              {t(`tree ${kind}`)}
+            </Link>
+          ))}
+        </div>
+        <Branches key={place.kind} path={[]} place={place} width={width} />
       </div>
-      <Branches key={place.kind} path={[]} place={place} />
+      {handle}
     </nav>
   )
 }
@@ -57,11 +66,23 @@ const reveal = (link: HTMLElement | null) => link?.scrollIntoView({block: 'neare
 /** How many entries of a folder the tree has. Its list has all. */
 const shownEntries = 500
 
-function Branches({path, place}: {path: string[]; place: Place}) {
+/** The size of the letters, and the width that each level and the rest of an entry take from a name, as in tree.css. */
+const [fontSize, indent, frame] = [13, 14, 64]
+
+/** Shortens the names that do not fit, so that they still differ. Those that begin alike lose their beginning. */
+function shortNames(names: string[], room: number): Map<string, string> {
+  const long = names.filter(name => textWidth(name, fontSize) > room)
+  const parts = distinctElisions(long, text => textWidth(text, fontSize) <= room)
+  return new Map(long.map(name => [name, fitText(parts.get(name) ?? name, room, fontSize)]))
+}
+
+function Branches({path, place, width}: {path: string[]; place: Place; width: number}) {
   const variables = {kind: place.kind, path, first: shownEntries}
   const result = useApi(BranchesDocument, variables, {refresh: data => refreshList(data?.browse.doubts)})
   const {nodes: entries = [], totalCount = 0} = result.data?.browse ?? {}
   const hasRegions = useHasRegions()
+  const room = width - frame - indent * path.length
+  const short = useMemo(() => shortNames(result.data?.browse.nodes.map(e => e.name) ?? [], room), [result.data, room])
   const isRepeated = (i: number) => [i - 1, i + 1].some(j => entries[j]?.node && entries[j].name === entries[i]!.name)
   return (
     <>
@@ -74,16 +95,24 @@ function Branches({path, place}: {path: string[]; place: Place}) {
                 className="leaf"
                 to={{about: node.id}}
                 title={name}
+                aria-label={short.has(name) ? name : undefined}
                 aria-current={node.id === place.node && 'page'}
                 ref={node.id === place.node ? reveal : undefined}
               >
                 <KindIcon kind={node.__typename === 'DataStore' ? node.storeKind : 'JOB'} size={14} />
-                <span>{name}</span>
+                <span>{short.get(name) ?? name}</span>
                 {hasRegions && isRepeated(i) && <small>{node.region}</small>}
               </Link>
             </li>
           ) : (
-            <Folder key={name} path={[...path, name]} count={count} place={place} alone={totalCount === 1} />
+            <Folder
+              key={name}
+              path={[...path, name]}
+              count={count}
+              place={place}
+              alone={totalCount === 1}
+              width={width}
+            />
           ),
         )}
         {totalCount > entries.length && (
@@ -98,7 +127,15 @@ function Branches({path, place}: {path: string[]; place: Place}) {
   )
 }
 
-function Folder({path, count, place, alone}: {path: string[]; count: number; place: Place; alone: boolean}) {
+interface FolderProps {
+  path: string[]
+  count: number
+  place: Place
+  alone: boolean
+  width: number
+}
+
+function Folder({path, count, place, alone, width}: FolderProps) {
   // It stays open once the reader has been in it, until it is closed there.
   const onTheWay = startsWith(place.path, path)
   const [state, setState] = useState({open: onTheWay || alone, onTheWay})
@@ -128,7 +165,7 @@ function Folder({path, count, place, alone}: {path: string[]; count: number; pla
           <small>{count.toLocaleString(language)}</small>
         </Link>
       </div>
-      {state.open && <Branches path={path} place={place} />}
+      {state.open && <Branches path={path} place={place} width={width} />}
     </li>
   )
 }

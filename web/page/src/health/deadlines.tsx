@@ -64,8 +64,8 @@ function Chain({deadline, now}: {deadline: Deadline; now: number}) {
   const {name, why, due, blame, criticalPath, failedTests, silent} = deadline
   return (
     <section>
-      <h2>
-        {name}{' '}
+      <h2 title={name}>
+        {deadline.node.name === deadline.node.id ? name : deadline.node.name}{' '}
         <small>
           {t('timesIn', timeZone)} {deadline.timeZone !== timeZone && t('setIn', zoneName(deadline.timeZone))}
         </small>
@@ -145,7 +145,8 @@ function Owners({deadline}: {deadline: Deadline}) {
 export function Endangered() {
   const shown = useRisks(null)
   if (shown.length === 0) return null
-  const first = shown[0]!
+  // The server lists what is missed first. Here the priority decides, which runs from P0 to P9.
+  const first = shown.toSorted((a, b) => a.priority.localeCompare(b.priority))[0]!
   return (
     <button className="problem" onClick={() => showDeadlines(first.name)}>
       <b>{shownName(first.node)}</b> {first.reason} {shown.length > 1 && t('moreProblems', shown.length - 1)}

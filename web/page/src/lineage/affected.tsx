@@ -13,11 +13,12 @@ import {Failure, Loading, Notes, Paged, type Note} from '../state'
 import {show, useView} from '../view'
 import {AffectedRows, type Entry} from './affectedrows'
 import {Backfill} from './backfill'
-import {headlineOf, outcomeOf, outcomes} from './effects'
+import {headlineOf, outcomeOf, outcomes, workOf} from './effects'
 import {save} from './export'
 import {Fixes, Observed} from './fixes'
 import {fixRows} from './fixrows'
 import {environmentOf, kindOf, nameOf, valueKinds} from './graph'
+import {filtered, ImpactFilter} from './impactfilter'
 import {changeOf, changesOf, type Change} from './question'
 import {parseScope} from './scope'
 import {toCsv} from './text'
@@ -40,6 +41,7 @@ export function Affected(): ReactNode {
   // What "Values only" leaves out is counted. Without that setting, this is the same query.
   const full = useApi(AffectedDocument, {...variables, dependencies: null}, {enabled: scope !== undefined})
   const impact = scope && !full.isLoading ? result.data?.impact : undefined
+  const shown = impact && filtered(impact, view)
   const hidden = impact && full.data ? full.data.impact.affected.length - impact.affected.length : 0
   const notes = result.error ? [] : missingFrom(result, {error: full.error, refetch: full.refetch})
   if (hidden > 0) notes.push({kind: 'cut', text: t('indirectDown', hidden), action: () => show({selectOnly: false})})
@@ -59,7 +61,10 @@ export function Affected(): ReactNode {
       {scope && !impact && !result.error && <Loading />}
       {impact && (
         <div className="headline">
-          <p role="status">{headlineOf(impact, hidden)}</p>
+          <div>
+            {workOf(impact) && <p className="work">{workOf(impact)}</p>}
+            <p role="status">{headlineOf(impact, hidden)}</p>
+          </div>
           {impact.affected.length + impact.tests.length + impact.fixes.length > 0 && (
             <button className="action" onClick={() => download(impact, notes)}>
               <Download size={14} aria-hidden="true" /> {t('download')}
@@ -71,8 +76,9 @@ export function Affected(): ReactNode {
       {impact && <Observed impact={impact} />}
       <Notes notes={notes} />
       {change === 'DATA' && !view.at && <Backfill key={of} id={of} dependencies={dependencies} />}
-      {impact && <Fixes fixes={impact.fixes} />}
-      {impact && <Outcomes impact={impact} />}
+      {impact && shown && <ImpactFilter whole={impact} shown={shown} />}
+      {shown && <Fixes fixes={shown.fixes} />}
+      {shown && <Outcomes impact={shown} />}
       {impact && impact.excluded.length > 0 && <Excluded flows={impact.excluded} />}
     </main>
   )
@@ -130,6 +136,7 @@ function download({affected, tests, fixes}: Impact, notes: Note[]) {
     'lines',
     'stage',
     'needs',
+    'logged days',
   ]
   const sparse = (cells: Record<string, string | null>) => header.map(field => cells[field] ?? '')
   const missing = notes.map(note => sparse({kind: 'INCOMPLETE', name: note.text}))
@@ -151,6 +158,7 @@ function download({affected, tests, fixes}: Impact, notes: Note[]) {
       e.lines.map(({number, text}) => `${number}: ${text}`).join('\n'),
       '', // Only fixes have a stage and needs.
       '',
+      String(e.usage?.loggedDays ?? ''),
     ]
   }
   const lines = affected.flatMap(e => (e.owners.length > 0 ? e.owners : ['']).map(owner => line(owner, e)))

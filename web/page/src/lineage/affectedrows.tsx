@@ -4,14 +4,14 @@ import type {AffectedQuery} from '../api/generated'
 import {Breakable} from '../breakable'
 import {LineLink, Link} from '../link'
 import {formatActivity, language, t} from '../messages'
-import {shownName} from '../names'
+import {columnName, shownName} from '../names'
 import {Paged} from '../state'
 import {useView} from '../view'
 import {isActive} from './aside'
 import {KindIcon} from './card'
 import {NoticeMark} from './curation'
 import type {Outcome} from './effects'
-import {iconOf, nameOf} from './graph'
+import {iconOf} from './graph'
 
 export type Entry = AffectedQuery['impact']['affected'][number]
 
@@ -33,7 +33,11 @@ export function AffectedRows({outcome, list, factsOf, hasOwners}: Props): ReactN
   const row = (e: Entry) => (
     <tr key={e.node.id} data-node={e.node.id}>
       <td>
-        <Link className="subject" title={nameOf(e.node)} to={at ? {of: e.node.id, at} : {about: e.node.id}}>
+        <Link
+          className="subject"
+          title={columnName(e.node.name, 'path' in e.node ? e.node.path : null)}
+          to={at ? {of: e.node.id, at} : {about: e.node.id}}
+        >
           <KindIcon kind={iconOf(e.node)} size={13} /> <Breakable text={shownName(e.node)} />
           <NoticeMark notices={e.node.notices} />
         </Link>
@@ -50,7 +54,17 @@ export function AffectedRows({outcome, list, factsOf, hasOwners}: Props): ReactN
       </td>
       {hasOwners && <td>{e.owners.join(', ') || <span className="quiet">{t('noOwner')}</span>}</td>}
       <td className="number">{e.distance}</td>
-      {hasUsage && <td className="number">{e.usage?.reads.toLocaleString(language)}</td>}
+      {hasUsage && (
+        <td className="number">
+          {e.usage ? (
+            <>
+              {e.usage.reads.toLocaleString(language)} <small>{t('inLoggedDays', e.usage.loggedDays)}</small>
+            </>
+          ) : (
+            <small>{t('noLog')}</small>
+          )}
+        </td>
+      )}
     </tr>
   )
   return (
@@ -70,7 +84,7 @@ export function AffectedRows({outcome, list, factsOf, hasOwners}: Props): ReactN
                 <th>{t('because')}</th>
                 {hasOwners && <th className="owner">{t('owner')}</th>}
                 <th className="number">{t('distance')}</th>
-                {hasUsage && <th className="number">{t('queries')}</th>}
+                {hasUsage && <th className="number reads">{t('queries')}</th>}
               </tr>
             </thead>
             <tbody>{shown.map(row)}</tbody>

@@ -98,7 +98,7 @@ function Rows({card: c, width, tabIndex, actions}: Props) {
 export const CardView = memo(function CardView({card: c, width, tabIndex, actions}: Props) {
   const sensitivity = sensitivityOf(c.tags, useLevels())
   return (
-    <div className={`card ${c.tone} ${c.status} ${c.restricted ? 'restricted' : ''} ${c.faded ? 'faded' : ''}`} data-card={c.id} data-kind={c.kind} title={c.fullName}>
+    <div className={`card ${c.tone} ${c.status} ${c.restricted ? 'restricted' : ''} ${c.faded ? 'faded' : ''} ${c.possible ? 'possible' : ''}`} data-card={c.id} data-kind={c.kind} title={c.fullName}>
       {c.producers.length > 0 && (
         <button tabIndex={tabIndex}
           className="gear" onClick={() => actions.showProcess(c.producers[0]!.id)}

@@ -125,7 +125,7 @@ function FormulaView({formula, numbers, clips, complete, goTo}: {formula: Formul
   const inner = innerFormulas(expressions, readable)
   const words = {
     SOURCE: t(complete ? 'isSource' : 'noInputShown'),
-    NO_INPUT: t(complete ? 'noColumnInput' : 'noInputShown'),
+    NO_INPUT: t(!complete ? 'noInputShown' : inner.length > 0 ? 'readsNoColumn' : 'noColumnInput'),
     COPY: t('copiedFrom'),
     COARSE: t('coarseFrom'),
     COMPUTED: expressions.length + inner.length > 0 ? t('madeFrom') : withoutExpression,

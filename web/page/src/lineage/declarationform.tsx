@@ -17,14 +17,16 @@ const kinds = {
 
 interface Props {
   node: Details
+  /** Whether the form begins with adding a tag. */
+  tagging: boolean
   busy: boolean
   save: (change: DeclarationInput) => void
   cancel: () => void
 }
 
-export function DeclarationForm({node, busy, save, cancel}: Props) {
+export function DeclarationForm({node, tagging, busy, save, cancel}: Props) {
   const changes = kinds[node.__typename].flatMap(kind => [`DECLARE ${kind}`, `REMOVE ${kind}`] as const)
-  const [change, setChange] = useState<Change>(changes[0]!)
+  const [change, setChange] = useState<Change>(tagging ? 'DECLARE TAG' : changes[0]!)
   const description = isWithheld(node.description) ? '' : (node.description ?? '')
   const submit = (form: HTMLFormElement) => {
     const [action, kind] = change.split(' ') as ['DECLARE' | 'REMOVE', DeclarationInput['kind']]

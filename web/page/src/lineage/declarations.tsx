@@ -1,10 +1,11 @@
 // What people have declared about a node, and the way to declare more.
 import {useMutation} from '@tanstack/react-query'
-import {Pencil} from 'lucide-react'
+import {Pencil, Tag} from 'lucide-react'
 import {useState, type ReactNode} from 'react'
 import {queries, request} from '../api/client'
 import {DeclareDocument, type DeclarationInput, type DetailsQuery} from '../api/generated'
 import {formatTime, t} from '../messages'
+import {columnName} from '../names'
 import {Failure} from '../state'
 import {awaitTags} from '../tagsettings'
 import {DeclarationForm} from './declarationform'
@@ -51,22 +52,33 @@ export function Declarations({node, editable}: {node: Details; editable: boolean
   )
 }
 
-/** The button and the form with which an editor corrects a node. */
+/** The buttons and the form with which an editor tags or corrects a node. */
 export function NewDeclaration({node}: {node: Details}): ReactNode {
-  const [editing, setEditing] = useState(false)
+  const [editing, setEditing] = useState<false | 'tag' | 'any'>(false)
   const {mutate, error, variables, isPending, reset} = useDeclare(node, () => setEditing(false))
-  const edit = (open: boolean) => {
+  const edit = (open: typeof editing) => {
     reset()
     setEditing(open)
   }
   return (
     <section className="declarations">
       {editing ? (
-        <DeclarationForm node={node} busy={isPending} save={mutate} cancel={() => edit(false)} />
+        <DeclarationForm
+          node={node}
+          tagging={editing === 'tag'}
+          busy={isPending}
+          save={mutate}
+          cancel={() => edit(false)}
+        />
       ) : (
-        <button className="link" onClick={() => edit(true)}>
-          <Pencil size={12} aria-hidden="true" /> {t(editLabels[node.__typename])}
-        </button>
+        <div className="choices">
+          <button className="link" onClick={() => edit('tag')}>
+            <Tag size={12} aria-hidden="true" /> {t('DECLARE TAG')}
+          </button>
+          <button className="link" onClick={() => edit('any')}>
+            <Pencil size={12} aria-hidden="true" /> {t(editLabels[node.__typename])}
+          </button>
+        </div>
       )}
       {error && <Failure error={error} retry={() => mutate(variables)} />}
     </section>
@@ -75,7 +87,7 @@ export function NewDeclaration({node}: {node: Details}): ReactNode {
 
 function summary(d: Declaration, node: Details): string {
   const what = {
-    FLOW: t('declaredFlow', [d.from?.name, d.fromColumn].filter(Boolean).join('#')),
+    FLOW: t('declaredFlow', d.from ? columnName(d.from.name, d.fromColumn) : ''),
     OWNER: t('declaredOwner', d.value ?? ''),
     DESCRIPTION: t('description'),
     TAG: t(d.removed ? 'tagException' : 'declaredTag', d.value ?? ''),

@@ -1,5 +1,5 @@
 // The outcome of a change for each affected node, and their sum in a line.
-import type {IfDroppedQuery} from '../api/generated'
+import type {AffectedQuery, IfDroppedQuery} from '../api/generated'
 import {t} from '../messages'
 import {isActive} from './aside'
 
@@ -12,6 +12,18 @@ export type Outcome = (typeof outcomes)[number]
 export function outcomeOf(entry: Impact['affected'][number]): Outcome {
   if (!isActive(entry)) return 'inactive'
   return entry.effect === 'BREAKS' ? 'breaks' : entry.cause === 'STALE' ? 'stale' : 'changes'
+}
+
+/** Says how much there is to edit: the files, if all of it is in known files, or else the places. */
+export function workOf({fixes, complete}: AffectedQuery['impact']): string {
+  const active = fixes.filter(f => f.active)
+  if (active.length === 0) return ''
+  const inFiles = active.every(f => f.needs.length > 0 && f.needs.every(need => need.file))
+  const count = (list: typeof fixes) =>
+    inFiles ? new Set(list.flatMap(f => f.needs.map(need => need.file))).size : list.length
+  const [all, first] = [count(active), count(active.filter(f => f.stage === 'FIRST'))]
+  const work = t(inFiles ? 'filesToEdit' : 'placesToFix', complete ? all : `${all}+`)
+  return first > 0 && first < all ? t('workFirst', work, first) : work
 }
 
 /** hidden counts what a setting leaves out. Nothing is affected only if nothing is hidden or in doubt. */

@@ -40,7 +40,7 @@ function toSvg(picture: Picture, notes: Note[]): string {
   const {nodes, edges, options} = toLayout(picture)
   const l = layout(nodes, edges, options), arranged = arrange(picture, l)
   const colours = {selected: '#0f766e', up: '#15803d', down: '#c2410c', plain: '#94a3b8', dim: '#e2e8f0',
-    added: '#1d6fd1', gone: '#8d6bb8', changed: '#b0509a', gap: '#925400', cut: '#925400', info: '#64748b', legend: '#64748b'}
+    added: '#1d6fd1', gone: '#8d6bb8', changed: '#b0509a', gap: '#925400', cut: '#925400', info: '#64748b', legend: '#64748b', line: '#64748b'}
   const lines = arranged.routes.map(({line, path, arrow}) => {
     const colour = colours[line.status || line.tone], double = line.via.length > 0
     return `<path d="${path}" opacity="${opacity(line)}" stroke="${colour}" stroke-width="${double ? 4 : 1.5}" stroke-dasharray="${dashes(line).join(' ') || 'none'}"/>` +
@@ -53,7 +53,7 @@ function toSvg(picture: Picture, notes: Note[]): string {
     const inSight = c.rows.slice(0, rowsInSight(c)), left = c.moreRows + c.rows.length - inSight.length
     const rows = [...inSight.map(r => r.name), ...left > 0 ? [t('more', left)] : [], ...c.copies.length > 0 ? [t('copies', c.copies.length)] : []]
     return [
-      `<rect x="${x}" y="${y}" width="${width}" height="${height}" rx="4" fill="${c.problems ? '#fdf0f2' : '#fff'}" stroke="${colours[c.status || (c.faded ? 'dim' : c.tone)]}"/>`,
+      `<rect x="${x}" y="${y}" width="${width}" height="${height}" rx="4" fill="${c.problems ? '#fdf0f2' : '#fff'}" stroke="${colours[c.status || (c.faded ? 'dim' : c.tone)]}"${c.possible ? ' stroke-dasharray="4 3"' : ''}/>`,
       ...lines.map((line, i) => text(19 + i * lineHeight, 'font-size="13" font-weight="600"', prefix + line)),
       ...small.map((line, i) => text(19 + (lines.length + i) * lineHeight, 'font-size="11" fill="#64748b"', line)),
       ...rows.map((row, i) => text(headHeight(c) + 6 + (i + 0.5) * rowHeight, 'font-size="11"', fitText(row, width - 24, 11))),

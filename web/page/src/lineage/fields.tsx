@@ -4,8 +4,9 @@ import {useApi} from '../api/client'
 import {InputsDocument, SearchColumnsDocument, type DetailsQuery} from '../api/generated'
 import {t} from '../messages'
 import {missingFrom} from '../missing'
+import {columnName} from '../names'
 import {Notes} from '../state'
-import {nameOf, shortNamespace} from './graph'
+import {shortNamespace} from './graph'
 
 type Details = NonNullable<DetailsQuery['node']>
 
@@ -84,7 +85,11 @@ export function PresentSource({node}: {node: Details}) {
     .filter(n => !n.restricted && edges.some(e => e.from === n.id && e.to === node.id))
   return (
     <>
-      <Choice label={t('flowSource')} name="from" options={sources.map(n => [n.id, `${nameOf(n)} (${place(n)})`])} />
+      <Choice
+        label={t('flowSource')}
+        name="from"
+        options={sources.map(n => [n.id, `${columnName(n.name, 'path' in n ? n.path : null)} (${place(n)})`])}
+      />
       <Notes notes={missingFrom(result)} busy={result.isLoading} />
     </>
   )

@@ -14,6 +14,7 @@ import {
 import {useChange} from '../health/change'
 import {formatTime, t} from '../messages'
 import {missingFrom} from '../missing'
+import {columnName} from '../names'
 import {Notes} from '../state'
 import {awaitTags} from '../tagsettings'
 import {FormButtons, NewSource, PresentSource} from './fields'
@@ -61,7 +62,7 @@ export function OpenFlags({node}: {node: Details}) {
 }
 
 function claimOf(f: Flag, withColumn: boolean): string {
-  const source = [f.from?.name, f.fromColumn].filter(Boolean).join('#')
+  const source = f.from && columnName(f.from.name, f.fromColumn)
   const claim = source ? t(`flagged ${f.kind}`, source) : t('flag MISSING')
   return withColumn && f.toColumn ? `${claim} (${f.toColumn})` : claim
 }

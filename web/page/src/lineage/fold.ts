@@ -33,6 +33,7 @@ export function foldCopies(picture: Picture, keep: readonly string[]): Picture {
         lines.set(keyOf(line), {
           ...line,
           copy: line.copy && (parallel?.copy ?? true),
+          coarse: (first.coarse || second.coarse) && (parallel?.coarse ?? true),
           provisional: first.provisional || second.provisional,
           declared: first.declared || second.declared,
           via: distinct([...(parallel?.via ?? []), ...first.via, card.id, ...second.via]),

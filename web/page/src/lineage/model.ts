@@ -58,6 +58,8 @@ export interface Card {
   problems?: readonly string[]
   /** Whether only dormant and one-off flows lead to the card, or only unseen ones. */
   faded?: boolean
+  /** Whether the card is connected with the selected column only through a table-level edge. */
+  possible?: boolean
   global: boolean
   pinned: boolean
   /** How many members a group has. */
@@ -82,6 +84,7 @@ export interface Line {
   toRow: string
   tone: Tone
   status: Status
+  /** Whether the line is a table-level edge in the path of a column, or lies beyond one. */
   coarse: boolean
   provisional: boolean
   /** Whether only a person has declared the flow. */

@@ -11,6 +11,7 @@ import {Why} from '../health/why'
 import {LineLink, Link} from '../link'
 import {formatActivity, formatTime, t, term} from '../messages'
 import {incompleteTag, missingFrom} from '../missing'
+import {ownersOf} from '../owners'
 import {useHasRegions} from '../regions'
 import {isSite} from '../site/mode'
 import {Failure, Loading, Notes, Paged} from '../state'
@@ -21,8 +22,8 @@ import type {Recurrence} from './aside'
 import {KindIcon, ShortName} from './card'
 import {useColumnLineage} from './columnlineage'
 import {Curation} from './curation'
-import {Dashboards} from './dashboards'
 import {Declarations} from './declarations'
+import {Destinations} from './destinations'
 import {OpenFlags} from './flags'
 import {briefName, environmentOf, iconOf, kindOf, splitName} from './graph'
 import {LockMark, SensitiveDot} from './marks'
@@ -88,6 +89,7 @@ function Node({node, isWhole, flow, probed, showProcess}: {node: Details; isWhol
   const editable = (view.at === '' || view.compare) && !node.restricted && !isSite
   const flaggable = editable && settings !== undefined && node.__typename !== 'Process' && !node.deletedAt // flags are kept in the catalog
   const region = useHasRegions() && node.region
+  const owners = ownersOf(node)
   const pinned = view.pinned.includes(node.id)
   const root = splitName(useApi(FindDocument, {of: {id: view.of}}).data?.node?.name ?? '')[1]
   return (
@@ -125,7 +127,7 @@ function Node({node, isWhole, flow, probed, showProcess}: {node: Details; isWhol
       {column && <ColumnSource id={node.id} showProcess={showProcess} />}
       <dl>
         {!node.restricted && <>
-          <Fact name="owner">{node.owners.join(', ') || t(isWhole ? 'noOwner' : 'notKnown')}</Fact>
+          <Fact name="owner">{owners.names.join(', ') || t(isWhole ? 'noOwner' : 'notKnown')} {owners.ofJobs && <small>{t('ownerOfJob')}</small>}</Fact>
           <Fact name="namespace">{node.namespace}</Fact>
         </>}
         {environmentOf(node) && <Fact name="environment">{environmentOf(node)}</Fact>}
@@ -157,7 +159,7 @@ function Node({node, isWhole, flow, probed, showProcess}: {node: Details; isWhol
         {node.plan.length > 0 && !isSite && <Plan process={node.id} plan={node.plan} />}
       </>}
       {!column && <Runs id={node.id} />}
-      {node.__typename !== 'Process' && kindOf(node) !== 'DASHBOARD' && <Dashboards id={node.id} />}
+      {node.__typename !== 'Process' && kindOf(node) !== 'DASHBOARD' && <Destinations id={node.id} />}
       {node.__typename === 'DataStore' && (view.at === '' || view.compare) && <Usage id={node.id} kind={node.storeKind} />}
       {!column && !node.restricted && (view.at === '' || view.compare) && <ReportedBy node={node} editable={editable} />}
     </>

@@ -14,7 +14,7 @@ import {splitFacts} from '../names'
 
 export function pictureOf(cards: Card[], lines: Line[]): Picture {
   const {own} = splitFacts(cards.filter(c => c.facts.length > 0), c => c.facts)
-  const summed = cards.map(c => ({...c, summary: [own(c), c.summary].filter(Boolean).join(' · ') || term(c.kind)}))
+  const summed = cards.map(c => ({...c, summary: [c.possible && t('possible'), own(c), c.summary].filter(Boolean).join(' · ') || term(c.kind)}))
   return {cards: labelCards(summed, textWidth), lines, lanes: new Set(cards.map(c => c.region)).size > 1, stacks: []}
 }
 
@@ -59,10 +59,12 @@ export interface LineageInput {
   view: View
   /** The lineage of the selected column: what is shown of it now and at the earlier time, and the edges that lead on. */
   columns?: {now: ColumnLineage; then: ColumnLineage | undefined; beyond: ColumnEdge[]}
+  /** The IDs of the nodes and the keys of the edges that are traced to that column. The others are only possible. */
+  traced?: Set<string>
 }
 
 /** Draws the lineage of a node. */
-export function drawLineage({graph, earlier, shown, out, faded, view, columns}: LineageInput): Picture {
+export function drawLineage({graph, earlier, shown, out, faded, view, columns, traced}: LineageInput): Picture {
   const path = columns && columnPath(columns.now, view.selected, columns.then)
   const cards = new Map<string, Card>()
   const place = new Map<string, string>() // the card that shows each node
@@ -137,6 +139,7 @@ export function drawLineage({graph, earlier, shown, out, faded, view, columns}: 
   }
   if (path) drawColumns(path, columns.beyond, cards, place, lines)
   else setTones(cards, lines, cards.has(view.selected) ? [view.selected] : [...graph.starts])
+  if (path && traced) markPossible(path.columns, traced, cards, lines)
   for (const id of onlyUnseen([...lines.values()], l => l.unseen === true)) cards.get(id)!.faded = true
   return pictureOf([...cards.values()], [...lines.values()])
 }
@@ -246,6 +249,16 @@ function drawColumns(path: ReturnType<typeof columnPath>, beyond: ColumnEdge[], 
     lines.set(edgeKey(e.from, e.to), {
       ...blankLine, from, to, fromRow: row(from, e.from), toRow: row(to, e.to), tone, status: e.status, coarse: e.coarse, copy: isCopy(e), faded: !isActive(e), unseen: isUnseen(e), ...originOf(e),
     })
+  }
+}
+
+/** Marks the lines, the cards and the rows that are not traced. stores has the data store of each node. */
+function markPossible(stores: Map<string, string>, traced: Set<string>, cards: Map<string, Card>, lines: Map<string, Line>) {
+  for (const [key, line] of lines) if (!traced.has(key)) line.coarse = true
+  const certain = new Set([...traced].map(id => stores.get(id)))
+  for (const card of new Set([...stores.values()].flatMap(id => cards.get(id) ?? []))) {
+    card.possible = !certain.has(card.id)
+    card.rows = card.rows.map(r => traced.has(r.id) ? r : {...r, lit: false, shortType: card.possible ? '' : t('possible')})
   }
 }
 

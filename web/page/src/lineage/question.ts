@@ -119,7 +119,7 @@ export function questionsOf(view: View, drawn: Partial<Drawn> = {}): Question[] 
 const node = 'id namespace name ... on Column { path }'
 const steps = 'steps { dataStore { name } column formulas { expression } conditions { kind query text } sql } complete'
 const selections = {
-  lineage: `nodes { distance node { ${node} } } edges { from to }`,
+  lineage: `nodes { distance node { ${node} } } edges { from to coarse }`,
   impact: `affected { effect reason doubt owners node { ${node} } } tests { name reason }`,
   paths: `paths nodes { ${node} }`,
 }

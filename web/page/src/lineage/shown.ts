@@ -5,6 +5,7 @@ import type {Note} from '../state'
 import type {Show, View} from '../view'
 import {fadedStores, follow, isActive, isUnseen, withAllBehind, type Probed, type Recurrence} from './aside'
 import {environmentOf, reach, type Graph} from './graph'
+import {tracedPart} from './possible'
 import {unseenNotes} from './unseen'
 
 type ColumnLineage = ColumnLineageQuery['lineage']
@@ -16,6 +17,8 @@ export interface Aside {
   folded: number
   /** How many belong to other environments than production and that of the root. */
   foreign: number
+  /** How many have columns beyond table-level edges that are folded, or would be. */
+  possible?: number
 }
 
 /** A trail, a path and a comparison are about particular flows, so they show all of them. */
@@ -64,8 +67,19 @@ export function shownStores(view: View, graph: Graph): Aside & {shown: Set<strin
   return {shown: view.inactive ? open : closed, out, faded, folded: open.size - closed.size, foreign}
 }
 
+/** Folds what is only possible in the lineage of the selected column, unless nothing else would remain. */
+export function foldPossible(view: View, whole: ColumnLineage): {lineage: ColumnLineage; possible: number} {
+  const traced = tracedPart(whole, view.selected)
+  if (isExact(view) || traced.edges.length === 0) return {lineage: whole, possible: 0}
+  const storeOf = ({node}: ColumnLineage['nodes'][number]) => ('dataStore' in node ? node.dataStore.id : node.id)
+  const shown = new Set(traced.nodes.flatMap(n => [n.node.id, storeOf(n)]))
+  const possible = new Set(whole.nodes.filter(n => !shown.has(n.node.id)).map(storeOf)).size
+  return {lineage: view.possible || possible === 0 ? whole : traced, possible}
+}
+
 /** Returns what is shown of the lineage of the selected column. */
-export function shownColumns(view: View, whole: ColumnLineage): Aside & {lineage: ColumnLineage} {
+export function shownColumns(view: View, answer: ColumnLineage): Aside & {lineage: ColumnLineage} {
+  const {lineage: whole, possible} = foldPossible(view, answer)
   const stores = new Map(whole.nodes.map(({node}) => [node.id, node.__typename === 'Column' ? node.dataStore : node]))
   const storeOf = (id: string) => stores.get(id)?.id ?? id
   const flows = {edges: whole.edges, starts: [view.selected], storeOf}
@@ -81,12 +95,18 @@ export function shownColumns(view: View, whole: ColumnLineage): Aside & {lineage
   const count = (test: (id: string) => boolean) => new Set([...stores.keys()].filter(test).map(storeOf)).size
   const nodes = whole.nodes.filter(n => isShown(n.node.id))
   const edges = whole.edges.filter(e => isShown(e.from) && isShown(e.to))
-  return {lineage: {...whole, nodes, edges}, faded, folded: count(isFolded), foreign: count(isForeign)}
+  return {lineage: {...whole, nodes, edges}, faded, folded: count(isFolded), foreign: count(isForeign), possible}
 }
 
 /** Returns the notes that count what is set aside, and show or hide it. */
-export function asideNotes({inactive, production}: View, {folded, foreign}: Aside, show: Show): Note[] {
+export function asideNotes(view: View, {folded, foreign, possible}: Aside, show: Show): Note[] {
+  const {inactive, production} = view
   const notes: Note[] = []
+  if (possible) {
+    // The depth is chosen again, since the present one may end before what is possible.
+    const action = () => show({possible: !view.possible, columnUp: -1, columnDown: -1})
+    notes.push({kind: 'info', text: t(view.possible ? 'possibleShown' : 'possibleFolded', possible), action})
+  }
   if (folded > 0) {
     const text = t(inactive ? 'inactiveShown' : 'inactiveFolded', folded)
     notes.push({kind: 'info', text, action: () => show({inactive: !inactive})})

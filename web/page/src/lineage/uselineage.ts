@@ -10,13 +10,13 @@ import type {Show, View} from '../view'
 import type {CardActions} from './card'
 import {useColumnLineage} from './columnlineage'
 import {unimportantNotes} from './curation'
-import {environmentOf, graphOfPaths, isColumn, mergeAnswers} from './graph'
+import {environmentOf, graphOfPaths, isColumn, kindOf, mergeAnswers} from './graph'
 import {hopsOfGroup, isGroup} from './groups'
 import {countIndirect, indirectNotes} from './indirect'
 import type {Drawn} from './question'
 import {sensitivityOf} from './sensitivity'
 import {useLevels} from '../tagsettings'
-import {asideNotes, shownColumns, shownStores, skipsUnseen, unseenPictureNotes} from './shown'
+import {asideNotes, foldPossible, shownColumns, shownStores, skipsUnseen, unseenPictureNotes} from './shown'
 import {probedEdges} from './unseen'
 import {omissionNotes, toDepth, unfold, usePicture, useRoom} from './usepicture'
 
@@ -25,7 +25,7 @@ const nodeLimit = 1000
 const [someColumns, allColumns] = [200, 10_000]
 
 /** Reads the lineage that a view needs, at one time: one hop more than is shown, to know what is behind. */
-function useGraph(view: View, at: string, enabled: boolean) {
+function useGraph(view: View, at: string, enabled: boolean, endpoints: string[] = []) {
   // The list stays the same as long as the answers do, so that the picture is not drawn again.
   const [answers, setAnswers] = useState<LineageQuery['lineage'][]>([])
   const isWide = (id: string) =>
@@ -42,6 +42,7 @@ function useGraph(view: View, at: string, enabled: boolean) {
     })),
     ...view.pinned.map(of => ({of, direction: 'BOTH' as const, depth: 1})),
     ...view.trail.map(of => ({of, direction: 'BOTH' as const, depth: 1, unimportant: true})), // reports ignore filters
+    ...endpoints.map(of => ({of, direction: 'BOTH' as const, depth: 1, unimportant: true})),
     ...view.open.filter(isWide).map(of => ({of, direction: 'BOTH' as const, depth: 0})),
   ]
   const connection = useContext(ConnectionContext)
@@ -84,17 +85,6 @@ function useGraph(view: View, at: string, enabled: boolean) {
 
 /** Returns the props of the canvas for a view, its notes, and the ref for the element around both. */
 export function useLineage(view: View, show: Show) {
-  const now = useGraph(view, view.compare ? '' : view.at, true)
-  const then = useGraph(view, view.at, view.compare && view.at !== '')
-  const column = isColumn(view.selected) ? view.selected : ''
-  const path = useColumnLineage(column, view.compare ? '' : view.at, view)
-  const earlierPath = useColumnLineage(view.compare && view.at ? column : '', view.at, view)
-  const fullPath = useColumnLineage(path.data ? column : '', view.compare ? '' : view.at, {...view, direct: false})
-  const indirect = useMemo(
-    () => path.data && fullPath.data && countIndirect(path.data.lineage, fullPath.data.lineage),
-    [path.data, fullPath.data],
-  )
-
   // Data flow only one way, but which?
   const ends = [{id: view.of}, {id: view.path}] as const,
     asOf = view.at || null
@@ -102,6 +92,22 @@ export function useLineage(view: View, show: Show) {
   const back = useApi(PathsDocument, {from: ends[1], to: ends[0], asOf}, {enabled: view.path !== ''})
   const [forward, backward] = view.path === '' ? [] : [there.data?.paths, back.data?.paths]
   const paths = useMemo(() => forward && backward && [forward, backward], [forward, backward])
+
+  // Paths have no verdicts of probes. These are on the edges of endpoints, which are therefore read too.
+  const endpoints = paths?.flatMap(p => p.nodes.filter(n => kindOf(n) === 'ENDPOINT').map(n => n.id))
+  const now = useGraph(view, view.compare ? '' : view.at, true, [...new Set(endpoints)])
+  const then = useGraph(view, view.at, view.compare && view.at !== '')
+  const column = isColumn(view.selected) ? view.selected : ''
+  const path = useColumnLineage(column, view.compare ? '' : view.at, view)
+  const earlierPath = useColumnLineage(view.compare && view.at ? column : '', view.at, view)
+  const fullPath = useColumnLineage(path.data ? column : '', view.compare ? '' : view.at, {...view, direct: false})
+  const indirect = useMemo(
+    () =>
+      path.data &&
+      fullPath.data &&
+      countIndirect(foldPossible(view, path.data.lineage).lineage, foldPossible(view, fullPath.data.lineage).lineage),
+    [path.data, fullPath.data, view],
+  )
 
   const graph = useMemo(
     () =>
@@ -194,12 +200,12 @@ export function useLineage(view: View, show: Show) {
       : unimportantNotes(view, column && path.data ? path.data.lineage.hidden.unimportant : graph.unimportant, show)),
     ...asideNotes(view, aside, show),
     ...unseenPictureNotes(view, unseen, probed, show),
-    ...(picture.lines.some(l => l.unseen) ? [{kind: 'info' as const, text: t('unseenLine')}] : []),
-    ...(picture.lines.some(l => l.faded) ? [{kind: 'info' as const, text: t('fadedLine')}] : []),
+    ...(picture.lines.some(l => l.unseen) ? [{kind: 'line' as const, text: t('unseenLine')}] : []),
+    ...(picture.lines.some(l => l.faded) ? [{kind: 'line' as const, text: t('fadedLine')}] : []),
     ...(graph.temporary > 0 ? [{kind: 'info' as const, text: t('temporary', graph.temporary)}] : []),
-    ...(picture.lines.some(l => l.coarse && !l.unseen) ? [{kind: 'info' as const, text: t('coarse')}] : []),
-    ...(picture.lines.some(l => l.provisional) ? [{kind: 'info' as const, text: t('provisional')}] : []),
-    ...(picture.lines.some(l => l.declared) ? [{kind: 'info' as const, text: t('declaredLine')}] : []),
+    ...(picture.lines.some(l => l.coarse && !l.unseen) ? [{kind: 'line' as const, text: t('coarse')}] : []),
+    ...(picture.lines.some(l => l.provisional) ? [{kind: 'line' as const, text: t('provisional')}] : []),
+    ...(picture.lines.some(l => l.declared) ? [{kind: 'line' as const, text: t('declaredLine')}] : []),
     ...(earlier
       ? [
           {kind: 'added' as const, text: t('added')},
@@ -230,6 +236,7 @@ export function useLineage(view: View, show: Show) {
     view.allLines,
     view.inactive,
     view.unseen,
+    view.possible,
     view.production,
   ]
   const canvas = {

@@ -9,9 +9,10 @@ import type {Show, View} from '../view'
 import {roomIn} from './arrange'
 import type {Depth, PathDepth, Picture} from './model'
 import {compact, compactNeighbours, depthOf, fittingDepth, narrowed} from './fit'
-import {allHops} from './graph'
+import {allHops, edgeKey} from './graph'
 import type {Size} from './layout'
 import {drawLineage, isOnTrail, nearColumns, type LineageInput} from './picture'
+import {tracedPart} from './possible'
 
 type ColumnLineage = ColumnLineageQuery['lineage']
 
@@ -44,6 +45,12 @@ function drawPath(input: LineageInput, now: ColumnLineage, then: ColumnLineage |
   return drawLineage({...input, columns: {now: near(now), then: then && near(then), beyond}})
 }
 
+/** Returns the IDs of the nodes and the keys of the edges that are traced to a column in any of its lineages. */
+function tracedKeys(column: string, ...lineages: (ColumnLineage | undefined)[]): Set<string> {
+  const parts = lineages.flatMap(lineage => (lineage ? tracedPart(lineage, column) : []))
+  return new Set(parts.flatMap(p => [...p.nodes.map(n => n.node.id), ...p.edges.map(e => edgeKey(e.from, e.to))]))
+}
+
 /** Returns the depth that a view asks for, or undefined if it leaves the choice to the page. */
 function askedDepth(view: View, lineage: ColumnLineage): Depth | undefined {
   if (view.whole || isOnTrail(lineage, view.selected, view.trail)) return everything
@@ -58,7 +65,7 @@ export function usePicture(
   room: Size,
 ): {picture: Picture; depth: PathDepth | undefined; health: Result} {
   const [drawn, depth] = useMemo((): [Picture, PathDepth?] => {
-    const input = {graph, earlier, shown, out, faded, view}
+    const input = {graph, earlier, shown, out, faded, view, traced: tracedKeys(view.selected, now, then)}
     if (!now) return [drawLineage(input)]
     const [a, b] = [depthOf(now), depthOf(then ?? now)]
     const whole = {up: Math.max(a.up, b.up), down: Math.max(a.down, b.down)}

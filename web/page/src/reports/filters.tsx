@@ -14,14 +14,16 @@ interface Props {
   kinds: Report['kinds']
   /** Further controls. */
   children: ReactNode
+  /** What the selection has found. */
+  status: ReactNode
 }
 
-export function Filters({options, kinds, children}: Props) {
+export function Filters({options, kinds, children, status}: Props) {
   const view = useView()
   const [unfolded, setUnfolded] = useState(view.options.length > 0)
   const chosen = kinds.find(k => k.name === view.kind)
   return (
-    <>
+    <div className="selection">
       <div className="fields">
         {(kinds.length > 1 || view.kind) && (
           <label>
@@ -53,21 +55,24 @@ export function Filters({options, kinds, children}: Props) {
           </div>
         </details>
       )}
-      {chosen && <p className="quiet">{chosen.description}</p>}
-    </>
+      {status}
+      {chosen && <p className="quiet kind">{chosen.description}</p>}
+    </div>
   )
 }
 
+/** Offers the defined tags, and the levels, which propagate as tags do. */
 export function TagFilter(): ReactNode {
   const {tag} = useView()
-  const defined = useTagSettings()?.definitions.map(d => d.name) ?? []
+  const {definitions = [], levels = []} = useTagSettings() ?? {}
+  const defined = definitions.map(d => d.name)
   if (defined.length === 0 && !tag) return null
   return (
     <label>
       {t('tag')}
       <select value={tag} onChange={e => show({tag: e.target.value})}>
         <option value="">{t('all')}</option>
-        {[...new Set([...defined, tag])].filter(Boolean).map(name => (
+        {[...new Set([...defined, ...levels, tag])].filter(Boolean).map(name => (
           <option key={name}>{name}</option>
         ))}
       </select>

@@ -82,14 +82,18 @@ function ReportView({info}: {info: ReportInfo}) {
   useTitle(wordsOf(info).title, t('reports'))
   return (
     <>
-      <div>
+      <div className="title">
         <h1>{wordsOf(info).question}</h1>
         <p className="quiet">{info.description}</p>
       </div>
       {report?.ready && <Summary report={report} name={info.name} isFiltered={Boolean(view.owner || view.tag)} />}
       {info.name === 'security' && <Starter />}
       {report?.ready && <Notes notes={notesOf(report, result)} />}
-      <Filters options={info.options} kinds={report?.kinds ?? []}>
+      <Filters
+        options={info.options}
+        kinds={report?.kinds ?? []}
+        status={report?.ready && <Status report={report} busy={result.isPlaceholderData} />}
+      >
         {(view.tag || report?.columns.some(c => c.key === 'tag')) && <TagFilter />}
         {report?.ready && <Download variables={{...selection, first: mostRows}} notes={notesOf(report, result)} />}
         <CopyCommand name={info.name} />
@@ -98,7 +102,6 @@ function ReportView({info}: {info: ReportInfo}) {
       {report?.ready === false && <Computing result={result} />}
       {report?.ready && (
         <>
-          <Status report={report} busy={result.isPlaceholderData} />
           {report.rows.length > 0 && <ReportTable report={report} />}
           {report.totalCount > report.rows.length && (
             <More

@@ -1,10 +1,18 @@
 // How the rows of a report are shown, and where they lead.
 import type {PathNodeFragment, ReportQuery, ReportValueFragment, ReportValueType} from '../api/generated'
 import {formatDuration} from '../health/format'
+import {columnName} from '../names'
 import type {View} from '../view'
 
 export type Report = ReportQuery['report']
 export type Row = Report['rows'][number]
+
+/** Returns the reason of a row, with the columns on its path written as everywhere else in the web UI. */
+export const reasonOf = ({reason, path}: Pick<Row, 'reason' | 'path'>): string =>
+  path.reduce(
+    (text, n) => ('path' in n ? text.replaceAll(`${n.name}#${n.path}`, () => columnName(n.name, n.path)) : text),
+    reason,
+  )
 
 /** Returns a value as text: a dash if it is unknown, and with a tilde if it is an estimate. */
 export function formatValue(

@@ -12,7 +12,7 @@ export function Summary({report, name, isFiltered}: {report: Report; name: strin
   // A report without findings may still have rows to look at, or have had nothing to check.
   const isOpen = report.findingCount === 0 && (!report.complete || report.doubts.length + report.notes.length > 0)
   return (
-    <>
+    <div className="summary">
       {lead && <Figures figures={[{...roundedDown(lead), ...(name === 'quality' && {label: word('understood')})}]} />}
       {report.kinds.some(k => k.finding) && (
         <p className={lead ? '' : 'finding-count'}>
@@ -30,7 +30,7 @@ export function Summary({report, name, isFiltered}: {report: Report; name: strin
       ) : (
         <Figures figures={figures} />
       )}
-    </>
+    </div>
   )
 }
 

@@ -7,7 +7,7 @@ import {language, t} from '../messages'
 import {shownName, splitFacts, whereabouts} from '../names'
 import {show, showOnly, useView} from '../view'
 import {spaced} from './filters'
-import {filledColumns, formatValue, nextOrder, pictureOf, type Report, type Row} from './rows'
+import {filledColumns, formatValue, nextOrder, pictureOf, reasonOf, type Report, type Row} from './rows'
 import {word} from './words'
 
 const alignmentOf = (type: ReportValueType): string => (type === 'TEXT' ? '' : 'number')
@@ -48,7 +48,7 @@ export function ReportTable({report}: {report: Report}) {
             <tr key={i}>
               <td>
                 <Subject row={row} /> {isPlaced(row) && <small>{places.own(row)}</small>}
-                <p className="quiet">{row.reason}</p>
+                <p className="quiet">{reasonOf(row)}</p>
               </td>
               {kinds.size > 1 && (
                 <td className={kinds.get(row.kind)?.finding ? 'finding' : ''} title={kinds.get(row.kind)?.description}>

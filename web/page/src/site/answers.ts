@@ -107,11 +107,11 @@ function edgesOf(site: Site, {edges}: Walked) {
 }
 
 /** Returns a node whose data store, if it is a column, has all its fields. */
-function withStore({node, entry}: Located) {
-  if (node.__typename === 'DataStore') return {...node, kind: node.storeKind, url: null}
+function withStore({node, entry}: Located, producers: {owners: string[]}[] = []) {
+  if (node.__typename === 'DataStore') return {...node, kind: node.storeKind, url: null, producers}
   if (node.__typename === 'Process') return node
   const store = entry.node as Extract<typeof entry.node, {__typename: 'DataStore'}>
-  return {...node, dataStore: {...store, kind: store.storeKind, url: null}}
+  return {...node, dataStore: {...store, kind: store.storeKind, url: null, producers}}
 }
 
 function lineageAnswers(): [unknown, unknown][] {
@@ -134,11 +134,18 @@ function lineageAnswers(): [unknown, unknown][] {
       const nodes = walked.nodes.map(n => ({...n, node: withStore(n)}))
       return {lineage: {...walked, nodes, edges: edgesOf(site, walked)}}
     }),
-    pair(api.DashboardsDocument, async (site, {of, granularity}) => {
+    pair(api.DestinationsDocument, async (site, {of, granularity, kinds}) => {
       const walked = await walkFrom(site, of, {direction: 'DOWNSTREAM', depth: 100, limit: 10_000, granularity})
+      const nodes = walked.nodes.map(async n => {
+        // Only the saved file of a data store has its jobs.
+        const isWanted = n.entry.node.__typename === 'DataStore' && asList(kinds).includes(n.entry.node.storeKind)
+        const saved = isWanted ? (await site.read(n.entry)).node : undefined
+        return {node: withStore(n, saved?.__typename === 'DataStore' ? saved.producers : [])}
+      })
       // The server's answer has no doubts either: the picture beside it shows them.
-      const {complete, truncated, gaps} = walked
-      return {lineage: {complete, truncated, gaps, nodes: walked.nodes.map(n => ({node: withStore(n)})), edges: []}}
+      const {complete, truncated, gaps, hidden} = walked
+      const edges = edgesOf(site, walked)
+      return {lineage: {complete, truncated, gaps, hidden, nodes: await Promise.all(nodes), edges}}
     }),
   ]
 }
