@@ -339,7 +339,7 @@ const messages = {
   deadlines: ['Deadlines', '期限', '截止时间'],
   noDeadlines: ['No deadlines are set. To add one, select a table or job and open “Deadlines” under “Actions”.', '期限はまだありません。テーブルかタスクを選び、図の横の「期限」を開いてください。', '尚无截止时间。请选择表或任务，然后打开图旁的“截止时间”。'],
   notNeeded: ['No deadline depends on this node.', 'これを必要とする期限はありません。', '没有依赖它的截止时间。'],
-  markCore: ['Save deadline', '期限を保存', '保存截止时间'],
+  markCore: ['Set deadline', '期限を設定', '设置截止时间'],
   timeZone: ['Time zone', 'タイムゾーン', '时区'],
   criticalPath: ['Critical path', 'クリティカルパス', '关键路径'],
   timeSpan: ['{0}–{1}', '{0}〜{1}', '{0}–{1}'],

@@ -49,21 +49,26 @@ test('the panel counts traced dashboards, pages and endpoints apart from possibl
   expect(await region('Dashboards').getByRole('button').count()).toBe(9)
 })
 
-test('the panel and a path have the verdicts of a probe', slow, async () => {
+test('the panel has the verdicts of a probe', slow, async () => {
   await page.goto(`${demo.url}/?of=crm.users.phone`)
   await region('Endpoints').getByRole('button', {name: 'GET /tickets.csv seen by a probe'}).waitFor()
   await region('Endpoints').getByText('where a probe has not seen the values').click()
-  await region('Endpoints').getByRole('button', {name: 'GET /statistics only loaded: not seen'}).click()
-  await page.waitForURL(url => !url.searchParams.has('selected'))
+  await region('Endpoints').getByRole('button', {name: 'GET /statistics only loaded: not seen'}).waitFor()
+})
 
-  // With no hops around the root, the verdict cannot come from its own lineage.
-  const path = new URL(page.url()).searchParams.get('of')!
-  await page.goto(`${demo.url}/?of=crm.users&up=0&down=0&path=${path}`)
-  await card('GET /statistics').and(page.locator('.faded')).waitFor()
+test('a path has them too, however far they are from its start', slow, async () => {
+  const table = (name: string) => ({namespace: 'mysql://crm-db.shop.example:3306', name})
+  const task = {namespace: 'jobs', id: 'import', inputs: [table('crm.signups')], outputs: [table('crm.users')]}
+  expect((await fetch(`${demo.url}/api/v1/lineage`, {method: 'POST', body: JSON.stringify({task})})).ok).toBe(true)
+  await page.goto(`${demo.url}/?of=GET /tickets.csv&up=2`)
+  await expect.poll(async () => (await page.reload(), await settled(page), card('signups').count()), slow).toBe(1)
+  const [of, path] = await Promise.all(['signups', 'tickets.csv'].map(name => card(name).getAttribute('data-card')))
+  await page.goto(`${demo.url}/?of=${of}&up=0&down=0&path=${path}&selected=${path}`)
+  await region('Probe results').getByText('crm.users → GET /tickets.csv').waitFor()
 })
 
 test('a dashboard without an owner has that of its job, as in an impact', slow, async () => {
-  await page.goto(`${demo.url}/?of=ods.users.birth_date`)
+  await page.goto(`${demo.url}/?of=ods.users`)
   await region('Dashboards').getByRole('button', {name: 'support team:support'}).click()
   await page.locator('.pane dd', {hasText: 'team:support (owns the job that writes it)'}).waitFor()
 })

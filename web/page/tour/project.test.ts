@@ -65,9 +65,9 @@ test('what only filters by a column is counted, also in the static files', async
   execFileSync(binary, ['scan', '--html', join(folder, 'target', 'site'), folder], {stdio: 'pipe'})
   for (const url of [pathToFileURL(join(folder, 'target', 'site', 'index.html')).href, server.url]) {
     await page.goto(`${url}?of=loans.closed`)
-    await button('+3 indirect').waitFor()
+    await button('+2 indirect').waitFor() // a third is only possible
     await expectAccessibleInBothThemes('column')
-    await button(/^3 more tables depend on it/).click()
+    await button(/^2 more tables depend on it/).click()
     await card('overdue').waitFor()
   }
   await open('of=loans.closed&table=down&selectOnly=true')
