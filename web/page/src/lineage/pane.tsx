@@ -127,7 +127,7 @@ function Node({node, isWhole, flow, probed, showProcess}: {node: Details; isWhol
       {column && <ColumnSource id={node.id} showProcess={showProcess} />}
       <dl>
         {!node.restricted && <>
-          <Fact name="owner">{owners.names.join(', ') || t(isWhole ? 'noOwner' : 'notKnown')} {owners.ofJobs && <small>{t('ownerOfJob')}</small>}</Fact>
+          <Fact name="owner">{owners.names.join(', ') || t(isWhole ? 'noOwner' : 'notKnown')}{owners.ofJobs && <small> {t('ownerOfJob')}</small>}</Fact>
           <Fact name="namespace">{node.namespace}</Fact>
         </>}
         {environmentOf(node) && <Fact name="environment">{environmentOf(node)}</Fact>}
