@@ -79,13 +79,15 @@ describe('the demo', () => {
   test('copies are folded and unfolded, and the toolbar counts the hops', async () => {
     await open(demo, 'net revenue', 'Net revenue')
     const upstream = page.getByRole('group', {name: 'Upstream'})
-    expect(await upstream.locator('b').innerText()).toMatch(/^1\d of 13$/)
+    expect(await upstream.locator('b').innerText()).toBe('12')
     expect(await labelsOf(page)).not.toContain('ods.refunds')
     await page.locator('.card', {hasText: 'public.refunds'}).getByRole('button', {name: '3 copies collapsed'}).click()
     await eventually(() => labelsOf(page)).toEqual(expect.arrayContaining(['cdc.refunds', 'ods.refunds']))
     await button('Collapse the copies').click()
     await eventually(() => labelsOf(page)).not.toContain('ods.refunds')
     await open(demo, 'net revenue', 'Net revenue')
+    await button(/^Possible lineage/).click()
+    await eventually(() => upstream.locator('b').innerText()).toMatch(/^1\d of 13$/)
     await upstream.getByRole('button', {name: 'All'}).click()
     await eventually(() => labelsOf(page)).toContain('catalog.products')
     expect(await upstream.locator('b').innerText()).toBe('13')
@@ -192,8 +194,8 @@ describe('the demo', () => {
       await page.getByRole('region', {name: 'Breaks'}).getByText('team:platform').first().waitFor()
     })
 
-    question('where does personal data end up', async () => {
-      await click(button('Where does personal data end up?'))
+    question('where does sensitive data end up', async () => {
+      await click(button('Where does sensitive data end up?'))
       await page
         .getByRole('row', {name: /recipients\.csv › email/})
         .first()
