@@ -10,7 +10,7 @@ var examples = map[string][]string{
 	"explain":     {"'/revenue#Net revenue'"},
 	"lineage":     {"--up dws.order_revenue", "--down --depth 20 --only page crm.users.email", "--only source cash_position", "--to cash_position dwd.settlements", "--since 2d dws.order_revenue"},
 	"why":         {"cash_position", "--wrong --since 7d /revenue"},
-	"incidents":   {""},
+	"incidents":   {"", "--state resolved --since 7d"},
 	"changes":     {"", "--since 7d daily_revenue"},
 	"run-lineage": {"nightly.load_fees", "--run 7a158202-7bb1-5009-a559-e531da6fcf2c nightly.load_fees"},
 	"runs":        {"--max 5 dwd_settlements"},

@@ -184,6 +184,12 @@ var layout = map[string][]string{
 	"gateway/internal/crossjobs":    {"gateway/border", "graph", "graph/plan", "graph/view", "internal/jobs", "internal/cluster/shared"},
 	"internal/cluster/touched":      {"graph", "graph/plan", "internal/cluster/call"},
 	"internal/cluster/shared":       {"graph/plan", "graph", "internal/cluster/call", "internal/doubt"},
+	// What people have done about incidents.
+	"gateway/internal/triage": {"analysis/health", "gateway/catalog", "graph"},
+	// The jobs of the Helm chart.
+	"internal/kube":               {},
+	"internal/cluster/membership": {},
+	"internal/service/rollout":    {"internal/cluster/membership", "internal/kube", "internal/retry", "member", "region/term"},
 	// Previews and retractions.
 	"internal/arrival":        {"graph", "ingest", "internal/cluster/undo"},
 	"internal/cluster/undo":   {"graph", "internal/cluster/call"},
@@ -274,12 +280,12 @@ var layout = map[string][]string{
 	"gateway/cache":        {"graph", "graph/view"},
 	"gateway/catalog":      {"internal/accept", "graph", "ingest/naming", "internal/identity/wildcard", "member", "gateway/internal/pattern", "gateway/catalog/internal/gate"},
 	"gateway/export":       {"gateway/feed", "gateway/internal/parquetfile", "graph"},
-	"gateway/notify":       {"internal/identity/reported", "internal/jobs/jobstate", "internal/doubt", "analysis/tags", "gateway/tagging", "analysis/cause", "analysis/change", "analysis/deadline", "analysis/health", "analysis/upstream", "gateway/catalog", "gateway/core", "graph", "graph/view", "gateway/internal/pattern", "internal/retry"},
+	"gateway/notify":       {"gateway/internal/triage", "internal/identity/reported", "internal/jobs/jobstate", "internal/doubt", "analysis/tags", "gateway/tagging", "analysis/cause", "analysis/change", "analysis/deadline", "analysis/health", "analysis/upstream", "gateway/catalog", "gateway/core", "graph", "graph/view", "gateway/internal/pattern", "internal/retry"},
 	"gateway/feed":         {"internal/parallel", "internal/cluster/idlist", "internal/cluster/call", "broker", "gateway/border", "gateway/catalog", "gateway/federation", "graph", "graph/plan", "graph/snapshot", "graph/view", "region/bus", "region/cdc", "internal/retry"},
 	"gateway/policy":       {"internal/traced", "internal/identity/earlier", "internal/identity/reported", "internal/identity/dated", "ingest/naming", "internal/identity/nametext", "internal/mention", "internal/fieldpath", "access", "analysis/health", "analysis/report", "analysis/tags", "gateway/border", "gateway/catalog", "graph", "graph/plan", "graph/view", "graph/walk", "ingest/runs", "ingest/usage", "internal/columntype", "ingest/metadata"},
 	"gateway/federation":   {"internal/fieldpath", "gateway/border", "graph", "graph/plan", "graph/view", "graph/walk", "internal/cluster/call"},
 	"gateway/api":          {"access", "analysis/affected", "gateway/catalog", "gateway/internal/api", "graph", "ingest/derive", "ingest/sql"},
-	"gateway/internal/api": {"internal/traced", "internal/problem", "internal/need", "analysis/script", "internal/identity/sametable", "internal/identity/reported", "internal/service/catalogfile", "internal/service/inventory", "internal/cluster/call", "internal/accept", "internal/phrase", "internal/fieldpath", "internal/cluster/undo", "internal/jobs/jobstate", "gateway/internal/transport", "graph/snapshot", "analysis/change", "gateway/search", "gateway/policy", "analysis/tags", "gateway/tagging", "access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage", "gateway/internal/pattern", "internal/doubt", "internal/mention", "internal/identity/dated", "gateway/internal/runlineage", "internal/jobs/runuse", "internal/columntype"},
+	"gateway/internal/api": {"gateway/internal/triage", "internal/traced", "internal/problem", "internal/need", "analysis/script", "internal/identity/sametable", "internal/identity/reported", "internal/service/catalogfile", "internal/service/inventory", "internal/cluster/call", "internal/accept", "internal/phrase", "internal/fieldpath", "internal/cluster/undo", "internal/jobs/jobstate", "gateway/internal/transport", "graph/snapshot", "analysis/change", "gateway/search", "gateway/policy", "analysis/tags", "gateway/tagging", "access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage", "gateway/internal/pattern", "internal/doubt", "internal/mention", "internal/identity/dated", "gateway/internal/runlineage", "internal/jobs/runuse", "internal/columntype"},
 	// It writes the files of exports.
 	"gateway/internal/parquetfile": {},
 	// GraphQL without a knowledge of the schema.
@@ -329,7 +335,7 @@ var layout = map[string][]string{
 	"internal/dev/clientgen": {},
 
 	// Programs, and what they share.
-	"server":                        {"internal/sidestore", "ingest/runs", "internal/service/inventory", "internal/jobs/runuse", "*"},
+	"server":                        {"internal/cluster/membership", "internal/sidestore", "ingest/runs", "internal/service/inventory", "internal/jobs/runuse", "*"},
 	"server/internal/platformtest":  {},
 	"demo":                          {"*"},
 	"demo/shop":                     {"ingest/sql", "ingest/sql/syntax", "internal/spantext"},
@@ -349,7 +355,7 @@ var layout = map[string][]string{
 	"internal/dev/bench/probe":    {},
 	"internal/testkit/bustest":    {"graph", "graph/plan", "graph/view", "region/bus"},
 	"internal/dev/chartgen":       {"ingest/dbcatalog", "ingest/dashboard/tool", "internal/service/catalogfile", "server"},
-	"internal/dev/rehearse":       {"internal/retry"},
+	"internal/dev/rehearse":       {"internal/kube", "internal/retry"},
 	"internal/dev/dist":           {},
 	"internal/testkit/graphtest":  {"graph", "graph/plan", "graph/view", "graph/walk", "internal/testkit/longtest"},
 	"internal/testkit/kafkatest":  {"internal/testkit/freeport", "internal/testkit/longtest"},

@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"flag"
-	"fmt"
 	"io"
 	"slices"
 	"strings"
@@ -143,18 +142,6 @@ func namedQuestion(out io.Writer, tool string, fields ...string) func(*flag.Flag
 				return errUsage
 			}
 			return ask(ctx, toolCall{tool, map[string]any{"name": strings.Join(args, " "), "region": *region, "kind": *kind}, fields})
-		}
-	}
-}
-
-func incidentsCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
-	return func(f *flag.FlagSet) func(context.Context, []string) error {
-		ask := questionFlags(f, out, 50)
-		return func(ctx context.Context, args []string) error {
-			if len(args) > 0 {
-				return wrongFlags(fmt.Sprintf("this command takes no arguments; to investigate one node, run `headwater why %s`", shellQuote(args[0])))
-			}
-			return ask(ctx, toolCall{"incidents", nil, []string{"incidents"}})
 		}
 	}
 }

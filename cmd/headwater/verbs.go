@@ -28,6 +28,14 @@ var verbsOf = map[string][]verb{
 		{"remove NAME", "remove a deadline"},
 		{"sign NAME OWNER", "record that an owner agrees to the times that their jobs must meet for this deadline"},
 	},
+	"incidents": {
+		{"ack [NAMESPACE] NAME", "acknowledge the incident of a job or table, or the one with an ID"},
+		{"assign [NAMESPACE] NAME", "assign it to the person or team in --to"},
+		{"mute [NAMESPACE] NAME", "stop its notifications until the time in --until"},
+		{"unack [NAMESPACE] NAME", "withdraw the acknowledgement"},
+		{"unassign [NAMESPACE] NAME", "remove the assignment"},
+		{"unmute [NAMESPACE] NAME", "end the mute"},
+	},
 	"job": {
 		{"show [NAMESPACE] NAME", "show which systems report a job, the name that each uses, and why the names were merged"},
 		{"join NAMESPACE NAME NAMESPACE NAME", "merge two jobs, making the first name an alias of the second"},

@@ -87,6 +87,8 @@ var changesByKind = map[string]func(json.RawMessage) (Change, error){
 	RecordRetirement{}.kind(): decode[RecordRetirement],
 	AcceptDoubts{}.kind():     decode[AcceptDoubts],
 	ReopenDoubts{}.kind():     decode[ReopenDoubts],
+
+	ActOnIncident{}.kind(): decode[ActOnIncident],
 }
 
 // codecVersion is the first byte of an encoded command.

@@ -16,7 +16,7 @@ import (
 //
 // A release that adds a kind of command, or a field or value to one, raises
 // knownLevel and returns the new level from levelOf.
-const knownLevel = 5
+const knownLevel = 6
 
 // levelOf returns the level of a change.
 func levelOf(c Change) int {
@@ -27,6 +27,8 @@ func levelOf(c Change) int {
 		return 5
 	}
 	switch c.(type) {
+	case ActOnIncident:
+		return 6
 	case RecordRetraction, RecordRetirement, AcceptDoubts, ReopenDoubts:
 		return 4
 	case GrantTerm:

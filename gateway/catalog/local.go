@@ -136,7 +136,7 @@ var errRunsAlone = refused("this server runs alone; regions, gateways, namespace
 func checkLocal(c Change) error {
 	switch c.(type) {
 	case SetFilter, RemoveFilter, SetNotice, RemoveNotice, SetDeadline, RemoveDeadline, SignDeadline,
-		SetNotificationRule, RemoveNotificationRule, Announce, LedgerWrite:
+		SetNotificationRule, RemoveNotificationRule, Announce, LedgerWrite, ActOnIncident:
 		return nil
 	case SetLayers, SetSecurityLevels, SetTagDefinition, RemoveTagDefinition, SetTagRules, RemoveTagRule, SetPolicy, RemovePolicy,
 		AddFlag, ResolveFlag, TrackQuality, RecordQuality, RecordRetraction, RecordRetirement, AcceptDoubts, ReopenDoubts:

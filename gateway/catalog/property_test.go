@@ -33,7 +33,10 @@ func drawChange(t *rapid.T) Change {
 	kind := rapid.SampledFrom([]TableKind{Partitioned, Replicated, Partitioned, ""}).Draw(t, "kind")
 	n := drawName(t, "at")
 	prefix := rapid.SampledFrom([]string{"", "x.", "x.x."})
-	switch rapid.IntRange(0, 21).Draw(t, "what") {
+	switch rapid.IntRange(0, 22).Draw(t, "what") {
+	case 22:
+		cause := IncidentCause{Of: NodeOf(n.Graph()), Kind: "FAILED_RUN", Since: 1}
+		return ActOnIncident{IncidentAction{Cause: cause, Verb: rapid.SampledFrom([]IncidentVerb{Acknowledge, Assign}).Draw(t, "verb")}}
 	case 21:
 		return SetLayers{rapid.SampledFrom([]Layering{
 			{}, {Preset: "dbt"}, {Layers: []Layer{{"t1", []string{"a*"}, false}, {table, []string{"b*"}, true}}},

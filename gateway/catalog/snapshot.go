@@ -65,6 +65,7 @@ func (s *State) snapshot(w io.Writer, lines map[any][]byte) error {
 	writeRows(out, "deadline", s.deadlines)
 	writeRows(out, "notification", s.notifications)
 	writeRows(out, "announcement", s.announcements)
+	writeRows(out, "incident", s.incidentActions)
 	writeRows(out, "levels", s.securityLevels)
 	writeRows(out, "tag", s.tagDefinitions)
 	writeRows(out, "tagRule", s.tagRules)
@@ -122,7 +123,7 @@ func (l *snapshotWriter) writeRow(t string, v any) {
 	var line []byte
 	isCached := false
 	switch v.(type) {
-	case *AuditEntry, *receipt, *Alias, NamingRule, TagRule: // these are numerous, comparable, and never modified
+	case *AuditEntry, *receipt, *Alias, NamingRule, TagRule, IncidentAction: // these are numerous, comparable, and never modified
 		line, isCached = l.lines[v], l.lines != nil
 	}
 	if line == nil {
@@ -234,6 +235,8 @@ func (s *State) addRow(l snapshotRow) error {
 		return readRow(l.Value, &s.notifications, func(r NotificationRule) string { return r.Name })
 	case "announcement":
 		return readRow(l.Value, &s.announcements, Announcement.key)
+	case "incident":
+		return readRow(l.Value, &s.incidentActions, IncidentAction.key)
 	case "levels":
 		return readRow(l.Value, &s.securityLevels, func([]string) string { return levelsKey })
 	case "tag":

@@ -81,6 +81,8 @@ type State struct {
 	announcements list[Announcement]
 	ledger        Ledger
 
+	incidentActions list[IncidentAction]
+
 	// layerings has at most one entry.
 	layerings      list[Layering]
 	securityLevels list[[]string] // has at most one row

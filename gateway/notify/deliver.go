@@ -159,7 +159,7 @@ func (s *sender) resend(ctx context.Context) error {
 	}
 	var open []Message
 	for _, in := range incidents {
-		if in.Message != nil {
+		if in.Message != nil && in.Message.MutedUntil.IsZero() {
 			open = append(open, *in.Message)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"headwater/analysis/health"
 	"headwater/gateway/catalog"
 	"headwater/gateway/core"
+	"headwater/gateway/internal/triage"
 	"headwater/gateway/tagging"
 	"headwater/graph"
 	"headwater/graph/view"
@@ -50,6 +51,7 @@ type detection struct {
 	*Detector
 	Query
 	sources cause.Sources
+	actions triage.Actions
 	found   Findings
 	// earlier is the cache of the last query, and used that of this one.
 	earlier, used cache
@@ -69,6 +71,9 @@ func (d *Detector) Detect(ctx context.Context, q Query) (_ Findings, err error) 
 	e := &detection{
 		Detector: d, Query: q, sources: cause.Sources{View: v, Runs: d.Runs, Declared: core.Declarations(cores)},
 		used: cache{map[selector]*search{}, map[nodeUpdate]*updateChanges{}, map[tagState]int64{}},
+	}
+	if e.actions, err = triage.Load(ctx, q.Catalog, v); err != nil {
+		return Findings{}, err
 	}
 	if q.Live {
 		e.earlier = d.cached
@@ -150,7 +155,7 @@ func (e *detection) problems(ctx context.Context, s *scope) error {
 		return err
 	}
 	for _, in := range report.Incidents {
-		f := Finding{Rule: s.Name, Cause: problemFact(in.Cause)}
+		f := Finding{Rule: s.Name, Cause: problemFact(in.Cause), triage: e.actions.Of(&in.Cause.Problem, e.Through)}
 		for _, p := range findingsOf(in) {
 			if _, isOwn := own.Index(p.Node); (isOwn || s.Upstream) && s.asksFor(catalog.Event(p.Kind)) {
 				f.Facts = append(f.Facts, problemFact(p))

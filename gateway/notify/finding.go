@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"headwater/gateway/catalog"
+	"headwater/gateway/internal/triage"
 	"headwater/graph"
 	"headwater/graph/view"
 )
@@ -59,6 +60,9 @@ type Finding struct {
 	Hops    int
 	// Doubts are sentences about what the lineage around the cause may lack.
 	Doubts []string
+
+	// triage is what people have done about the cause.
+	triage triage.Status
 }
 
 // A Fact is an event of a node.

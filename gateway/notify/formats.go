@@ -159,7 +159,7 @@ func alerts(messages []Message, now time.Time) []object {
 	list := make([]object, len(messages))
 	for i, m := range messages {
 		severity := "warning"
-		if m.Status == Changed {
+		if m.Status == Changed && isChange(m.Event) {
 			severity = "info"
 		}
 		list[i] = object{
@@ -172,7 +172,16 @@ func alerts(messages []Message, now time.Time) []object {
 			"startsAt":     earlier(m.Since, now).UTC(),
 			"generatorURL": m.Link,
 		}
-		if m.Status == Resolved {
+		annotations := list[i]["annotations"].(object)
+		for name, who := range map[string]string{"acknowledged_by": m.AcknowledgedBy, "assignee": m.Assignee} {
+			if who != "" {
+				annotations[name] = who
+			}
+		}
+		switch {
+		case !m.MutedUntil.IsZero(): // Alertmanager repeats an alert until it ends
+			list[i]["endsAt"] = now.UTC()
+		case m.Status == Resolved:
 			list[i]["endsAt"] = now.Add(alertLinger).UTC()
 		}
 	}

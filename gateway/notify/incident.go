@@ -19,6 +19,8 @@ type incident struct {
 	Message *Message `json:"message,omitempty"`
 	// Deadline is set once a message has named a deadline.
 	Deadline bool `json:"deadline,omitempty"`
+	// Followed is the version of the last action on it that the receiver has been told.
+	Followed uint64 `json:"followed,omitempty"`
 }
 
 // maxFacts limits the facts that an incident keeps. The others are recognized by their cause.
@@ -33,6 +35,8 @@ type update struct {
 	lasts, unsure bool
 	// end is the latest end of a fact.
 	end int64
+	// leading is the group whose actions count. While the cause moves, several groups belong to one incident.
+	leading *group
 }
 
 // A reconciler compares the findings of one receiver with its incidents.
@@ -67,11 +71,14 @@ func reconcile(receiver string, incidents []*incident, q Query, found Findings) 
 	for _, g := range groups {
 		if u := r.owner(g); u != nil {
 			r.extend(u, g)
-		} else {
+		} else if !g.triage.Silenced {
 			r.open(g)
 		}
 	}
 	for _, u := range r.updates {
+		if u.leading != nil {
+			r.follow(u, u.leading)
+		}
 		r.closeIfOver(u)
 	}
 	return r.updates
@@ -163,11 +170,15 @@ func (r *reconciler) extend(u *update, g *group) {
 			r.index(u, s)
 		}
 	}
-	if escalates {
+	if u.leading == nil && g.Cause.Until.IsZero() {
+		u.leading = g
+	}
+	if escalates && !g.triage.Silenced {
 		m := describe(g, r.receiver, u.ID, r.query.Through)
 		// Alertmanager identifies an alert by these.
 		m.Key, m.Event, m.Node, m.Since = digest(u.ID, "deadline"), u.Message.Event, u.Message.Node, u.Message.Since
-		u.Message, u.Deadline, u.changed, u.messages = &m, true, true, append(u.messages, m)
+		u.Message, u.Deadline, u.changed, u.messages = &m, true, true, append(u.messages, m.forSending(g.triage))
+		u.Followed = max(u.Followed, g.triage.Version())
 	}
 }
 
@@ -181,8 +192,8 @@ func (r *reconciler) open(g *group) {
 		}
 		id := digest(r.receiver, s.Subject, s.Since, previous)
 		m := describe(g, r.receiver, id, g.Facts[i].Since)
-		u := &update{incident: &incident{ID: id, Cause: cause, Message: &m}, isNew: true, changed: true, messages: []Message{m}}
-		u.Deadline = hasDeadline(g.Facts)
+		u := &update{incident: &incident{ID: id, Cause: cause, Message: &m}, isNew: true, changed: true}
+		u.Deadline, u.Followed, u.messages = hasDeadline(g.Facts), g.triage.Version(), []Message{m.forSending(g.triage)}
 		r.add(u)
 		r.extend(u, g)
 		return

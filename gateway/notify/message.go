@@ -22,7 +22,7 @@ type Status string
 const (
 	Firing   Status = "FIRING"   // an incident has begun, or has begun to endanger a deadline
 	Resolved Status = "RESOLVED" // it is over
-	Changed  Status = "CHANGED"  // something was changed, or will be
+	Changed  Status = "CHANGED"  // something was changed, or will be, or somebody has acted on an incident
 )
 
 // A Message is plain text for one receiver. Its JSON is the body of a webhook.
@@ -44,6 +44,10 @@ type Message struct {
 	Link     string   `json:"link"`
 	Receiver string   `json:"receiver"`
 	Rules    []string `json:"rules"`
+	// These are set while somebody has acknowledged, assigned or muted the incident.
+	AcknowledgedBy string    `json:"acknowledgedBy,omitempty"`
+	Assignee       string    `json:"assignee,omitempty"`
+	MutedUntil     time.Time `json:"mutedUntil,omitzero"`
 }
 
 // A Node is the data store or process that a message is about. Long names are shortened.
@@ -72,6 +76,7 @@ func describe(g *group, receiver, incident string, at time.Time) Message {
 		Node:     Node{cause.ID().String(), oneLine(cause.Region, maxName), oneLine(cause.Namespace, maxName), oneLine(cause.Name, maxName)},
 		Receiver: receiver, Rules: g.rules[:min(len(g.rules), maxRules)],
 	}
+	m.setTriage(g.triage)
 	if isChange(m.Event) {
 		m.Status = Changed
 	}

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"headwater/gateway/catalog"
+	"headwater/gateway/internal/triage"
 	"headwater/graph"
 	"headwater/graph/view"
 )
@@ -109,11 +110,13 @@ func (w *world) RoundTrip(r *http.Request) (*http.Response, error) {
 }
 
 // detect returns the findings in the window. While there is a gap it returns none.
-func (w *world) detect(_ context.Context, q Query) (found Findings, _ error) {
+func (w *world) detect(ctx context.Context, q Query) (found Findings, _ error) {
+	actions, _ := triage.Load(ctx, q.Catalog, w)
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for _, f := range w.findings {
 		within := *f
+		within.triage = actions.Of(problemOf(f.Cause), q.Through)
 		within.Facts = slices.DeleteFunc(slices.Clone(f.Facts), func(f Fact) bool { return !f.Until.IsZero() && f.Until.Before(q.fromOf(within.Rule)) })
 		if len(within.Facts) > 0 && len(w.gaps) == 0 && !slices.Contains(w.cut, f.Rule) {
 			found.List = append(found.List, within)
@@ -122,6 +125,8 @@ func (w *world) detect(_ context.Context, q Query) (found Findings, _ error) {
 	found.Gaps, found.Cut = w.gaps, w.cut
 	return found, nil
 }
+
+func (w *world) Resolve(_ context.Context, id graph.ID) (graph.ID, error) { return id, nil }
 
 func (w *world) change(c catalog.Change) {
 	w.t.Helper()

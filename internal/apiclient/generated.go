@@ -30,6 +30,15 @@ type AcceptRegionResponse struct {
 // GetAnswer returns AcceptRegionResponse.Answer, and is useful for accessing the field via an interface.
 func (v *AcceptRegionResponse) GetAnswer() Change { return v.Answer }
 
+// AcknowledgeIncidentResponse is returned by AcknowledgeIncident on success.
+type AcknowledgeIncidentResponse struct {
+	// Records that you are working on an open incident. Its later notifications have the status CHANGED instead of FIRING.
+	Answer Change `json:"answer"`
+}
+
+// GetAnswer returns AcknowledgeIncidentResponse.Answer, and is useful for accessing the field via an interface.
+func (v *AcknowledgeIncidentResponse) GetAnswer() Change { return v.Answer }
+
 // Affected includes the requested fields of the GraphQL type Affected.
 // The GraphQL type's documentation follows.
 //
@@ -233,6 +242,15 @@ type ApplyCatalogFileResponse struct {
 func (v *ApplyCatalogFileResponse) GetAnswer() ApplyCatalogFileAnswerAppliedCatalogFile {
 	return v.Answer
 }
+
+// AssignIncidentResponse is returned by AssignIncident on success.
+type AssignIncidentResponse struct {
+	// Assigns an open incident to a person or team.
+	Answer Change `json:"answer"`
+}
+
+// GetAnswer returns AssignIncidentResponse.Answer, and is useful for accessing the field via an interface.
+func (v *AssignIncidentResponse) GetAnswer() Change { return v.Answer }
 
 // AuditCatalog includes the requested fields of the GraphQL type Catalog.
 // The GraphQL type's documentation follows.
@@ -2696,6 +2714,12 @@ type IncidentsIncidentsIncidentConnectionNodesIncident struct {
 	// The missed or at-risk deadlines that depend on the incident's node. Failed tests and drops in row count never delay a
 	// deadline.
 	Deadlines []IncidentsIncidentsIncidentConnectionNodesIncidentDeadlinesDeadline `json:"deadlines"`
+	// Identifies the incident in `acknowledgeIncident`, `assignIncident` and `muteIncident`.
+	Id string `json:"id"`
+	// Whether the incident is over, or somebody has acted on it.
+	State string `json:"state"`
+	// The last 50 actions that people have taken on the incident, oldest first.
+	Actions []IncidentsIncidentsIncidentConnectionNodesIncidentActionsIncidentAction `json:"actions"`
 }
 
 // GetCause returns IncidentsIncidentsIncidentConnectionNodesIncident.Cause, and is useful for accessing the field via an interface.
@@ -2714,6 +2738,66 @@ func (v *IncidentsIncidentsIncidentConnectionNodesIncident) GetConsequenceCount(
 // GetDeadlines returns IncidentsIncidentsIncidentConnectionNodesIncident.Deadlines, and is useful for accessing the field via an interface.
 func (v *IncidentsIncidentsIncidentConnectionNodesIncident) GetDeadlines() []IncidentsIncidentsIncidentConnectionNodesIncidentDeadlinesDeadline {
 	return v.Deadlines
+}
+
+// GetId returns IncidentsIncidentsIncidentConnectionNodesIncident.Id, and is useful for accessing the field via an interface.
+func (v *IncidentsIncidentsIncidentConnectionNodesIncident) GetId() string { return v.Id }
+
+// GetState returns IncidentsIncidentsIncidentConnectionNodesIncident.State, and is useful for accessing the field via an interface.
+func (v *IncidentsIncidentsIncidentConnectionNodesIncident) GetState() string { return v.State }
+
+// GetActions returns IncidentsIncidentsIncidentConnectionNodesIncident.Actions, and is useful for accessing the field via an interface.
+func (v *IncidentsIncidentsIncidentConnectionNodesIncident) GetActions() []IncidentsIncidentsIncidentConnectionNodesIncidentActionsIncidentAction {
+	return v.Actions
+}
+
+// IncidentsIncidentsIncidentConnectionNodesIncidentActionsIncidentAction includes the requested fields of the GraphQL type IncidentAction.
+// The GraphQL type's documentation follows.
+//
+// Something that a person has done about an incident.
+type IncidentsIncidentsIncidentConnectionNodesIncidentActionsIncidentAction struct {
+	// What was done.
+	Kind string `json:"kind"`
+	// Who did it.
+	Who string `json:"who"`
+	// When it was done.
+	At time.Time `json:"at"`
+	// The person's note, if any.
+	Note string `json:"note"`
+	// For ASSIGN, the person or team.
+	Assignee string `json:"assignee"`
+	// For MUTE, when the mute ends.
+	Until time.Time `json:"until"`
+}
+
+// GetKind returns IncidentsIncidentsIncidentConnectionNodesIncidentActionsIncidentAction.Kind, and is useful for accessing the field via an interface.
+func (v *IncidentsIncidentsIncidentConnectionNodesIncidentActionsIncidentAction) GetKind() string {
+	return v.Kind
+}
+
+// GetWho returns IncidentsIncidentsIncidentConnectionNodesIncidentActionsIncidentAction.Who, and is useful for accessing the field via an interface.
+func (v *IncidentsIncidentsIncidentConnectionNodesIncidentActionsIncidentAction) GetWho() string {
+	return v.Who
+}
+
+// GetAt returns IncidentsIncidentsIncidentConnectionNodesIncidentActionsIncidentAction.At, and is useful for accessing the field via an interface.
+func (v *IncidentsIncidentsIncidentConnectionNodesIncidentActionsIncidentAction) GetAt() time.Time {
+	return v.At
+}
+
+// GetNote returns IncidentsIncidentsIncidentConnectionNodesIncidentActionsIncidentAction.Note, and is useful for accessing the field via an interface.
+func (v *IncidentsIncidentsIncidentConnectionNodesIncidentActionsIncidentAction) GetNote() string {
+	return v.Note
+}
+
+// GetAssignee returns IncidentsIncidentsIncidentConnectionNodesIncidentActionsIncidentAction.Assignee, and is useful for accessing the field via an interface.
+func (v *IncidentsIncidentsIncidentConnectionNodesIncidentActionsIncidentAction) GetAssignee() string {
+	return v.Assignee
+}
+
+// GetUntil returns IncidentsIncidentsIncidentConnectionNodesIncidentActionsIncidentAction.Until, and is useful for accessing the field via an interface.
+func (v *IncidentsIncidentsIncidentConnectionNodesIncidentActionsIncidentAction) GetUntil() time.Time {
+	return v.Until
 }
 
 // IncidentsIncidentsIncidentConnectionNodesIncidentDeadlinesDeadline includes the requested fields of the GraphQL type Deadline.
@@ -2759,6 +2843,81 @@ func (v *IncidentsIncidentsIncidentConnectionNodesIncidentDeadlinesDeadline) Get
 	return v.Node
 }
 
+// IncidentsOfIncidentsIncidentConnection includes the requested fields of the GraphQL type IncidentConnection.
+// The GraphQL type's documentation follows.
+//
+// A page of incidents.
+type IncidentsOfIncidentsIncidentConnection struct {
+	// The incidents on this page.
+	Nodes []IncidentsOfIncidentsIncidentConnectionNodesIncident `json:"nodes"`
+	// Whether all nodes were examined. False while the server is loading the names in a large graph for the first time.
+	Complete bool `json:"complete"`
+}
+
+// GetNodes returns IncidentsOfIncidentsIncidentConnection.Nodes, and is useful for accessing the field via an interface.
+func (v *IncidentsOfIncidentsIncidentConnection) GetNodes() []IncidentsOfIncidentsIncidentConnectionNodesIncident {
+	return v.Nodes
+}
+
+// GetComplete returns IncidentsOfIncidentsIncidentConnection.Complete, and is useful for accessing the field via an interface.
+func (v *IncidentsOfIncidentsIncidentConnection) GetComplete() bool { return v.Complete }
+
+// IncidentsOfIncidentsIncidentConnectionNodesIncident includes the requested fields of the GraphQL type Incident.
+// The GraphQL type's documentation follows.
+//
+// A problem that is not explained by any other problem.
+type IncidentsOfIncidentsIncidentConnectionNodesIncident struct {
+	// Identifies the incident in `acknowledgeIncident`, `assignIncident` and `muteIncident`.
+	Id string `json:"id"`
+	// Whether the incident is over, or somebody has acted on it.
+	State string `json:"state"`
+	// The underlying problem. Its node lists the owners to notify.
+	Cause Finding `json:"cause"`
+	// The mute that is in effect, if any. It can outlast the incident, and then applies if the problem returns.
+	Mute IncidentsOfIncidentsIncidentConnectionNodesIncidentMuteIncidentAction `json:"mute"`
+}
+
+// GetId returns IncidentsOfIncidentsIncidentConnectionNodesIncident.Id, and is useful for accessing the field via an interface.
+func (v *IncidentsOfIncidentsIncidentConnectionNodesIncident) GetId() string { return v.Id }
+
+// GetState returns IncidentsOfIncidentsIncidentConnectionNodesIncident.State, and is useful for accessing the field via an interface.
+func (v *IncidentsOfIncidentsIncidentConnectionNodesIncident) GetState() string { return v.State }
+
+// GetCause returns IncidentsOfIncidentsIncidentConnectionNodesIncident.Cause, and is useful for accessing the field via an interface.
+func (v *IncidentsOfIncidentsIncidentConnectionNodesIncident) GetCause() Finding { return v.Cause }
+
+// GetMute returns IncidentsOfIncidentsIncidentConnectionNodesIncident.Mute, and is useful for accessing the field via an interface.
+func (v *IncidentsOfIncidentsIncidentConnectionNodesIncident) GetMute() IncidentsOfIncidentsIncidentConnectionNodesIncidentMuteIncidentAction {
+	return v.Mute
+}
+
+// IncidentsOfIncidentsIncidentConnectionNodesIncidentMuteIncidentAction includes the requested fields of the GraphQL type IncidentAction.
+// The GraphQL type's documentation follows.
+//
+// Something that a person has done about an incident.
+type IncidentsOfIncidentsIncidentConnectionNodesIncidentMuteIncidentAction struct {
+	// For MUTE, when the mute ends.
+	Until time.Time `json:"until"`
+}
+
+// GetUntil returns IncidentsOfIncidentsIncidentConnectionNodesIncidentMuteIncidentAction.Until, and is useful for accessing the field via an interface.
+func (v *IncidentsOfIncidentsIncidentConnectionNodesIncidentMuteIncidentAction) GetUntil() time.Time {
+	return v.Until
+}
+
+// IncidentsOfResponse is returned by IncidentsOf on success.
+type IncidentsOfResponse struct {
+	// Returns the incidents in the whole graph. An incident is a problem that no other problem explains, together with its
+	// consequences. Incidents that put a deadline at risk come first, by deadline priority, and then the newest. A test that
+	// only warns is not an incident. Up to 250,000 nodes are examined.
+	Incidents IncidentsOfIncidentsIncidentConnection `json:"incidents"`
+}
+
+// GetIncidents returns IncidentsOfResponse.Incidents, and is useful for accessing the field via an interface.
+func (v *IncidentsOfResponse) GetIncidents() IncidentsOfIncidentsIncidentConnection {
+	return v.Incidents
+}
+
 // IncidentsResponse is returned by Incidents on success.
 type IncidentsResponse struct {
 	// Returns the incidents in the whole graph. An incident is a problem that no other problem explains, together with its
@@ -2769,6 +2928,137 @@ type IncidentsResponse struct {
 
 // GetIncidents returns IncidentsResponse.Incidents, and is useful for accessing the field via an interface.
 func (v *IncidentsResponse) GetIncidents() IncidentsIncidentsIncidentConnection { return v.Incidents }
+
+// IncidentsWithoutActionsIncidentsIncidentConnection includes the requested fields of the GraphQL type IncidentConnection.
+// The GraphQL type's documentation follows.
+//
+// A page of incidents.
+type IncidentsWithoutActionsIncidentsIncidentConnection struct {
+	// The incidents on this page.
+	Nodes []IncidentsWithoutActionsIncidentsIncidentConnectionNodesIncident `json:"nodes"`
+	// The number of incidents on all pages.
+	TotalCount int `json:"totalCount"`
+	// Whether all nodes were examined. False while the server is loading the names in a large graph for the first time.
+	Complete bool `json:"complete"`
+	// The regions that did not respond.
+	Gaps []Gap `json:"gaps"`
+	// True if the answer has no doubts.
+	Certain bool `json:"certain"`
+	// Warnings that the answer may be incomplete or wrong. See Doubt.
+	Doubts []Doubt `json:"doubts"`
+}
+
+// GetNodes returns IncidentsWithoutActionsIncidentsIncidentConnection.Nodes, and is useful for accessing the field via an interface.
+func (v *IncidentsWithoutActionsIncidentsIncidentConnection) GetNodes() []IncidentsWithoutActionsIncidentsIncidentConnectionNodesIncident {
+	return v.Nodes
+}
+
+// GetTotalCount returns IncidentsWithoutActionsIncidentsIncidentConnection.TotalCount, and is useful for accessing the field via an interface.
+func (v *IncidentsWithoutActionsIncidentsIncidentConnection) GetTotalCount() int { return v.TotalCount }
+
+// GetComplete returns IncidentsWithoutActionsIncidentsIncidentConnection.Complete, and is useful for accessing the field via an interface.
+func (v *IncidentsWithoutActionsIncidentsIncidentConnection) GetComplete() bool { return v.Complete }
+
+// GetGaps returns IncidentsWithoutActionsIncidentsIncidentConnection.Gaps, and is useful for accessing the field via an interface.
+func (v *IncidentsWithoutActionsIncidentsIncidentConnection) GetGaps() []Gap { return v.Gaps }
+
+// GetCertain returns IncidentsWithoutActionsIncidentsIncidentConnection.Certain, and is useful for accessing the field via an interface.
+func (v *IncidentsWithoutActionsIncidentsIncidentConnection) GetCertain() bool { return v.Certain }
+
+// GetDoubts returns IncidentsWithoutActionsIncidentsIncidentConnection.Doubts, and is useful for accessing the field via an interface.
+func (v *IncidentsWithoutActionsIncidentsIncidentConnection) GetDoubts() []Doubt { return v.Doubts }
+
+// IncidentsWithoutActionsIncidentsIncidentConnectionNodesIncident includes the requested fields of the GraphQL type Incident.
+// The GraphQL type's documentation follows.
+//
+// A problem that is not explained by any other problem.
+type IncidentsWithoutActionsIncidentsIncidentConnectionNodesIncident struct {
+	// The underlying problem. Its node lists the owners to notify.
+	Cause Finding `json:"cause"`
+	// The first 100 problems that result from the cause.
+	Consequences []Finding `json:"consequences"`
+	// The total number of consequences.
+	ConsequenceCount int `json:"consequenceCount"`
+	// The missed or at-risk deadlines that depend on the incident's node. Failed tests and drops in row count never delay a
+	// deadline.
+	Deadlines []IncidentsWithoutActionsIncidentsIncidentConnectionNodesIncidentDeadlinesDeadline `json:"deadlines"`
+}
+
+// GetCause returns IncidentsWithoutActionsIncidentsIncidentConnectionNodesIncident.Cause, and is useful for accessing the field via an interface.
+func (v *IncidentsWithoutActionsIncidentsIncidentConnectionNodesIncident) GetCause() Finding {
+	return v.Cause
+}
+
+// GetConsequences returns IncidentsWithoutActionsIncidentsIncidentConnectionNodesIncident.Consequences, and is useful for accessing the field via an interface.
+func (v *IncidentsWithoutActionsIncidentsIncidentConnectionNodesIncident) GetConsequences() []Finding {
+	return v.Consequences
+}
+
+// GetConsequenceCount returns IncidentsWithoutActionsIncidentsIncidentConnectionNodesIncident.ConsequenceCount, and is useful for accessing the field via an interface.
+func (v *IncidentsWithoutActionsIncidentsIncidentConnectionNodesIncident) GetConsequenceCount() int {
+	return v.ConsequenceCount
+}
+
+// GetDeadlines returns IncidentsWithoutActionsIncidentsIncidentConnectionNodesIncident.Deadlines, and is useful for accessing the field via an interface.
+func (v *IncidentsWithoutActionsIncidentsIncidentConnectionNodesIncident) GetDeadlines() []IncidentsWithoutActionsIncidentsIncidentConnectionNodesIncidentDeadlinesDeadline {
+	return v.Deadlines
+}
+
+// IncidentsWithoutActionsIncidentsIncidentConnectionNodesIncidentDeadlinesDeadline includes the requested fields of the GraphQL type Deadline.
+// The GraphQL type's documentation follows.
+//
+// A job or table with a deadline or priority. The prediction applies to the latest occurrence of the deadline for which
+// runs have started.
+type IncidentsWithoutActionsIncidentsIncidentConnectionNodesIncidentDeadlinesDeadline struct {
+	// The deadline's name in the Headwater catalog, or the name of the task that defines the deadline.
+	Name string `json:"name"`
+	// The priority, from P0 (highest) to P9.
+	Priority string `json:"priority"`
+	// Whether the deadline is met.
+	State string `json:"state"`
+	// The state and its cause, worded to form a sentence when placed after the name.
+	Reason string `json:"reason"`
+	// The data store or job. If the node does not exist or its region does not respond, only its ID is available.
+	Node Node `json:"node"`
+}
+
+// GetName returns IncidentsWithoutActionsIncidentsIncidentConnectionNodesIncidentDeadlinesDeadline.Name, and is useful for accessing the field via an interface.
+func (v *IncidentsWithoutActionsIncidentsIncidentConnectionNodesIncidentDeadlinesDeadline) GetName() string {
+	return v.Name
+}
+
+// GetPriority returns IncidentsWithoutActionsIncidentsIncidentConnectionNodesIncidentDeadlinesDeadline.Priority, and is useful for accessing the field via an interface.
+func (v *IncidentsWithoutActionsIncidentsIncidentConnectionNodesIncidentDeadlinesDeadline) GetPriority() string {
+	return v.Priority
+}
+
+// GetState returns IncidentsWithoutActionsIncidentsIncidentConnectionNodesIncidentDeadlinesDeadline.State, and is useful for accessing the field via an interface.
+func (v *IncidentsWithoutActionsIncidentsIncidentConnectionNodesIncidentDeadlinesDeadline) GetState() string {
+	return v.State
+}
+
+// GetReason returns IncidentsWithoutActionsIncidentsIncidentConnectionNodesIncidentDeadlinesDeadline.Reason, and is useful for accessing the field via an interface.
+func (v *IncidentsWithoutActionsIncidentsIncidentConnectionNodesIncidentDeadlinesDeadline) GetReason() string {
+	return v.Reason
+}
+
+// GetNode returns IncidentsWithoutActionsIncidentsIncidentConnectionNodesIncidentDeadlinesDeadline.Node, and is useful for accessing the field via an interface.
+func (v *IncidentsWithoutActionsIncidentsIncidentConnectionNodesIncidentDeadlinesDeadline) GetNode() Node {
+	return v.Node
+}
+
+// IncidentsWithoutActionsResponse is returned by IncidentsWithoutActions on success.
+type IncidentsWithoutActionsResponse struct {
+	// Returns the incidents in the whole graph. An incident is a problem that no other problem explains, together with its
+	// consequences. Incidents that put a deadline at risk come first, by deadline priority, and then the newest. A test that
+	// only warns is not an incident. Up to 250,000 nodes are examined.
+	Incidents IncidentsWithoutActionsIncidentsIncidentConnection `json:"incidents"`
+}
+
+// GetIncidents returns IncidentsWithoutActionsResponse.Incidents, and is useful for accessing the field via an interface.
+func (v *IncidentsWithoutActionsResponse) GetIncidents() IncidentsWithoutActionsIncidentsIncidentConnection {
+	return v.Incidents
+}
 
 // JobSourcesResponse is returned by JobSources on success.
 type JobSourcesResponse struct {
@@ -3653,6 +3943,15 @@ type ListImpactResponse struct {
 
 // GetImpact returns ListImpactResponse.Impact, and is useful for accessing the field via an interface.
 func (v *ListImpactResponse) GetImpact() ListImpactImpact { return v.Impact }
+
+// MuteIncidentResponse is returned by MuteIncident on success.
+type MuteIncidentResponse struct {
+	// Stops the notifications about an incident until a time, also if the same problem ends and returns meanwhile.
+	Answer Change `json:"answer"`
+}
+
+// GetAnswer returns MuteIncidentResponse.Answer, and is useful for accessing the field via an interface.
+func (v *MuteIncidentResponse) GetAnswer() Change { return v.Answer }
 
 // NamespaceRulesCatalog includes the requested fields of the GraphQL type Catalog.
 // The GraphQL type's documentation follows.
@@ -8204,6 +8503,22 @@ func (v *__AcceptRegionInput) GetWhy() string { return v.Why }
 // GetId returns __AcceptRegionInput.Id, and is useful for accessing the field via an interface.
 func (v *__AcceptRegionInput) GetId() string { return v.Id }
 
+// __AcknowledgeIncidentInput is used internally by genqlient
+type __AcknowledgeIncidentInput struct {
+	Incident     string `json:"incident"`
+	Acknowledged bool   `json:"acknowledged"`
+	Note         string `json:"note"`
+}
+
+// GetIncident returns __AcknowledgeIncidentInput.Incident, and is useful for accessing the field via an interface.
+func (v *__AcknowledgeIncidentInput) GetIncident() string { return v.Incident }
+
+// GetAcknowledged returns __AcknowledgeIncidentInput.Acknowledged, and is useful for accessing the field via an interface.
+func (v *__AcknowledgeIncidentInput) GetAcknowledged() bool { return v.Acknowledged }
+
+// GetNote returns __AcknowledgeIncidentInput.Note, and is useful for accessing the field via an interface.
+func (v *__AcknowledgeIncidentInput) GetNote() string { return v.Note }
+
 // __AliasesInput is used internally by genqlient
 type __AliasesInput struct {
 	First int    `json:"first"`
@@ -8251,6 +8566,22 @@ func (v *__ApplyCatalogFileInput) GetFile() string { return v.File }
 
 // GetPrune returns __ApplyCatalogFileInput.Prune, and is useful for accessing the field via an interface.
 func (v *__ApplyCatalogFileInput) GetPrune() bool { return v.Prune }
+
+// __AssignIncidentInput is used internally by genqlient
+type __AssignIncidentInput struct {
+	Incident string `json:"incident"`
+	To       string `json:"to"`
+	Note     string `json:"note"`
+}
+
+// GetIncident returns __AssignIncidentInput.Incident, and is useful for accessing the field via an interface.
+func (v *__AssignIncidentInput) GetIncident() string { return v.Incident }
+
+// GetTo returns __AssignIncidentInput.To, and is useful for accessing the field via an interface.
+func (v *__AssignIncidentInput) GetTo() string { return v.To }
+
+// GetNote returns __AssignIncidentInput.Note, and is useful for accessing the field via an interface.
+func (v *__AssignIncidentInput) GetNote() string { return v.Note }
 
 // __AuditInput is used internally by genqlient
 type __AuditInput struct {
@@ -8758,11 +9089,39 @@ func (v *__ImpactInput) GetLimit() int { return v.Limit }
 
 // __IncidentsInput is used internally by genqlient
 type __IncidentsInput struct {
-	First int `json:"first"`
+	First  int            `json:"first"`
+	Since  time.Time      `json:"since"`
+	Filter IncidentFilter `json:"filter"`
 }
 
 // GetFirst returns __IncidentsInput.First, and is useful for accessing the field via an interface.
 func (v *__IncidentsInput) GetFirst() int { return v.First }
+
+// GetSince returns __IncidentsInput.Since, and is useful for accessing the field via an interface.
+func (v *__IncidentsInput) GetSince() time.Time { return v.Since }
+
+// GetFilter returns __IncidentsInput.Filter, and is useful for accessing the field via an interface.
+func (v *__IncidentsInput) GetFilter() IncidentFilter { return v.Filter }
+
+// __IncidentsOfInput is used internally by genqlient
+type __IncidentsOfInput struct {
+	Of    NodeRef   `json:"of"`
+	Since time.Time `json:"since"`
+}
+
+// GetOf returns __IncidentsOfInput.Of, and is useful for accessing the field via an interface.
+func (v *__IncidentsOfInput) GetOf() NodeRef { return v.Of }
+
+// GetSince returns __IncidentsOfInput.Since, and is useful for accessing the field via an interface.
+func (v *__IncidentsOfInput) GetSince() time.Time { return v.Since }
+
+// __IncidentsWithoutActionsInput is used internally by genqlient
+type __IncidentsWithoutActionsInput struct {
+	First int `json:"first"`
+}
+
+// GetFirst returns __IncidentsWithoutActionsInput.First, and is useful for accessing the field via an interface.
+func (v *__IncidentsWithoutActionsInput) GetFirst() int { return v.First }
 
 // __JobSourcesInput is used internally by genqlient
 type __JobSourcesInput struct {
@@ -8887,6 +9246,22 @@ func (v *__ListImpactInput) GetTo() string { return v.To }
 
 // GetLimit returns __ListImpactInput.Limit, and is useful for accessing the field via an interface.
 func (v *__ListImpactInput) GetLimit() int { return v.Limit }
+
+// __MuteIncidentInput is used internally by genqlient
+type __MuteIncidentInput struct {
+	Incident string    `json:"incident"`
+	Until    time.Time `json:"until"`
+	Note     string    `json:"note"`
+}
+
+// GetIncident returns __MuteIncidentInput.Incident, and is useful for accessing the field via an interface.
+func (v *__MuteIncidentInput) GetIncident() string { return v.Incident }
+
+// GetUntil returns __MuteIncidentInput.Until, and is useful for accessing the field via an interface.
+func (v *__MuteIncidentInput) GetUntil() time.Time { return v.Until }
+
+// GetNote returns __MuteIncidentInput.Note, and is useful for accessing the field via an interface.
+func (v *__MuteIncidentInput) GetNote() string { return v.Note }
 
 // __NeedsInput is used internally by genqlient
 type __NeedsInput struct {
@@ -10194,6 +10569,45 @@ func AcceptRegion(
 	return data_, err_
 }
 
+// The mutation executed by AcknowledgeIncident.
+const AcknowledgeIncident_Operation = `
+mutation AcknowledgeIncident ($incident: ID!, $acknowledged: Boolean!, $note: String) {
+	answer: acknowledgeIncident(incident: $incident, acknowledged: $acknowledged, note: $note) {
+		version
+		changed
+	}
+}
+`
+
+func AcknowledgeIncident(
+	ctx_ context.Context,
+	client_ graphql.Client,
+	incident string,
+	acknowledged bool,
+	note string,
+) (data_ *AcknowledgeIncidentResponse, err_ error) {
+	req_ := &graphql.Request{
+		OpName: "AcknowledgeIncident",
+		Query:  AcknowledgeIncident_Operation,
+		Variables: &__AcknowledgeIncidentInput{
+			Incident:     incident,
+			Acknowledged: acknowledged,
+			Note:         note,
+		},
+	}
+
+	data_ = &AcknowledgeIncidentResponse{}
+	resp_ := &graphql.Response{Data: data_}
+
+	err_ = client_.MakeRequest(
+		ctx_,
+		req_,
+		resp_,
+	)
+
+	return data_, err_
+}
+
 // The query executed by Aliases.
 const Aliases_Operation = `
 query Aliases ($first: Int!, $after: String) {
@@ -10363,6 +10777,45 @@ func ApplyCatalogFile(
 	}
 
 	data_ = &ApplyCatalogFileResponse{}
+	resp_ := &graphql.Response{Data: data_}
+
+	err_ = client_.MakeRequest(
+		ctx_,
+		req_,
+		resp_,
+	)
+
+	return data_, err_
+}
+
+// The mutation executed by AssignIncident.
+const AssignIncident_Operation = `
+mutation AssignIncident ($incident: ID!, $to: String, $note: String) {
+	answer: assignIncident(incident: $incident, to: $to, note: $note) {
+		version
+		changed
+	}
+}
+`
+
+func AssignIncident(
+	ctx_ context.Context,
+	client_ graphql.Client,
+	incident string,
+	to string,
+	note string,
+) (data_ *AssignIncidentResponse, err_ error) {
+	req_ := &graphql.Request{
+		OpName: "AssignIncident",
+		Query:  AssignIncident_Operation,
+		Variables: &__AssignIncidentInput{
+			Incident: incident,
+			To:       to,
+			Note:     note,
+		},
+	}
+
+	data_ = &AssignIncidentResponse{}
 	resp_ := &graphql.Response{Data: data_}
 
 	err_ = client_.MakeRequest(
@@ -12690,7 +13143,194 @@ func Impact(
 
 // The query executed by Incidents.
 const Incidents_Operation = `
-query Incidents ($first: Int!) {
+query Incidents ($first: Int!, $since: DateTime, $filter: IncidentFilter) {
+	incidents(first: $first, since: $since, filter: $filter) {
+		nodes {
+			cause {
+				... problem
+			}
+			consequences {
+				... problem
+			}
+			consequenceCount
+			deadlines {
+				name
+				priority
+				state
+				reason
+				node {
+					__typename
+					... typed
+				}
+			}
+			id
+			state
+			actions {
+				kind
+				who
+				at
+				note
+				assignee
+				until
+			}
+		}
+		totalCount
+		complete
+		gaps {
+			region
+			reason
+		}
+		certain
+		doubts {
+			kind
+			message
+			remedy
+			files {
+				source
+				path
+				line
+			}
+		}
+	}
+}
+fragment problem on Finding {
+	node {
+		__typename
+		... typed
+		owners
+	}
+	kind
+	evidence
+	since
+	until
+}
+fragment typed on Node {
+	__typename
+	id
+	namespace
+	name
+	... on DataStore {
+		kind
+	}
+	... on Process {
+		kind
+	}
+	... on Column {
+		path
+		dataStore {
+			kind
+		}
+	}
+}
+`
+
+func Incidents(
+	ctx_ context.Context,
+	client_ graphql.Client,
+	first int,
+	since time.Time,
+	filter IncidentFilter,
+) (data_ *IncidentsResponse, err_ error) {
+	req_ := &graphql.Request{
+		OpName: "Incidents",
+		Query:  Incidents_Operation,
+		Variables: &__IncidentsInput{
+			First:  first,
+			Since:  since,
+			Filter: filter,
+		},
+	}
+
+	data_ = &IncidentsResponse{}
+	resp_ := &graphql.Response{Data: data_}
+
+	err_ = client_.MakeRequest(
+		ctx_,
+		req_,
+		resp_,
+	)
+
+	return data_, err_
+}
+
+// The query executed by IncidentsOf.
+const IncidentsOf_Operation = `
+query IncidentsOf ($of: NodeRef!, $since: DateTime) {
+	incidents(first: 1000, since: $since, filter: {of:$of}) {
+		nodes {
+			id
+			state
+			cause {
+				... problem
+			}
+			mute {
+				until
+			}
+		}
+		complete
+	}
+}
+fragment problem on Finding {
+	node {
+		__typename
+		... typed
+		owners
+	}
+	kind
+	evidence
+	since
+	until
+}
+fragment typed on Node {
+	__typename
+	id
+	namespace
+	name
+	... on DataStore {
+		kind
+	}
+	... on Process {
+		kind
+	}
+	... on Column {
+		path
+		dataStore {
+			kind
+		}
+	}
+}
+`
+
+func IncidentsOf(
+	ctx_ context.Context,
+	client_ graphql.Client,
+	of NodeRef,
+	since time.Time,
+) (data_ *IncidentsOfResponse, err_ error) {
+	req_ := &graphql.Request{
+		OpName: "IncidentsOf",
+		Query:  IncidentsOf_Operation,
+		Variables: &__IncidentsOfInput{
+			Of:    of,
+			Since: since,
+		},
+	}
+
+	data_ = &IncidentsOfResponse{}
+	resp_ := &graphql.Response{Data: data_}
+
+	err_ = client_.MakeRequest(
+		ctx_,
+		req_,
+		resp_,
+	)
+
+	return data_, err_
+}
+
+// The query executed by IncidentsWithoutActions.
+const IncidentsWithoutActions_Operation = `
+query IncidentsWithoutActions ($first: Int!) {
 	incidents(first: $first) {
 		nodes {
 			cause {
@@ -12761,20 +13401,21 @@ fragment typed on Node {
 }
 `
 
-func Incidents(
+// For servers up to release 0.5.0.
+func IncidentsWithoutActions(
 	ctx_ context.Context,
 	client_ graphql.Client,
 	first int,
-) (data_ *IncidentsResponse, err_ error) {
+) (data_ *IncidentsWithoutActionsResponse, err_ error) {
 	req_ := &graphql.Request{
-		OpName: "Incidents",
-		Query:  Incidents_Operation,
-		Variables: &__IncidentsInput{
+		OpName: "IncidentsWithoutActions",
+		Query:  IncidentsWithoutActions_Operation,
+		Variables: &__IncidentsWithoutActionsInput{
 			First: first,
 		},
 	}
 
-	data_ = &IncidentsResponse{}
+	data_ = &IncidentsWithoutActionsResponse{}
 	resp_ := &graphql.Response{Data: data_}
 
 	err_ = client_.MakeRequest(
@@ -13608,6 +14249,45 @@ func ListImpact(
 	}
 
 	data_ = &ListImpactResponse{}
+	resp_ := &graphql.Response{Data: data_}
+
+	err_ = client_.MakeRequest(
+		ctx_,
+		req_,
+		resp_,
+	)
+
+	return data_, err_
+}
+
+// The mutation executed by MuteIncident.
+const MuteIncident_Operation = `
+mutation MuteIncident ($incident: ID!, $until: DateTime, $note: String) {
+	answer: muteIncident(incident: $incident, until: $until, note: $note) {
+		version
+		changed
+	}
+}
+`
+
+func MuteIncident(
+	ctx_ context.Context,
+	client_ graphql.Client,
+	incident string,
+	until time.Time,
+	note string,
+) (data_ *MuteIncidentResponse, err_ error) {
+	req_ := &graphql.Request{
+		OpName: "MuteIncident",
+		Query:  MuteIncident_Operation,
+		Variables: &__MuteIncidentInput{
+			Incident: incident,
+			Until:    until,
+			Note:     note,
+		},
+	}
+
+	data_ = &MuteIncidentResponse{}
 	resp_ := &graphql.Response{Data: data_}
 
 	err_ = client_.MakeRequest(

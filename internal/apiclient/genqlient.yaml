@@ -28,6 +28,7 @@ bindings:
 
   # These inputs leave out what is not set, so that older servers accept them.
   NodeRef: {type: headwater/internal/apiclient.NodeRef}
+  IncidentFilter: {type: headwater/internal/apiclient.IncidentFilter}
   LineageFilter: {type: headwater/internal/apiclient.LineageFilter}
 
   # Enums are strings: most are only printed, and a newer server may have more values.
@@ -51,6 +52,8 @@ bindings:
   ImpactCause: {type: string}
   ImpactChange: {type: string}
   ImpactEffect: {type: string}
+  IncidentActionKind: {type: string}
+  IncidentState: {type: string}
   SearchOrder: {type: string}
   SqlConditionKind: {type: string}
   Activity: {type: string}

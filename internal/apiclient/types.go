@@ -150,6 +150,15 @@ func (r NodeRef) WithColumn() NodeRef {
 	return r
 }
 
+// An IncidentFilter selects incidents.
+type IncidentFilter struct {
+	States   []string `json:"states,omitempty"`
+	Kinds    []string `json:"kinds,omitempty"`
+	Owner    string   `json:"owner,omitempty"`
+	Assignee string   `json:"assignee,omitempty"`
+	Name     string   `json:"name,omitempty"`
+}
+
 // A LineageFilter selects the nodes of a lineage.
 type LineageFilter struct {
 	DataStoreKinds  []string `json:"dataStoreKinds,omitempty"`

@@ -26,6 +26,8 @@ var freeText = func() map[fieldName]bool {
 		"DoubtAcceptance":  "reason source",
 		"DoubtFile":        "source path",
 		"FlowFlag":         "why note",
+		"Incident":         "assignee",
+		"IncidentAction":   "note assignee",
 		"NotificationRule": "name",
 		"Source":           "name",
 		"Tag":              "why",

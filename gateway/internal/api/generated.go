@@ -67,6 +67,9 @@ type MutationResolver interface {
 	SetLayers(ctx context.Context, preset *string, layers []*LayerInput, clientMutationID *string) (*CatalogChange, error)
 	RemoveDeadline(ctx context.Context, name string, clientMutationID *string) (*CatalogChange, error)
 	SignDeadline(ctx context.Context, name string, owner string) (*CatalogChange, error)
+	AcknowledgeIncident(ctx context.Context, incident string, acknowledged bool, note *string, clientMutationID *string) (*CatalogChange, error)
+	AssignIncident(ctx context.Context, incident string, to *string, note *string, clientMutationID *string) (*CatalogChange, error)
+	MuteIncident(ctx context.Context, incident string, until *string, note *string, clientMutationID *string) (*CatalogChange, error)
 	SetFilter(ctx context.Context, name string, match catalog.Pattern, reason string, owner string, clientMutationID *string) (*CatalogChange, error)
 	RemoveFilter(ctx context.Context, name string, clientMutationID *string) (*CatalogChange, error)
 	SetNotice(ctx context.Context, name string, match catalog.Pattern, text string, owner string, until *string, clientMutationID *string) (*CatalogChange, error)
@@ -111,7 +114,7 @@ type QueryResolver interface {
 	RunLineage(ctx context.Context, of NodeRef, runID *string, limit int) (*RunLineage, error)
 	Health(ctx context.Context, of []string, at *string) (*Health, error)
 	RootCause(ctx context.Context, of NodeRef, symptom *Symptom, at *string, since *string, first int, limit int) (*RootCause, error)
-	Incidents(ctx context.Context, at *string, first *int, after *string) (*connection[*Incident], error)
+	Incidents(ctx context.Context, at *string, first *int, after *string, since *string, filter *IncidentFilter) (*connection[*Incident], error)
 	Deadlines(ctx context.Context, name *string, through *NodeRef, at *string, first int, limit int) (*Deadlines, error)
 	Usage(ctx context.Context, of NodeRef, days int) (*Usage, error)
 	Reads(ctx context.Context, user *string, of *NodeRef, tag *string, from *string, to *string, first int, after *string) (*Reads, error)
@@ -170,6 +173,7 @@ func (e *executableSchema) Exec(ctx context.Context) graphql.ResponseHandler {
 			graphql.NewInputUnmarshaler("BackfillFilter", ec.unmarshalInputBackfillFilter),
 			graphql.NewInputUnmarshaler("DeclarationInput", ec.unmarshalInputDeclarationInput),
 			graphql.NewInputUnmarshaler("DoubtInput", ec.unmarshalInputDoubtInput),
+			graphql.NewInputUnmarshaler("IncidentFilter", ec.unmarshalInputIncidentFilter),
 			graphql.NewInputUnmarshaler("LayerInput", ec.unmarshalInputLayerInput),
 			graphql.NewInputUnmarshaler("LineageFilter", ec.unmarshalInputLineageFilter),
 			graphql.NewInputUnmarshaler("NodePair", ec.unmarshalInputNodePair),
@@ -2624,6 +2628,18 @@ type IncidentEdge {
 
 "A problem that is not explained by any other problem."
 type Incident {
+  "Identifies the incident in ` + "`" + `acknowledgeIncident` + "`" + `, ` + "`" + `assignIncident` + "`" + ` and ` + "`" + `muteIncident` + "`" + `."
+  id: ID! @filtered
+  "Whether the incident is over, or somebody has acted on it."
+  state: IncidentState! @filtered
+  "The acknowledgement that is in effect, if any. For a resolved incident, it is the one at its end."
+  acknowledgement: IncidentAction @filtered
+  "The person or team that the incident is assigned to, if any."
+  assignee: String @filtered
+  "The mute that is in effect, if any. For a resolved incident, it is the one at its end."
+  mute: IncidentAction @filtered
+  "The last 50 actions that people have taken on the incident, oldest first."
+  actions: [IncidentAction!]! @filtered
   "The underlying problem. Its node lists the owners to notify."
   cause: Finding! @filtered
   "The first 100 problems that result from the cause."
@@ -2635,6 +2651,66 @@ type Incident {
   deadline.
   """
   deadlines: [Deadline!]! @filtered
+}
+
+"The state of an incident. If several apply, it is the last of them."
+enum IncidentState {
+  "Nobody has acknowledged or muted the incident."
+  OPEN
+  "Somebody is working on it."
+  ACKNOWLEDGED
+  "It causes no notifications until the mute ends."
+  MUTED
+  "Its cause is over."
+  RESOLVED
+}
+
+"Something that a person has done about an incident."
+type IncidentAction {
+  "What was done."
+  kind: IncidentActionKind! @filtered
+  "Who did it."
+  who: String! @filtered
+  "When it was done."
+  at: DateTime! @filtered
+  "The person's note, if any."
+  note: String @filtered
+  "For ASSIGN, the person or team."
+  assignee: String @filtered
+  "For MUTE, when the mute ends."
+  until: DateTime @filtered
+}
+
+"A type of action on an incident."
+enum IncidentActionKind {
+  "Somebody is working on the incident."
+  ACKNOWLEDGE
+  "The acknowledgement was withdrawn."
+  UNACKNOWLEDGE
+  "The incident was assigned."
+  ASSIGN
+  "The assignment was removed."
+  UNASSIGN
+  "The incident was muted."
+  MUTE
+  "The mute was ended early."
+  UNMUTE
+}
+
+"Selects the incidents that match all of the given fields."
+input IncidentFilter {
+  "Only incidents in one of these states. RESOLVED needs the argument ` + "`" + `since` + "`" + `."
+  states: [IncidentState!]
+  "Only incidents whose cause is of one of these types."
+  kinds: [FindingKind!]
+  "Only incidents whose cause or a consequence is on a node with this owner. Case is ignored."
+  owner: String
+  "Only incidents that are assigned to this person or team. Case is ignored."
+  assignee: String
+  "Only incidents whose cause or a consequence is on a node whose name contains this text. Case is ignored."
+  name: String
+  "Only incidents whose cause or a consequence is on this data store or job."
+  of: NodeRef
 }
 
 "Why a node is late or wrong."
@@ -3534,6 +3610,10 @@ type Query {
     first: Int = 50
     "The ` + "`" + `pageInfo.endCursor` + "`" + ` of the previous page."
     after: String
+    "Also lists the incidents that were resolved after this time. They follow the open ones, the latest first."
+    since: DateTime
+    "Selects some of the incidents."
+    filter: IncidentFilter
   ): IncidentConnection! @requires(right: READ) @filtered @cost(times: "or(first, 50)", walks: true)
   "Returns the jobs and tables that have a deadline or priority, and predicts whether they will be ready in time."
   deadlines(
@@ -4063,6 +4143,39 @@ type Mutation {
     "The owner. You are recorded as having signed off on the owner's behalf."
     owner: String!
   ): CatalogChange! @requires(right: EDIT) @unfiltered
+  "Records that you are working on an open incident. Its later notifications have the status CHANGED instead of FIRING."
+  acknowledgeIncident(
+    "The ` + "`" + `id` + "`" + ` of the incident."
+    incident: ID!
+    "False withdraws the acknowledgement."
+    acknowledged: Boolean! = true
+    "A note for the others, of up to 1000 bytes. Receivers of notifications get it too."
+    note: String
+    "Makes the change safe to retry; see Mutation. Default: a new ID."
+    clientMutationId: ID
+  ): CatalogChange! @requires(right: EDIT) @filtered
+  "Assigns an open incident to a person or team."
+  assignIncident(
+    "The ` + "`" + `id` + "`" + ` of the incident."
+    incident: ID!
+    "Any name, of up to 200 bytes. Null removes the assignment."
+    to: String
+    "A note for the others, of up to 1000 bytes. Receivers of notifications get it too."
+    note: String
+    "Makes the change safe to retry; see Mutation. Default: a new ID."
+    clientMutationId: ID
+  ): CatalogChange! @requires(right: EDIT) @filtered
+  "Stops the notifications about an incident until a time, also if the same problem ends and returns meanwhile."
+  muteIncident(
+    "The ` + "`" + `id` + "`" + ` of the incident."
+    incident: ID!
+    "When the mute ends, at most 90 days from now. Null ends it at once."
+    until: DateTime
+    "A note for the others, of up to 1000 bytes. Receivers of notifications get it too."
+    note: String
+    "Makes the change safe to retry; see Mutation. Default: a new ID."
+    clientMutationId: ID
+  ): CatalogChange! @requires(right: EDIT) @filtered
   "Adds or updates a filter, which hides unimportant nodes from ` + "`" + `lineage` + "`" + `. Other queries still show them."
   setFilter(
     "The name of the filter, in the same format as a region name."
@@ -6941,6 +7054,18 @@ func (ec *executionContext) childFields_Impact(ctx context.Context, field graphq
 
 func (ec *executionContext) childFields_Incident(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
 	switch field.Name {
+	case "id":
+		return ec.fieldContext_Incident_id(ctx, field)
+	case "state":
+		return ec.fieldContext_Incident_state(ctx, field)
+	case "acknowledgement":
+		return ec.fieldContext_Incident_acknowledgement(ctx, field)
+	case "assignee":
+		return ec.fieldContext_Incident_assignee(ctx, field)
+	case "mute":
+		return ec.fieldContext_Incident_mute(ctx, field)
+	case "actions":
+		return ec.fieldContext_Incident_actions(ctx, field)
 	case "cause":
 		return ec.fieldContext_Incident_cause(ctx, field)
 	case "consequences":
@@ -6951,6 +7076,24 @@ func (ec *executionContext) childFields_Incident(ctx context.Context, field grap
 		return ec.fieldContext_Incident_deadlines(ctx, field)
 	}
 	return nil, fmt.Errorf("no field named %q was found under type Incident", field.Name)
+}
+
+func (ec *executionContext) childFields_IncidentAction(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+	switch field.Name {
+	case "kind":
+		return ec.fieldContext_IncidentAction_kind(ctx, field)
+	case "who":
+		return ec.fieldContext_IncidentAction_who(ctx, field)
+	case "at":
+		return ec.fieldContext_IncidentAction_at(ctx, field)
+	case "note":
+		return ec.fieldContext_IncidentAction_note(ctx, field)
+	case "assignee":
+		return ec.fieldContext_IncidentAction_assignee(ctx, field)
+	case "until":
+		return ec.fieldContext_IncidentAction_until(ctx, field)
+	}
+	return nil, fmt.Errorf("no field named %q was found under type IncidentAction", field.Name)
 }
 
 func (ec *executionContext) childFields_IncidentConnection(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
@@ -9227,6 +9370,44 @@ func (ec *executionContext) field_Mutation_acceptRegion_args(ctx context.Context
 	return args, nil
 }
 
+func (ec *executionContext) field_Mutation_acknowledgeIncident_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
+	var err error
+	args := map[string]any{}
+	arg0, err := graphql.ProcessArgField(ctx, rawArgs, "incident",
+		func(ctx context.Context, v any) (string, error) {
+			return ec.unmarshalNID2string(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["incident"] = arg0
+	arg1, err := graphql.ProcessArgField(ctx, rawArgs, "acknowledged",
+		func(ctx context.Context, v any) (bool, error) {
+			return ec.unmarshalNBoolean2bool(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["acknowledged"] = arg1
+	arg2, err := graphql.ProcessArgField(ctx, rawArgs, "note",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOString2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["note"] = arg2
+	arg3, err := graphql.ProcessArgField(ctx, rawArgs, "clientMutationId",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOID2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["clientMutationId"] = arg3
+	return args, nil
+}
+
 func (ec *executionContext) field_Mutation_announceChange_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
 	var err error
 	args := map[string]any{}
@@ -9284,6 +9465,44 @@ func (ec *executionContext) field_Mutation_applyCatalogFile_args(ctx context.Con
 		return nil, err
 	}
 	args["prune"] = arg1
+	return args, nil
+}
+
+func (ec *executionContext) field_Mutation_assignIncident_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
+	var err error
+	args := map[string]any{}
+	arg0, err := graphql.ProcessArgField(ctx, rawArgs, "incident",
+		func(ctx context.Context, v any) (string, error) {
+			return ec.unmarshalNID2string(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["incident"] = arg0
+	arg1, err := graphql.ProcessArgField(ctx, rawArgs, "to",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOString2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["to"] = arg1
+	arg2, err := graphql.ProcessArgField(ctx, rawArgs, "note",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOString2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["note"] = arg2
+	arg3, err := graphql.ProcessArgField(ctx, rawArgs, "clientMutationId",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOID2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["clientMutationId"] = arg3
 	return args, nil
 }
 
@@ -9532,6 +9751,44 @@ func (ec *executionContext) field_Mutation_leaveGateway_args(ctx context.Context
 		return nil, err
 	}
 	args["name"] = arg0
+	return args, nil
+}
+
+func (ec *executionContext) field_Mutation_muteIncident_args(ctx context.Context, rawArgs map[string]any) (map[string]any, error) {
+	var err error
+	args := map[string]any{}
+	arg0, err := graphql.ProcessArgField(ctx, rawArgs, "incident",
+		func(ctx context.Context, v any) (string, error) {
+			return ec.unmarshalNID2string(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["incident"] = arg0
+	arg1, err := graphql.ProcessArgField(ctx, rawArgs, "until",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalODateTime2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["until"] = arg1
+	arg2, err := graphql.ProcessArgField(ctx, rawArgs, "note",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOString2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["note"] = arg2
+	arg3, err := graphql.ProcessArgField(ctx, rawArgs, "clientMutationId",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalOID2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["clientMutationId"] = arg3
 	return args, nil
 }
 
@@ -11138,6 +11395,22 @@ func (ec *executionContext) field_Query_incidents_args(ctx context.Context, rawA
 		return nil, err
 	}
 	args["after"] = arg2
+	arg3, err := graphql.ProcessArgField(ctx, rawArgs, "since",
+		func(ctx context.Context, v any) (*string, error) {
+			return ec.unmarshalODateTime2ᚖstring(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["since"] = arg3
+	arg4, err := graphql.ProcessArgField(ctx, rawArgs, "filter",
+		func(ctx context.Context, v any) (*IncidentFilter, error) {
+			return ec.unmarshalOIncidentFilter2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐIncidentFilter(ctx, v)
+		})
+	if err != nil {
+		return nil, err
+	}
+	args["filter"] = arg4
 	return args, nil
 }
 
@@ -23377,6 +23650,171 @@ func (ec *executionContext) fieldContext_Impact_gaps(_ context.Context, field gr
 	return fc, nil
 }
 
+func (ec *executionContext) _Incident_id(ctx context.Context, field graphql.CollectedField, obj *Incident) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Incident_id(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.ID, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNID2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Incident_id(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Incident", field, false, false, "ID")
+}
+
+func (ec *executionContext) _Incident_state(ctx context.Context, field graphql.CollectedField, obj *Incident) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Incident_state(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.State, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v IncidentState) graphql.Marshaler {
+			return ec.marshalNIncidentState2headwaterᚋgatewayᚋinternalᚋapiᚐIncidentState(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Incident_state(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Incident", field, false, false, "IncidentState")
+}
+
+func (ec *executionContext) _Incident_acknowledgement(ctx context.Context, field graphql.CollectedField, obj *Incident) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Incident_acknowledgement(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Acknowledgement, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *IncidentAction) graphql.Marshaler {
+			return ec.marshalOIncidentAction2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐIncidentAction(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Incident_acknowledgement(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Incident",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_IncidentAction(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Incident_assignee(ctx context.Context, field graphql.CollectedField, obj *Incident) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Incident_assignee(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Assignee, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Incident_assignee(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("Incident", field, false, false, "String")
+}
+
+func (ec *executionContext) _Incident_mute(ctx context.Context, field graphql.CollectedField, obj *Incident) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Incident_mute(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Mute, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *IncidentAction) graphql.Marshaler {
+			return ec.marshalOIncidentAction2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐIncidentAction(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_Incident_mute(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Incident",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_IncidentAction(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Incident_actions(ctx context.Context, field graphql.CollectedField, obj *Incident) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Incident_actions(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Actions, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v []*IncidentAction) graphql.Marshaler {
+			return ec.marshalNIncidentAction2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐIncidentActionᚄ(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Incident_actions(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Incident",
+		Field:      field,
+		IsMethod:   false,
+		IsResolver: false,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_IncidentAction(ctx, field)
+		},
+	}
+	return fc, nil
+}
+
 func (ec *executionContext) _Incident_cause(ctx context.Context, field graphql.CollectedField, obj *Incident) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -23494,6 +23932,144 @@ func (ec *executionContext) fieldContext_Incident_deadlines(_ context.Context, f
 		},
 	}
 	return fc, nil
+}
+
+func (ec *executionContext) _IncidentAction_kind(ctx context.Context, field graphql.CollectedField, obj *IncidentAction) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_IncidentAction_kind(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Kind, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v IncidentActionKind) graphql.Marshaler {
+			return ec.marshalNIncidentActionKind2headwaterᚋgatewayᚋinternalᚋapiᚐIncidentActionKind(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_IncidentAction_kind(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("IncidentAction", field, false, false, "IncidentActionKind")
+}
+
+func (ec *executionContext) _IncidentAction_who(ctx context.Context, field graphql.CollectedField, obj *IncidentAction) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_IncidentAction_who(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Who, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNString2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_IncidentAction_who(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("IncidentAction", field, false, false, "String")
+}
+
+func (ec *executionContext) _IncidentAction_at(ctx context.Context, field graphql.CollectedField, obj *IncidentAction) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_IncidentAction_at(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.At, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v string) graphql.Marshaler {
+			return ec.marshalNDateTime2string(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_IncidentAction_at(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("IncidentAction", field, false, false, "DateTime")
+}
+
+func (ec *executionContext) _IncidentAction_note(ctx context.Context, field graphql.CollectedField, obj *IncidentAction) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_IncidentAction_note(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Note, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_IncidentAction_note(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("IncidentAction", field, false, false, "String")
+}
+
+func (ec *executionContext) _IncidentAction_assignee(ctx context.Context, field graphql.CollectedField, obj *IncidentAction) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_IncidentAction_assignee(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Assignee, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalOString2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_IncidentAction_assignee(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("IncidentAction", field, false, false, "String")
+}
+
+func (ec *executionContext) _IncidentAction_until(ctx context.Context, field graphql.CollectedField, obj *IncidentAction) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_IncidentAction_until(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Until, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *string) graphql.Marshaler {
+			return ec.marshalODateTime2ᚖstring(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_IncidentAction_until(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("IncidentAction", field, false, false, "DateTime")
 }
 
 func (ec *executionContext) _IncidentConnection_nodes(ctx context.Context, field graphql.CollectedField, obj *connection[*Incident]) (ret graphql.Marshaler) {
@@ -26055,6 +26631,138 @@ func (ec *executionContext) fieldContext_Mutation_signDeadline(ctx context.Conte
 	}()
 	ctx = graphql.WithFieldContext(ctx, fc)
 	if fc.Args, err = ec.field_Mutation_signDeadline_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
+		ec.Error(ctx, err)
+		return fc, err
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Mutation_acknowledgeIncident(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Mutation_acknowledgeIncident(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			fc := graphql.GetFieldContext(ctx)
+			return ec.Resolvers.Mutation().AcknowledgeIncident(ctx, fc.Args["incident"].(string), fc.Args["acknowledged"].(bool), fc.Args["note"].(*string), fc.Args["clientMutationId"].(*string))
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *CatalogChange) graphql.Marshaler {
+			return ec.marshalNCatalogChange2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐCatalogChange(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Mutation_acknowledgeIncident(ctx context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Mutation",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_CatalogChange(ctx, field)
+		},
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			err = ec.Recover(ctx, r)
+			ec.Error(ctx, err)
+		}
+	}()
+	ctx = graphql.WithFieldContext(ctx, fc)
+	if fc.Args, err = ec.field_Mutation_acknowledgeIncident_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
+		ec.Error(ctx, err)
+		return fc, err
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Mutation_assignIncident(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Mutation_assignIncident(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			fc := graphql.GetFieldContext(ctx)
+			return ec.Resolvers.Mutation().AssignIncident(ctx, fc.Args["incident"].(string), fc.Args["to"].(*string), fc.Args["note"].(*string), fc.Args["clientMutationId"].(*string))
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *CatalogChange) graphql.Marshaler {
+			return ec.marshalNCatalogChange2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐCatalogChange(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Mutation_assignIncident(ctx context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Mutation",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_CatalogChange(ctx, field)
+		},
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			err = ec.Recover(ctx, r)
+			ec.Error(ctx, err)
+		}
+	}()
+	ctx = graphql.WithFieldContext(ctx, fc)
+	if fc.Args, err = ec.field_Mutation_assignIncident_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
+		ec.Error(ctx, err)
+		return fc, err
+	}
+	return fc, nil
+}
+
+func (ec *executionContext) _Mutation_muteIncident(ctx context.Context, field graphql.CollectedField) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_Mutation_muteIncident(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			fc := graphql.GetFieldContext(ctx)
+			return ec.Resolvers.Mutation().MuteIncident(ctx, fc.Args["incident"].(string), fc.Args["until"].(*string), fc.Args["note"].(*string), fc.Args["clientMutationId"].(*string))
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *CatalogChange) graphql.Marshaler {
+			return ec.marshalNCatalogChange2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐCatalogChange(ctx, selections, v)
+		},
+		true,
+		true,
+	)
+}
+func (ec *executionContext) fieldContext_Mutation_muteIncident(ctx context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	fc = &graphql.FieldContext{
+		Object:     "Mutation",
+		Field:      field,
+		IsMethod:   true,
+		IsResolver: true,
+		Child: func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.childFields_CatalogChange(ctx, field)
+		},
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			err = ec.Recover(ctx, r)
+			ec.Error(ctx, err)
+		}
+	}()
+	ctx = graphql.WithFieldContext(ctx, fc)
+	if fc.Args, err = ec.field_Mutation_muteIncident_args(ctx, field.ArgumentMap(ec.Variables)); err != nil {
 		ec.Error(ctx, err)
 		return fc, err
 	}
@@ -32645,7 +33353,7 @@ func (ec *executionContext) _Query_incidents(ctx context.Context, field graphql.
 		},
 		func(ctx context.Context) (any, error) {
 			fc := graphql.GetFieldContext(ctx)
-			return ec.Resolvers.Query().Incidents(ctx, fc.Args["at"].(*string), fc.Args["first"].(*int), fc.Args["after"].(*string))
+			return ec.Resolvers.Query().Incidents(ctx, fc.Args["at"].(*string), fc.Args["first"].(*int), fc.Args["after"].(*string), fc.Args["since"].(*string), fc.Args["filter"].(*IncidentFilter))
 		},
 		nil,
 		func(ctx context.Context, selections ast.SelectionSet, v *connection[*Incident]) graphql.Marshaler {
@@ -44800,6 +45508,83 @@ func UnmarshalDoubtInput(ctx context.Context, raw any) (DoubtInput, error) {
 	return out, err
 }
 
+func (ec *executionContext) unmarshalInputIncidentFilter(ctx context.Context, obj any) (IncidentFilter, error) {
+	var it IncidentFilter
+	if obj == nil {
+		return it, nil
+	}
+
+	asMap := map[string]any{}
+	for k, v := range obj.(map[string]any) {
+		asMap[k] = v
+	}
+
+	fieldsInOrder := [...]string{"states", "kinds", "owner", "assignee", "name", "of"}
+	for _, k := range fieldsInOrder {
+		v, ok := asMap[k]
+		if !ok {
+			continue
+		}
+		switch k {
+		case "states":
+			ctx := graphql.WithPathContext(ctx, graphql.NewPathWithField("states"))
+			data, err := ec.unmarshalOIncidentState2ᚕheadwaterᚋgatewayᚋinternalᚋapiᚐIncidentStateᚄ(ctx, v)
+			if err != nil {
+				return it, err
+			}
+			it.States = data
+		case "kinds":
+			ctx := graphql.WithPathContext(ctx, graphql.NewPathWithField("kinds"))
+			data, err := ec.unmarshalOFindingKind2ᚕheadwaterᚋgatewayᚋinternalᚋapiᚐFindingKindᚄ(ctx, v)
+			if err != nil {
+				return it, err
+			}
+			it.Kinds = data
+		case "owner":
+			ctx := graphql.WithPathContext(ctx, graphql.NewPathWithField("owner"))
+			data, err := ec.unmarshalOString2ᚖstring(ctx, v)
+			if err != nil {
+				return it, err
+			}
+			it.Owner = data
+		case "assignee":
+			ctx := graphql.WithPathContext(ctx, graphql.NewPathWithField("assignee"))
+			data, err := ec.unmarshalOString2ᚖstring(ctx, v)
+			if err != nil {
+				return it, err
+			}
+			it.Assignee = data
+		case "name":
+			ctx := graphql.WithPathContext(ctx, graphql.NewPathWithField("name"))
+			data, err := ec.unmarshalOString2ᚖstring(ctx, v)
+			if err != nil {
+				return it, err
+			}
+			it.Name = data
+		case "of":
+			ctx := graphql.WithPathContext(ctx, graphql.NewPathWithField("of"))
+			data, err := ec.unmarshalONodeRef2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐNodeRef(ctx, v)
+			if err != nil {
+				return it, err
+			}
+			it.Of = data
+		}
+	}
+	return it, nil
+}
+
+// UnmarshalIncidentFilter unmarshals raw into the IncidentFilter input type, using the
+// unmarshaler bound to ctx's request. Call it from a resolver to decode an input
+// object that was not passed as a field argument.
+//
+// ctx must come from a gqlgen request; outside one there is no unmarshaler to use
+// and the returned error says so.
+func UnmarshalIncidentFilter(ctx context.Context, raw any) (IncidentFilter, error) {
+	var out IncidentFilter
+	err := graphql.UnmarshalNamedInputFromContext(ctx, "IncidentFilter", raw, &out)
+	return out, err
+}
+
 func (ec *executionContext) unmarshalInputLayerInput(ctx context.Context, obj any) (LayerInput, error) {
 	var it LayerInput
 	if obj == nil {
@@ -49772,6 +50557,36 @@ func (ec *executionContext) _Incident(ctx context.Context, sel ast.SelectionSet,
 		switch field.Name {
 		case "__typename":
 			out.Values[i] = graphql.MarshalString("Incident")
+		case "id":
+			out.Values[i] = ec._Incident_id(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "state":
+			out.Values[i] = ec._Incident_state(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "acknowledgement":
+			out.Values[i] = ec._Incident_acknowledgement(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "assignee":
+			out.Values[i] = ec._Incident_assignee(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "mute":
+			out.Values[i] = ec._Incident_mute(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "actions":
+			out.Values[i] = ec._Incident_actions(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
 		case "cause":
 			out.Values[i] = ec._Incident_cause(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
@@ -49790,6 +50605,64 @@ func (ec *executionContext) _Incident(ctx context.Context, sel ast.SelectionSet,
 		case "deadlines":
 			out.Values[i] = ec._Incident_deadlines(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		default:
+			panic("unknown field " + strconv.Quote(field.Name))
+		}
+	}
+	out.Dispatch(ctx)
+	if out.Invalids > 0 {
+		return graphql.Null
+	}
+
+	if n := len(deferred.Defers); n > 0 {
+		atomic.AddInt32(&ec.Deferred, int32(min(n, math.MaxInt32)))
+		ec.ProcessDeferredGroup(deferred)
+	}
+
+	return out
+}
+
+var incidentActionImplementors = []string{"IncidentAction"}
+
+func (ec *executionContext) _IncidentAction(ctx context.Context, sel ast.SelectionSet, obj *IncidentAction) graphql.Marshaler {
+	fields := graphql.CollectFields(ec.OperationContext, sel, incidentActionImplementors)
+
+	out := graphql.NewFieldSet(fields)
+	deferred := graphql.NewDeferredGroup(ctx)
+	for i, field := range fields {
+		switch field.Name {
+		case "__typename":
+			out.Values[i] = graphql.MarshalString("IncidentAction")
+		case "kind":
+			out.Values[i] = ec._IncidentAction_kind(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "who":
+			out.Values[i] = ec._IncidentAction_who(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "at":
+			out.Values[i] = ec._IncidentAction_at(ctx, field, obj)
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "note":
+			out.Values[i] = ec._IncidentAction_note(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "assignee":
+			out.Values[i] = ec._IncidentAction_assignee(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
+				out.Invalids++
+			}
+		case "until":
+			out.Values[i] = ec._IncidentAction_until(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
 				out.Invalids++
 			}
 		default:
@@ -50588,6 +51461,27 @@ func (ec *executionContext) _Mutation(ctx context.Context, sel ast.SelectionSet)
 		case "signDeadline":
 			out.Values[i] = ec.OperationContext.RootResolverMiddleware(innerCtx, func(ctx context.Context) (res graphql.Marshaler) {
 				return ec._Mutation_signDeadline(ctx, field)
+			})
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "acknowledgeIncident":
+			out.Values[i] = ec.OperationContext.RootResolverMiddleware(innerCtx, func(ctx context.Context) (res graphql.Marshaler) {
+				return ec._Mutation_acknowledgeIncident(ctx, field)
+			})
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "assignIncident":
+			out.Values[i] = ec.OperationContext.RootResolverMiddleware(innerCtx, func(ctx context.Context) (res graphql.Marshaler) {
+				return ec._Mutation_assignIncident(ctx, field)
+			})
+			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "muteIncident":
+			out.Values[i] = ec.OperationContext.RootResolverMiddleware(innerCtx, func(ctx context.Context) (res graphql.Marshaler) {
+				return ec._Mutation_muteIncident(ctx, field)
 			})
 			if out.Values[i] == graphql.Null {
 				out.Invalids++
@@ -59023,6 +59917,40 @@ func (ec *executionContext) marshalNIncident2ᚖheadwaterᚋgatewayᚋinternal�
 	return ec._Incident(ctx, sel, v)
 }
 
+func (ec *executionContext) marshalNIncidentAction2ᚕᚖheadwaterᚋgatewayᚋinternalᚋapiᚐIncidentActionᚄ(ctx context.Context, sel ast.SelectionSet, v []*IncidentAction) graphql.Marshaler {
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNIncidentAction2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐIncidentAction(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
+func (ec *executionContext) marshalNIncidentAction2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐIncidentAction(ctx context.Context, sel ast.SelectionSet, v *IncidentAction) graphql.Marshaler {
+	if v == nil {
+		graphql.AddInvalidNullError(ctx, "IncidentAction!")
+		return graphql.Null
+	}
+	return ec._IncidentAction(ctx, sel, v)
+}
+
+func (ec *executionContext) unmarshalNIncidentActionKind2headwaterᚋgatewayᚋinternalᚋapiᚐIncidentActionKind(ctx context.Context, v any) (IncidentActionKind, error) {
+	var res IncidentActionKind
+	err := res.UnmarshalGQL(v)
+	return res, graphql.ErrorOnPath(ctx, err)
+}
+
+func (ec *executionContext) marshalNIncidentActionKind2headwaterᚋgatewayᚋinternalᚋapiᚐIncidentActionKind(ctx context.Context, sel ast.SelectionSet, v IncidentActionKind) graphql.Marshaler {
+	return v
+}
+
 func (ec *executionContext) marshalNIncidentConnection2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐconnection(ctx context.Context, sel ast.SelectionSet, v *connection[*Incident]) graphql.Marshaler {
 	if v == nil {
 		graphql.AddInvalidNullError(ctx, "IncidentConnection!")
@@ -59049,6 +59977,16 @@ func (ec *executionContext) marshalNIncidentEdge2ᚕheadwaterᚋgatewayᚋintern
 	}
 
 	return ret
+}
+
+func (ec *executionContext) unmarshalNIncidentState2headwaterᚋgatewayᚋinternalᚋapiᚐIncidentState(ctx context.Context, v any) (IncidentState, error) {
+	var res IncidentState
+	err := res.UnmarshalGQL(v)
+	return res, graphql.ErrorOnPath(ctx, err)
+}
+
+func (ec *executionContext) marshalNIncidentState2headwaterᚋgatewayᚋinternalᚋapiᚐIncidentState(ctx context.Context, sel ast.SelectionSet, v IncidentState) graphql.Marshaler {
+	return v
 }
 
 func (ec *executionContext) unmarshalNInt2int(ctx context.Context, v any) (int, error) {
@@ -61823,6 +62761,42 @@ func (ec *executionContext) marshalOExposure2ᚖheadwaterᚋgatewayᚋinternal�
 	return v
 }
 
+func (ec *executionContext) unmarshalOFindingKind2ᚕheadwaterᚋgatewayᚋinternalᚋapiᚐFindingKindᚄ(ctx context.Context, v any) ([]FindingKind, error) {
+	if v == nil {
+		return nil, nil
+	}
+	vSlice := graphql.CoerceList(v)
+	var err error
+	res := make([]FindingKind, len(vSlice))
+	for i := range vSlice {
+		ctx := graphql.WithPathContext(ctx, graphql.NewPathWithIndex(i))
+		res[i], err = ec.unmarshalNFindingKind2headwaterᚋgatewayᚋinternalᚋapiᚐFindingKind(ctx, vSlice[i])
+		if err != nil {
+			return nil, err
+		}
+	}
+	return res, nil
+}
+
+func (ec *executionContext) marshalOFindingKind2ᚕheadwaterᚋgatewayᚋinternalᚋapiᚐFindingKindᚄ(ctx context.Context, sel ast.SelectionSet, v []FindingKind) graphql.Marshaler {
+	if v == nil {
+		return graphql.Null
+	}
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNFindingKind2headwaterᚋgatewayᚋinternalᚋapiᚐFindingKind(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
+}
+
 func (ec *executionContext) unmarshalOFloat2ᚖfloat64(ctx context.Context, v any) (*float64, error) {
 	if v == nil {
 		return nil, nil
@@ -61863,6 +62837,57 @@ func (ec *executionContext) marshalOID2ᚖstring(ctx context.Context, sel ast.Se
 	_ = ctx
 	res := graphql.MarshalString(*v)
 	return res
+}
+
+func (ec *executionContext) marshalOIncidentAction2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐIncidentAction(ctx context.Context, sel ast.SelectionSet, v *IncidentAction) graphql.Marshaler {
+	if v == nil {
+		return graphql.Null
+	}
+	return ec._IncidentAction(ctx, sel, v)
+}
+
+func (ec *executionContext) unmarshalOIncidentFilter2ᚖheadwaterᚋgatewayᚋinternalᚋapiᚐIncidentFilter(ctx context.Context, v any) (*IncidentFilter, error) {
+	if v == nil {
+		return nil, nil
+	}
+	res, err := ec.unmarshalInputIncidentFilter(ctx, v)
+	return &res, graphql.ErrorOnPath(ctx, err)
+}
+
+func (ec *executionContext) unmarshalOIncidentState2ᚕheadwaterᚋgatewayᚋinternalᚋapiᚐIncidentStateᚄ(ctx context.Context, v any) ([]IncidentState, error) {
+	if v == nil {
+		return nil, nil
+	}
+	vSlice := graphql.CoerceList(v)
+	var err error
+	res := make([]IncidentState, len(vSlice))
+	for i := range vSlice {
+		ctx := graphql.WithPathContext(ctx, graphql.NewPathWithIndex(i))
+		res[i], err = ec.unmarshalNIncidentState2headwaterᚋgatewayᚋinternalᚋapiᚐIncidentState(ctx, vSlice[i])
+		if err != nil {
+			return nil, err
+		}
+	}
+	return res, nil
+}
+
+func (ec *executionContext) marshalOIncidentState2ᚕheadwaterᚋgatewayᚋinternalᚋapiᚐIncidentStateᚄ(ctx context.Context, sel ast.SelectionSet, v []IncidentState) graphql.Marshaler {
+	if v == nil {
+		return graphql.Null
+	}
+	ret := graphql.MarshalSliceConcurrently(ctx, len(v), 32, false, func(ctx context.Context, i int) graphql.Marshaler {
+		fc := graphql.GetFieldContext(ctx)
+		fc.Result = &v[i]
+		return ec.marshalNIncidentState2headwaterᚋgatewayᚋinternalᚋapiᚐIncidentState(ctx, sel, v[i])
+	})
+
+	for _, e := range ret {
+		if e == graphql.Null {
+			return graphql.Null
+		}
+	}
+
+	return ret
 }
 
 func (ec *executionContext) unmarshalOInt2ᚖint(ctx context.Context, v any) (*int, error) {

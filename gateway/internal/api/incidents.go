@@ -6,11 +6,13 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"time"
 
 	"headwater/analysis/cause"
 	"headwater/analysis/deadline"
 	"headwater/analysis/health"
 	"headwater/gateway/catalog"
+	"headwater/gateway/internal/triage"
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/internal/problem"
@@ -29,6 +31,7 @@ const (
 type incident struct {
 	cause.Incident
 	endangers []*deadline.Prediction
+	triage    triage.Status
 }
 
 func (in incident) key() string {
@@ -45,7 +48,9 @@ func (in incident) priority() int {
 }
 
 // Incidents implements the GraphQL field Query.incidents.
-func (q *query) Incidents(ctx context.Context, at *string, first *int, after *string) (*IncidentConnection, error) {
+func (q *query) Incidents(
+	ctx context.Context, at *string, first *int, after, since *string, filter *IncidentFilter,
+) (*IncidentConnection, error) {
 	p, err := newPage("incidents", first, after, 50)
 	if err != nil {
 		return nil, err
@@ -54,11 +59,22 @@ func (q *query) Incidents(ctx context.Context, at *string, first *int, after *st
 	if err != nil {
 		return nil, err
 	}
+	from := a.at
+	if since != nil {
+		if from, err = parseTime("since", *since); err != nil {
+			return nil, err
+		} else if from.After(a.at) {
+			return nil, badInput("since: must not be later than %s", formatTime(a.at))
+		}
+	}
 	var all extent
 	var b basis
-	found, err := a.findIncidents(ctx, &all, &b)
+	found, err := a.findIncidents(ctx, from, &all, &b)
 	if err != nil {
 		return nil, fmt.Errorf("incidents: %w", err)
+	}
+	if found, err = a.filterIncidents(ctx, found, filter); err != nil {
+		return nil, err
 	}
 
 	list, shown := newConnection[*Incident](p, found, incident.key)
@@ -73,6 +89,7 @@ func (q *query) Incidents(ctx context.Context, at *string, first *int, after *st
 		for _, endangered := range in.endangers {
 			converted.Deadlines = append(converted.Deadlines, a.deadline(endangered))
 		}
+		in.addTriage(converted, a.at)
 		list.Nodes = append(list.Nodes, converted)
 	}
 	list.TotalCount = new(len(found))
@@ -104,22 +121,59 @@ func (a *runAnalysis) loadIncidents(ctx context.Context, incidents []incident) e
 	return a.load(ctx, ids, paths...)
 }
 
-// findIncidents returns all incidents, the most urgent first. It records in b what they rest on.
-func (a *runAnalysis) findIncidents(ctx context.Context, all *extent, b *basis) ([]incident, error) {
+// findIncidents returns the open incidents, the most urgent first, and then those that have ended after a time, the
+// latest first. It records in b what they rest on.
+func (a *runAnalysis) findIncidents(ctx context.Context, from time.Time, all *extent, b *basis) ([]incident, error) {
 	readCtx, cancel := a.readContext(ctx)
 	defer cancel()
 	declared, err := a.declaredDeadlines(readCtx, a.view)
 	if err != nil {
 		return nil, err
 	}
-	troubled, err := a.troubledNodes(readCtx, all, declared, b)
-	if err != nil || len(troubled) == 0 {
+	open, ended, err := a.troubledNodes(readCtx, from, all, declared, b)
+	if err != nil || len(open)+len(ended) == 0 {
 		return nil, err
 	}
 	sources, err := a.causeSources(readCtx, declared)
 	if err != nil {
 		return nil, err
 	}
+	incidents, err := a.openIncidents(ctx, sources, open, b)
+	if err != nil {
+		return nil, err
+	}
+
+	// The past is examined apart, since a problem that outlasts its cause is an open incident of its own.
+	if len(ended) > 0 {
+		watch := cause.Watch{Roots: graph.SortedSet(slices.Concat(open, ended)), Upstream: true, From: from, Through: a.at, Limit: maxUpstream}
+		past, err := cause.Incidents(readCtx, sources, watch)
+		if err != nil {
+			return nil, err
+		}
+		if a.gaps = append(a.gaps, past.Gaps...); past.Cut {
+			b.cut = cmp.Or(b.cut, problem.UpstreamUnchecked.New())
+		}
+		past.Incidents = slices.DeleteFunc(past.Incidents, func(in cause.Incident) bool { return !isOver(&in.Cause.Problem, a.at) })
+		slices.SortStableFunc(past.Incidents, func(x, y cause.Incident) int { return y.Cause.Until.Compare(x.Cause.Until) })
+		for _, in := range past.Incidents {
+			incidents = append(incidents, incident{Incident: in})
+		}
+	}
+
+	actions, err := triage.Load(readCtx, a.catalogState(ctx), a.view)
+	for i, in := range incidents {
+		incidents[i].triage = actions.Of(&in.Cause.Problem, a.at)
+	}
+	return incidents, err
+}
+
+// openIncidents returns the incidents of some nodes that have a problem, the most urgent first.
+func (a *runAnalysis) openIncidents(ctx context.Context, sources cause.Sources, troubled []graph.ID, b *basis) ([]incident, error) {
+	if len(troubled) == 0 {
+		return nil, nil
+	}
+	readCtx, cancel := a.readContext(ctx)
+	defer cancel()
 	report, err := cause.Incidents(readCtx, sources, cause.Watch{Roots: troubled, Upstream: true, From: a.at, Through: a.at, Limit: maxUpstream})
 	if err != nil {
 		return nil, err
@@ -158,8 +212,10 @@ func (a *runAnalysis) findIncidents(ctx context.Context, all *extent, b *basis) 
 	return incidents, nil
 }
 
-// troubledNodes returns the data stores and processes that have a problem.
-func (a *runAnalysis) troubledNodes(ctx context.Context, all *extent, declared health.Declarations, b *basis) ([]graph.ID, error) {
+// troubledNodes returns the data stores and processes that have a problem, and those that have had one after a time.
+func (a *runAnalysis) troubledNodes(
+	ctx context.Context, from time.Time, all *extent, declared health.Declarations, b *basis,
+) (open, ended []graph.ID, _ error) {
 	// The history of a node is kept under its names, so the nodes themselves need not be read.
 	var watched []*view.Node
 	for _, kind := range []graph.Kind{graph.ProcessKind, graph.DataStoreKind} {
@@ -167,7 +223,7 @@ func (a *runAnalysis) troubledNodes(ctx context.Context, all *extent, declared h
 		listed, err := a.listNodes(ctx, all, inventory.Query{Kind: kind, Flat: true, Limit: room + 1})
 		if err != nil || all.pending {
 			*b = basis{}
-			return nil, err
+			return nil, nil, err
 		}
 		nodes := listed.Nodes
 		if len(nodes) > room {
@@ -181,25 +237,39 @@ func (a *runAnalysis) troubledNodes(ctx context.Context, all *extent, declared h
 		}
 	}
 	if err := a.addGlobalNames(ctx, watched); err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	problems, gaps, err := a.untracked().Runs.OpenProblems(ctx, a.view, watched, declared, a.at, a.at)
+	problems, gaps, err := a.untracked().Runs.OpenProblems(ctx, a.view, watched, declared, from, a.at)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	a.gaps = append(a.gaps, gaps...)
 
-	// The earliest problems come first, and are the likeliest causes.
-	if len(problems) > maxTroubled {
-		problems, b.cut = problems[:maxTroubled], problem.IncidentsCut.New(maxTroubled, len(problems))
-	}
-	troubled := make([]graph.ID, len(problems))
-	for i, p := range problems {
-		if troubled[i], err = a.view.Resolve(ctx, p.Node); err != nil { // the inventory may be older than an alias
-			return nil, err
+	// The earliest problems come first, and are the likeliest causes. Of those that are over, the latest are kept.
+	var over []health.Problem
+	problems = slices.DeleteFunc(problems, func(p health.Problem) bool {
+		if isOver(&p, a.at) {
+			over = append(over, p)
 		}
+		return isOver(&p, a.at)
+	})
+	slices.Reverse(over)
+	nodesOf := func(problems []health.Problem) ([]graph.ID, error) {
+		if len(problems) > maxTroubled {
+			problems, b.cut = problems[:maxTroubled], problem.IncidentsCut.New(maxTroubled, len(problems))
+		}
+		troubled := make([]graph.ID, len(problems))
+		for i, p := range problems {
+			if troubled[i], err = a.view.Resolve(ctx, p.Node); err != nil { // the inventory may be older than an alias
+				return nil, err
+			}
+		}
+		return graph.SortedSet(troubled), nil
 	}
-	return graph.SortedSet(troubled), nil
+	if ended, err = nodesOf(over); err == nil {
+		open, err = nodesOf(problems)
+	}
+	return open, ended, err
 }
 
 // addGlobalNames gives the members of global tables the names of these, under which a part of their history is kept.

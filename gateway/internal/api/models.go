@@ -594,6 +594,18 @@ type IdleJob struct {
 
 // A problem that is not explained by any other problem.
 type Incident struct {
+	// Identifies the incident in `acknowledgeIncident`, `assignIncident` and `muteIncident`.
+	ID string `json:"id"`
+	// Whether the incident is over, or somebody has acted on it.
+	State IncidentState `json:"state"`
+	// The acknowledgement that is in effect, if any. For a resolved incident, it is the one at its end.
+	Acknowledgement *IncidentAction `json:"acknowledgement"`
+	// The person or team that the incident is assigned to, if any.
+	Assignee *string `json:"assignee"`
+	// The mute that is in effect, if any. For a resolved incident, it is the one at its end.
+	Mute *IncidentAction `json:"mute"`
+	// The last 50 actions that people have taken on the incident, oldest first.
+	Actions []*IncidentAction `json:"actions"`
 	// The underlying problem. Its node lists the owners to notify.
 	Cause *Finding `json:"cause"`
 	// The first 100 problems that result from the cause.
@@ -603,6 +615,38 @@ type Incident struct {
 	// The missed or at-risk deadlines that depend on the incident's node. Failed tests and drops in row count never delay a
 	// deadline.
 	Deadlines []*Deadline `json:"deadlines"`
+}
+
+// Something that a person has done about an incident.
+type IncidentAction struct {
+	// What was done.
+	Kind IncidentActionKind `json:"kind"`
+	// Who did it.
+	Who string `json:"who"`
+	// When it was done.
+	At string `json:"at"`
+	// The person's note, if any.
+	Note *string `json:"note"`
+	// For ASSIGN, the person or team.
+	Assignee *string `json:"assignee"`
+	// For MUTE, when the mute ends.
+	Until *string `json:"until"`
+}
+
+// Selects the incidents that match all of the given fields.
+type IncidentFilter struct {
+	// Only incidents in one of these states. RESOLVED needs the argument `since`.
+	States []IncidentState `json:"states"`
+	// Only incidents whose cause is of one of these types.
+	Kinds []FindingKind `json:"kinds"`
+	// Only incidents whose cause or a consequence is on a node with this owner. Case is ignored.
+	Owner *string `json:"owner"`
+	// Only incidents that are assigned to this person or team. Case is ignored.
+	Assignee *string `json:"assignee"`
+	// Only incidents whose cause or a consequence is on a node whose name contains this text. Case is ignored.
+	Name *string `json:"name"`
+	// Only incidents whose cause or a consequence is on this data store or job.
+	Of *NodeRef `json:"of"`
 }
 
 // A layer of a warehouse.
@@ -3142,6 +3186,112 @@ func (e *ImpactEffect) UnmarshalGQL(v any) error {
 }
 
 func (e ImpactEffect) MarshalGQL(w io.Writer) {
+	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
+}
+
+// A type of action on an incident.
+type IncidentActionKind string
+
+const (
+	// Somebody is working on the incident.
+	IncidentActionKindAcknowledge IncidentActionKind = "ACKNOWLEDGE"
+	// The acknowledgement was withdrawn.
+	IncidentActionKindUnacknowledge IncidentActionKind = "UNACKNOWLEDGE"
+	// The incident was assigned.
+	IncidentActionKindAssign IncidentActionKind = "ASSIGN"
+	// The assignment was removed.
+	IncidentActionKindUnassign IncidentActionKind = "UNASSIGN"
+	// The incident was muted.
+	IncidentActionKindMute IncidentActionKind = "MUTE"
+	// The mute was ended early.
+	IncidentActionKindUnmute IncidentActionKind = "UNMUTE"
+)
+
+var AllIncidentActionKind = []IncidentActionKind{
+	IncidentActionKindAcknowledge,
+	IncidentActionKindUnacknowledge,
+	IncidentActionKindAssign,
+	IncidentActionKindUnassign,
+	IncidentActionKindMute,
+	IncidentActionKindUnmute,
+}
+
+func (e IncidentActionKind) IsValid() bool {
+	switch e {
+	case IncidentActionKindAcknowledge, IncidentActionKindUnacknowledge, IncidentActionKindAssign, IncidentActionKindUnassign, IncidentActionKindMute, IncidentActionKindUnmute:
+		return true
+	}
+	return false
+}
+
+func (e IncidentActionKind) String() string {
+	return string(e)
+}
+
+func (e *IncidentActionKind) UnmarshalGQL(v any) error {
+	str, ok := v.(string)
+	if !ok {
+		return fmt.Errorf("enums must be strings")
+	}
+
+	*e = IncidentActionKind(str)
+	if !e.IsValid() {
+		return fmt.Errorf("%s is not a valid IncidentActionKind", str)
+	}
+	return nil
+}
+
+func (e IncidentActionKind) MarshalGQL(w io.Writer) {
+	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
+}
+
+// The state of an incident. If several apply, it is the last of them.
+type IncidentState string
+
+const (
+	// Nobody has acknowledged or muted the incident.
+	IncidentStateOpen IncidentState = "OPEN"
+	// Somebody is working on it.
+	IncidentStateAcknowledged IncidentState = "ACKNOWLEDGED"
+	// It causes no notifications until the mute ends.
+	IncidentStateMuted IncidentState = "MUTED"
+	// Its cause is over.
+	IncidentStateResolved IncidentState = "RESOLVED"
+)
+
+var AllIncidentState = []IncidentState{
+	IncidentStateOpen,
+	IncidentStateAcknowledged,
+	IncidentStateMuted,
+	IncidentStateResolved,
+}
+
+func (e IncidentState) IsValid() bool {
+	switch e {
+	case IncidentStateOpen, IncidentStateAcknowledged, IncidentStateMuted, IncidentStateResolved:
+		return true
+	}
+	return false
+}
+
+func (e IncidentState) String() string {
+	return string(e)
+}
+
+func (e *IncidentState) UnmarshalGQL(v any) error {
+	str, ok := v.(string)
+	if !ok {
+		return fmt.Errorf("enums must be strings")
+	}
+
+	*e = IncidentState(str)
+	if !e.IsValid() {
+		return fmt.Errorf("%s is not a valid IncidentState", str)
+	}
+	return nil
+}
+
+func (e IncidentState) MarshalGQL(w io.Writer) {
 	_, _ = fmt.Fprint(w, strconv.Quote(e.String()))
 }
 

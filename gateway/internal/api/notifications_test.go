@@ -16,10 +16,12 @@ query notifications {
 	notifications { state queuedAt attempts error message { key incident status event node { id } time title lines link receiver rules } }
 	notificationDryRun(name: "a") { from messages { key } totalCount complete certain doubts { kind } gaps { region } }
 	announcements { of { id } text due who at }
+	incidents { nodes { id state assignee acknowledgement { who } mute { until } actions { kind at note assignee } } }
 }
 mutation notify {
 	setNotificationRule(rule: {receiver: "chat"}) { version } removeNotificationRule(name: "a") { version }
 	announceChange(of: {id: "x"}, text: "") { version }
+	acknowledgeIncident(incident: "x") { version } assignIncident(incident: "x") { version } muteIncident(incident: "x") { version }
 }`
 
 // serveNotifications starts a server with the receiver chat, to which nothing is sent.

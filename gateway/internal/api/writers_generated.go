@@ -71,6 +71,12 @@ func ParseArguments(ctx context.Context, field string, raw map[string]any) (map[
 		return new(executionContext).field_Mutation_removeDeadline_args(ctx, raw)
 	case "Mutation.signDeadline":
 		return new(executionContext).field_Mutation_signDeadline_args(ctx, raw)
+	case "Mutation.acknowledgeIncident":
+		return new(executionContext).field_Mutation_acknowledgeIncident_args(ctx, raw)
+	case "Mutation.assignIncident":
+		return new(executionContext).field_Mutation_assignIncident_args(ctx, raw)
+	case "Mutation.muteIncident":
+		return new(executionContext).field_Mutation_muteIncident_args(ctx, raw)
 	case "Mutation.setFilter":
 		return new(executionContext).field_Mutation_setFilter_args(ctx, raw)
 	case "Mutation.removeFilter":
@@ -1362,6 +1368,18 @@ func newIncidentWriter(ctx context.Context, selected ast.SelectionSet) objectWri
 // incidentField returns the writer of one selected field of Incident.
 func incidentField(ctx context.Context, f graphql.CollectedField) fieldWriter[*Incident] {
 	switch f.Name {
+	case "id":
+		return func(w *jsonWriter, v *Incident) { w.string(v.ID) }
+	case "state":
+		return func(w *jsonWriter, v *Incident) { writeEnum(w, &v.State) }
+	case "acknowledgement":
+		return orNull(writeField(f, func(v *Incident) *IncidentAction { return v.Acknowledgement }, pointerOrNull(newIncidentActionWriter(ctx, f.Selections).write)))
+	case "assignee":
+		return func(w *jsonWriter, v *Incident) { w.optionalString(v.Assignee) }
+	case "mute":
+		return orNull(writeField(f, func(v *Incident) *IncidentAction { return v.Mute }, pointerOrNull(newIncidentActionWriter(ctx, f.Selections).write)))
+	case "actions":
+		return writeField(f, func(v *Incident) []*IncidentAction { return v.Actions }, each(newIncidentActionWriter(ctx, f.Selections).write))
 	case "cause":
 		return writeField(f, func(v *Incident) *Finding { return v.Cause }, newFindingWriter(ctx, f.Selections).write)
 	case "consequences":
@@ -1372,6 +1390,30 @@ func incidentField(ctx context.Context, f graphql.CollectedField) fieldWriter[*I
 		return writeField(f, func(v *Incident) []*Deadline { return v.Deadlines }, each(newDeadlineWriter(ctx, f.Selections).write))
 	}
 	panic("no field Incident." + f.Name) // unreachable: such a query is invalid
+}
+
+// newIncidentActionWriter returns a writer of the selected fields of IncidentAction.
+func newIncidentActionWriter(ctx context.Context, selected ast.SelectionSet) objectWriter[*IncidentAction] {
+	return newObjectWriter(ctx, selected, incidentActionImplementors, incidentActionField)
+}
+
+// incidentActionField returns the writer of one selected field of IncidentAction.
+func incidentActionField(ctx context.Context, f graphql.CollectedField) fieldWriter[*IncidentAction] {
+	switch f.Name {
+	case "kind":
+		return func(w *jsonWriter, v *IncidentAction) { writeEnum(w, &v.Kind) }
+	case "who":
+		return func(w *jsonWriter, v *IncidentAction) { w.string(v.Who) }
+	case "at":
+		return func(w *jsonWriter, v *IncidentAction) { w.string(v.At) }
+	case "note":
+		return func(w *jsonWriter, v *IncidentAction) { w.optionalString(v.Note) }
+	case "assignee":
+		return func(w *jsonWriter, v *IncidentAction) { w.optionalString(v.Assignee) }
+	case "until":
+		return func(w *jsonWriter, v *IncidentAction) { w.optionalString(v.Until) }
+	}
+	panic("no field IncidentAction." + f.Name) // unreachable: such a query is invalid
 }
 
 // newIncidentConnectionWriter returns a writer of the selected fields of IncidentConnection.

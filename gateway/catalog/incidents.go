@@ -1,0 +1,108 @@
+package catalog
+
+import (
+	"cmp"
+	"fmt"
+	"iter"
+	"slices"
+	"time"
+
+	"headwater/graph"
+)
+
+// An IncidentCause identifies the problem that causes an incident. Incidents are computed from the history of runs, so
+// the catalog has only what people have done about them.
+type IncidentCause struct {
+	Of Node `json:"of"`
+	// Kind is that of the problem, such as FAILED_RUN. Test and Column are set for a failed test.
+	Kind   string `json:"kind"`
+	Test   string `json:"test,omitempty"`
+	Column string `json:"column,omitempty"`
+	// Since is when it began, in nanoseconds since 1970.
+	Since int64 `json:"since"`
+}
+
+// An IncidentVerb says what somebody has done about an incident.
+type IncidentVerb string
+
+// The verbs. Each of the last three undoes one of the first.
+const (
+	Acknowledge   IncidentVerb = "ACKNOWLEDGE"
+	Assign        IncidentVerb = "ASSIGN"
+	Mute          IncidentVerb = "MUTE"
+	Unacknowledge IncidentVerb = "UNACKNOWLEDGE"
+	Unassign      IncidentVerb = "UNASSIGN"
+	Unmute        IncidentVerb = "UNMUTE"
+)
+
+// An IncidentAction is one thing that somebody has done about an incident.
+type IncidentAction struct {
+	Cause IncidentCause `json:"cause"`
+	Verb  IncidentVerb  `json:"verb"`
+	Note  string        `json:"note,omitempty"`
+	// Assignee is set for Assign, and Until, in nanoseconds since 1970, for Mute.
+	Assignee string `json:"assignee,omitempty"`
+	Until    int64  `json:"until,omitempty"`
+	// Version is that of the catalog with the action. Version, Who and At are taken from the command.
+	Version uint64 `json:"version,omitempty"`
+	Who     string `json:"who,omitempty"`
+	At      int64  `json:"at,omitempty"`
+}
+
+// key sorts actions by version.
+func (a IncidentAction) key() string { return fmt.Sprintf("%020d", a.Version) }
+
+const (
+	// maxIncidentActions is how many actions are kept. Older ones are dropped, unless they still mute an incident.
+	maxIncidentActions = 5000
+	// maxMute limits a mute, so that a forgotten one ends.
+	maxMute = 90 * 24 * time.Hour
+)
+
+// ActOnIncident adds an action.
+type ActOnIncident struct{ IncidentAction }
+
+func (ActOnIncident) kind() string { return "incident.act" }
+
+// check refuses an action that is invalid at a time.
+func (a IncidentAction) check(now int64) error {
+	cause := a.Cause
+	err := cmp.Or(cause.Of.check(), checkIdentifier("kind of problem", cause.Kind),
+		checkOptionalText("the note", a.Note, 1000), checkOptionalText("the assignee", a.Assignee, 200))
+	switch {
+	case err != nil:
+		return err
+	case len(cause.Test) > graph.MaxName || len(cause.Column) > graph.MaxName:
+		return refused("the name of the test or its column is too long")
+	case !slices.Contains([]IncidentVerb{Acknowledge, Assign, Mute, Unacknowledge, Unassign, Unmute}, a.Verb):
+		return refused("unknown action %.40q", a.Verb)
+	case (a.Verb == Assign) != (a.Assignee != ""):
+		return refused("an assignment needs an assignee, and no other action has one")
+	case a.Verb != Mute && a.Until != 0:
+		return refused("only a mute has an end")
+	case a.Verb == Mute && (a.Until <= now || a.Until-now > int64(maxMute)):
+		return refused("until: must be in the future, and at most 90 days from now")
+	}
+	return nil
+}
+
+func (c ActOnIncident) apply(d *draft) error {
+	if err := c.check(d.at); err != nil {
+		return err
+	}
+	if len(d.incidentActions) >= maxIncidentActions {
+		i := slices.IndexFunc(d.incidentActions, func(r row[IncidentAction]) bool { return r.value.Until <= d.at })
+		if i < 0 {
+			return refused("%d mutes have not ended yet, which is the limit", maxIncidentActions)
+		}
+		d.incidentActions = withoutRow(d.incidentActions, d.incidentActions[i].key)
+	}
+	a := c.IncidentAction
+	a.Version, a.Who, a.At = d.version+1, d.who, d.at
+	setEntry(d, &d.incidentActions, a.key(), a)
+	d.subject = a.Cause.Of.Graph().String()
+	return nil
+}
+
+// IncidentActions returns the last 5000 actions, oldest first.
+func (s *State) IncidentActions() iter.Seq[IncidentAction] { return allRows(s.incidentActions) }

@@ -1,0 +1,166 @@
+package api
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"headwater/analysis/health"
+	"headwater/gateway/catalog"
+	"headwater/gateway/internal/triage"
+	"headwater/graph"
+	"headwater/graph/view"
+)
+
+// incidentID returns the ID of the incident that a problem causes: its node, its beginning, and what kind it is.
+func incidentID(p *health.Problem) string {
+	return p.Node.String() + "." + strconv.FormatInt(p.Since.UnixNano(), 36) + "." + problemKey(p)
+}
+
+// problemKey tells the problems of one node apart, but not one from its return.
+func problemKey(p *health.Problem) string {
+	sum := sha256.Sum256([]byte(string(p.Kind) + "\x00" + p.Test + "\x00" + p.Column))
+	return hex.EncodeToString(sum[:3])
+}
+
+// findCause returns the problem that causes the incident with an ID, and the name of its node.
+func (a *runAnalysis) findCause(ctx context.Context, id string) (*health.Problem, graph.Name, error) {
+	rest, key, _ := cutLast(id, ".")
+	nodeID, began, _ := cutLast(rest, ".")
+	nanoseconds, err := strconv.ParseInt(began, 36, 64)
+	if _, nodeErr := graph.ParseID(nodeID); err != nil || nodeErr != nil {
+		return nil, graph.Name{}, badInput("incident: %.80q is not the ID of an incident", id)
+	}
+	n, err := a.find(ctx, "incident", NodeRef{ID: &nodeID})
+	if err != nil {
+		return nil, graph.Name{}, err
+	}
+
+	ctx, cancel := a.readContext(ctx)
+	defer cancel()
+	declared, err := a.declaredDeadlines(ctx, a.view)
+	if err != nil {
+		return nil, n.Name, err
+	}
+	since := time.Unix(0, nanoseconds)
+	problems, gaps, err := a.untracked().Runs.OpenProblems(ctx, a.view, []*view.Node{n}, declared, since, a.at)
+	if err != nil {
+		return nil, n.Name, err
+	}
+
+	// The beginning may have moved since the ID was made, so this is the first such problem that had not ended by then.
+	if i := slices.IndexFunc(problems, func(p health.Problem) bool { return problemKey(&p) == key }); i >= 0 {
+		return &problems[i], n.Name, nil
+	}
+	if len(gaps) > 0 {
+		message := fmt.Sprintf("incident: cannot be checked, because region %q is unavailable", gaps[0].Region)
+		return nil, n.Name, &clientError{code: codeUnavailable, message: message}
+	}
+	return nil, n.Name, &clientError{code: codeNotFound, message: "incident: " + n.Name.Name + " has no such incident"}
+}
+
+func cutLast(text, separator string) (before, after string, found bool) {
+	i := strings.LastIndex(text, separator)
+	if i < 0 {
+		return "", text, false
+	}
+	return text[:i], text[i+len(separator):], true
+}
+
+// actOnIncident records an action on the incident with an ID.
+func (m *mutation) actOnIncident(
+	ctx context.Context, incident string, action catalog.IncidentAction, note, id *string,
+) (*CatalogChange, error) {
+	a, err := newRunAnalysis(ctx, nil)
+	if err != nil {
+		return nil, err
+	}
+	p, name, err := a.findCause(ctx, incident)
+	if err != nil {
+		return nil, err
+	}
+
+	// A mute also applies to the returns of a problem. Anything else would be taken for an action on the next one.
+	outlasts := action.Verb == catalog.Mute || action.Verb == catalog.Unmute
+	if isOver(p, a.at) && !outlasts {
+		return nil, badInput("incident: it has been over since %s", formatTime(p.Until))
+	}
+	action.Cause, action.Note = triage.CauseOf(name, p), strings.TrimSpace(deref(note))
+	return m.change(ctx, id, catalog.ActOnIncident{IncidentAction: action})
+}
+
+func isOver(p *health.Problem, at time.Time) bool { return !p.Until.IsZero() && !p.Until.After(at) }
+
+// AcknowledgeIncident implements the GraphQL field Mutation.acknowledgeIncident.
+func (m *mutation) AcknowledgeIncident(
+	ctx context.Context, incident string, acknowledged bool, note, id *string,
+) (*CatalogChange, error) {
+	action := catalog.IncidentAction{Verb: catalog.Unacknowledge}
+	if acknowledged {
+		action.Verb = catalog.Acknowledge
+	}
+	return m.actOnIncident(ctx, incident, action, note, id)
+}
+
+// AssignIncident implements the GraphQL field Mutation.assignIncident.
+func (m *mutation) AssignIncident(ctx context.Context, incident string, to, note, id *string) (*CatalogChange, error) {
+	action := catalog.IncidentAction{Verb: catalog.Unassign, Assignee: strings.TrimSpace(deref(to))}
+	if action.Assignee != "" {
+		action.Verb = catalog.Assign
+	}
+	return m.actOnIncident(ctx, incident, action, note, id)
+}
+
+// MuteIncident implements the GraphQL field Mutation.muteIncident.
+func (m *mutation) MuteIncident(ctx context.Context, incident string, until, note, id *string) (*CatalogChange, error) {
+	action := catalog.IncidentAction{Verb: catalog.Unmute}
+	if until != nil {
+		end, err := parseTime("until", *until)
+		if err != nil {
+			return nil, err
+		}
+		action.Verb, action.Until = catalog.Mute, end.UnixNano()
+	}
+	return m.actOnIncident(ctx, incident, action, note, id)
+}
+
+// state returns the state of an incident at a time.
+func (in incident) state(at time.Time) IncidentState {
+	switch {
+	case isOver(&in.Cause.Problem, at):
+		return IncidentStateResolved
+	case in.triage.Muted != nil:
+		return IncidentStateMuted
+	case in.triage.Acknowledged != nil:
+		return IncidentStateAcknowledged
+	}
+	return IncidentStateOpen
+}
+
+// addTriage adds what people have done about an incident to its answer.
+func (in incident) addTriage(to *Incident, at time.Time) {
+	to.ID, to.State, to.Assignee = incidentID(&in.Cause.Problem), in.state(at), optional(in.triage.Assignee())
+	to.Acknowledgement, to.Mute = newIncidentAction(in.triage.Acknowledged), newIncidentAction(in.triage.Muted)
+	for i := range in.triage.Actions {
+		to.Actions = append(to.Actions, newIncidentAction(&in.triage.Actions[i]))
+	}
+	to.Actions = to.Actions[max(0, len(to.Actions)-maxShownActions):]
+}
+
+// maxShownActions is how many of its last actions an incident lists.
+const maxShownActions = 50
+
+func newIncidentAction(a *catalog.IncidentAction) *IncidentAction {
+	if a == nil {
+		return nil
+	}
+	return &IncidentAction{
+		Kind: IncidentActionKind(a.Verb), Who: a.Who, At: *Time(a.At).text(), Note: optional(a.Note),
+		Assignee: optional(a.Assignee), Until: Time(a.Until).text(),
+	}
+}

@@ -1,0 +1,142 @@
+// Package triage matches what people have done about incidents with the problems that cause them.
+//
+// Problems are computed, and their beginnings move: old runs expire, and learnt due times change. So an action belongs
+// to a problem of its node and kind that was open when the action was taken. A mute also covers the problem's returns
+// until it ends, since a job that fails on and off would otherwise need a new one each time.
+package triage
+
+import (
+	"context"
+	"time"
+
+	"headwater/analysis/health"
+	"headwater/gateway/catalog"
+	"headwater/graph"
+)
+
+// Actions has the actions of a catalog by their resolved nodes, oldest first.
+type Actions map[graph.ID][]catalog.IncidentAction
+
+// A Resolver follows aliases.
+type Resolver interface {
+	Resolve(context.Context, graph.ID) (graph.ID, error)
+}
+
+// Load returns the actions of a catalog, which may be nil.
+func Load(ctx context.Context, state *catalog.State, v Resolver) (Actions, error) {
+	all := Actions{}
+	if state == nil {
+		return all, nil
+	}
+	resolved := map[catalog.Node]graph.ID{}
+	for a := range state.IncidentActions() {
+		id, known := resolved[a.Cause.Of]
+		if !known {
+			var err error
+			if id, err = v.Resolve(ctx, a.Cause.Of.Graph().ID()); err != nil {
+				return nil, err
+			}
+			resolved[a.Cause.Of] = id
+		}
+		all[id] = append(all[id], a)
+	}
+	return all, nil
+}
+
+// CauseOf returns what identifies a problem of a node in an action.
+func CauseOf(name graph.Name, p *health.Problem) catalog.IncidentCause {
+	return catalog.IncidentCause{
+		Of: catalog.NodeOf(name), Kind: string(p.Kind), Test: p.Test, Column: p.Column, Since: p.Since.UnixNano(),
+	}
+}
+
+// A Status is what has been done about one incident. The zero value is nothing.
+type Status struct {
+	// Actions are sorted from old to new.
+	Actions []catalog.IncidentAction
+	// The actions that are in effect, or nil. A mute may outlast the incident.
+	Acknowledged, Assigned, Muted *catalog.IncidentAction
+	// Silenced is set if the incident is muted, or was when it ended.
+	Silenced bool
+}
+
+// Of returns the status of the incident that a problem causes, as it was at a time.
+func (all Actions) Of(p *health.Problem, at time.Time) (s Status) {
+	began, now, end := p.Since.UnixNano(), at.UnixNano(), at.UnixNano()
+	if !p.Until.IsZero() {
+		end = min(now, p.Until.UnixNano())
+	}
+
+	// Mutes and their ends count whichever return of the problem they were made for.
+	var mute, muteAtEnd *catalog.IncidentAction
+	for i, a := range all[p.Node] {
+		if a.At > now || !isAbout(a.Cause, p) {
+			continue
+		}
+		action := &all[p.Node][i]
+		isOwn := a.Cause.Since == began || began <= a.At && a.At <= end
+		if isOwn && len(s.Actions) == 0 && lasts(muteAtEnd, began) {
+			s.add(muteAtEnd) // it explains why the incident began in silence
+		}
+		if isOwn {
+			s.add(action)
+		}
+		switch a.Verb {
+		case catalog.Mute:
+			mute = action
+		case catalog.Unmute:
+			mute = nil
+		}
+		if a.At <= end {
+			muteAtEnd = mute
+		}
+	}
+	if len(s.Actions) == 0 && lasts(muteAtEnd, began) {
+		s.add(muteAtEnd)
+	}
+	s.Silenced = lasts(muteAtEnd, end)
+	if lasts(mute, now) {
+		s.Muted = mute
+	}
+	return s
+}
+
+// lasts reports whether a mute, which may be nil, ends after a time.
+func lasts(mute *catalog.IncidentAction, after int64) bool { return mute != nil && mute.Until > after }
+
+// isAbout reports whether an action is about a problem of its node, or about an earlier or later one like it. Tests that
+// fail together are one incident, whose cause is whichever of them still fails.
+func isAbout(c catalog.IncidentCause, p *health.Problem) bool {
+	sameTest := c.Test == p.Test && c.Column == p.Column
+	return c.Kind == string(p.Kind) && (sameTest || c.Since == p.Since.UnixNano())
+}
+
+func (s *Status) add(a *catalog.IncidentAction) {
+	s.Actions = append(s.Actions, *a)
+	switch a.Verb {
+	case catalog.Acknowledge:
+		s.Acknowledged = a
+	case catalog.Unacknowledge:
+		s.Acknowledged = nil
+	case catalog.Assign:
+		s.Assigned = a
+	case catalog.Unassign:
+		s.Assigned = nil
+	}
+}
+
+// Assignee returns whom the incident is assigned to, or an empty string.
+func (s Status) Assignee() string {
+	if s.Assigned == nil {
+		return ""
+	}
+	return s.Assigned.Assignee
+}
+
+// Version returns that of the catalog with the last action, or 0.
+func (s Status) Version() uint64 {
+	if len(s.Actions) == 0 {
+		return 0
+	}
+	return s.Actions[len(s.Actions)-1].Version
+}

@@ -1,0 +1,110 @@
+package notify
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"headwater/gateway/catalog"
+	"headwater/gateway/internal/triage"
+)
+
+// follow tells a receiver what people have done about an open incident since its last message. When a mute has ended,
+// it also reminds the receiver of an incident that nobody has acknowledged.
+func (r *reconciler) follow(u *update, g *group) {
+	status, wasMuted := g.triage, !u.Message.MutedUntil.IsZero()
+	hasNews, isUnmuted := status.Version() > u.Followed, wasMuted && status.Muted == nil
+	isRemuted := !wasMuted && status.Muted != nil
+	if !hasNews && !isUnmuted && !isRemuted {
+		return
+	}
+
+	// The stored message is what Alertmanager gets every minute, and what the last message is made from.
+	mutedUntil := u.Message.MutedUntil
+	u.Message.setTriage(status)
+	m := *u.Message
+	m.Time, m.Key = r.query.Through.UTC(), digest(u.ID, "triage", status.Version(), mutedUntil.UnixNano())
+	if isUnmuted && status.Acknowledged == nil {
+		m.Title = oneLine("Still open: "+m.Title, maxTitle)
+	} else {
+		m.Status, m.Lines = Changed, nil
+		for _, a := range status.Actions {
+			if a.Version > u.Followed {
+				m.Lines = append(m.Lines, describeAction(a))
+			}
+		}
+		m.Lines = m.Lines[max(0, len(m.Lines)-maxListed):]
+		if len(m.Lines) == 0 {
+			m.Lines = append([]string{"The incident is still open."}, triageLines(status)...)
+		}
+		m.Title = oneLine(headings[lastVerb(status, hasNews)]+": "+m.Title, maxTitle)
+	}
+	u.Followed, u.changed, u.messages = max(u.Followed, status.Version()), true, append(u.messages, m)
+}
+
+// headings begin the titles of messages about actions.
+var headings = map[catalog.IncidentVerb]string{
+	catalog.Acknowledge: "Acknowledged", catalog.Unacknowledge: "No longer acknowledged",
+	catalog.Assign: "Assigned", catalog.Unassign: "No longer assigned",
+	catalog.Mute: "Muted", catalog.Unmute: "No longer muted",
+}
+
+// lastVerb returns what has just happened. Without a new action, a mute has ended, or the cause has moved to or from a
+// problem that is muted.
+func lastVerb(s triage.Status, hasNews bool) catalog.IncidentVerb {
+	switch {
+	case hasNews:
+		return s.Actions[len(s.Actions)-1].Verb
+	case s.Muted != nil:
+		return catalog.Mute
+	}
+	return catalog.Unmute
+}
+
+// maxActionLine is the length of a line about an action, of which a message has up to maxListed.
+const maxActionLine = 500
+
+func describeAction(a catalog.IncidentAction) string {
+	text := headings[a.Verb]
+	switch a.Verb {
+	case catalog.Assign:
+		text += " to " + a.Assignee
+	case catalog.Mute:
+		text += " until " + time.Unix(0, a.Until).UTC().Format("2006-01-02 15:04 MST")
+	}
+	text = fmt.Sprintf("%s (%s)", text, a.Who)
+	if a.Note != "" {
+		text += ": " + a.Note
+	}
+	return oneLine(text, maxActionLine)
+}
+
+// triageLines describes the actions that are in effect.
+func triageLines(s triage.Status) (lines []string) {
+	for _, a := range []*catalog.IncidentAction{s.Acknowledged, s.Assigned} {
+		if a != nil {
+			lines = append(lines, describeAction(*a))
+		}
+	}
+	return lines
+}
+
+func (m *Message) setTriage(s triage.Status) {
+	m.AcknowledgedBy, m.Assignee, m.MutedUntil = "", oneLine(s.Assignee(), maxName), time.Time{}
+	if s.Acknowledged != nil {
+		m.AcknowledgedBy = oneLine(s.Acknowledged.Who, maxName)
+	}
+	if s.Muted != nil {
+		m.MutedUntil = time.Unix(0, s.Muted.Until).UTC()
+	}
+}
+
+// forSending returns the first message of an incident, or that about its deadline, as it is sent. An incident that
+// somebody is working on needs nobody to be woken.
+func (m Message) forSending(s triage.Status) Message {
+	m.Lines = slices.Concat(m.Lines, triageLines(s))
+	if m.Status == Firing && s.Acknowledged != nil {
+		m.Status = Changed
+	}
+	return m
+}
