@@ -221,6 +221,18 @@ var historySteps = map[string]func(*history, *protectedTable){
 				"schema": {"fields": [{"name": "id"}, {"name": "n", "type": %[1]q}]}`, "As\n"+h.mention(t)),
 		})
 	},
+	"actions on incidents": func(h *history, t *protectedTable) {
+		var data struct {
+			Incidents struct{ Nodes []struct{ ID string } }
+		}
+		h.settle()
+		if h.decode("admin", `{ incidents(first: 10) { nodes { id } } }`, &data); len(data.Incidents.Nodes) == 0 {
+			h.t.Fatal("there is no incident")
+		}
+		for _, in := range data.Incidents.Nodes {
+			h.mutate(`assignIncident(incident: %q, to: %q, note: %[2]q)`, in.ID, "see "+h.mention(t))
+		}
+	},
 	"texts of editors": func(h *history, t *protectedTable) {
 		of, text := dbRef("dm.report"), "see "+h.mention(t)
 		h.mutate(`setNotice(name: "n", match: {name: "dm.report"}, text: %q, owner: "ann")`, text)
@@ -296,7 +308,8 @@ func (h *history) check() {
 	h.ask(strings.NewReplacer("OF", "of: "+dbRef("raw.open"), "DOUBTS", historyDoubts).Replace(`{
 		lineage(OF, granularity: COLUMN) { nodes { node { name } } edges { sources { expression process { name } } } }
 		impact(OF, change: DROP) { affected { reason doubt lines { text } node { name } } DOUBTS }
-		incidents { nodes { cause { evidence node { name } } } } deadlines { deadlines { why reason } }
+		incidents { nodes { assignee actions { note assignee } cause { evidence node { name } } } }
+		deadlines { deadlines { why reason } }
 		recentChanges(first: 100) { changes { node { name } } } tagged { places { node { name } tag { why } } }
 		browse(kind: PROCESS, path: ["etl"]) { nodes { name } } }`))
 

@@ -47,7 +47,7 @@ func (s *Region) requestHandover(_ *http.Request, q membership.Handover) error {
 func (s *Gateway) changeMembers(r *http.Request, q membership.Change) error {
 	replica, joining := s.Gateway.Catalog, catalog.Peer{Name: q.Join.Name, Address: q.Join.Raft, URL: q.Join.URL}
 	switch {
-	case q.Leave != "":
+	case slices.ContainsFunc(replica.Members(), func(p catalog.Peer) bool { return p.Name == q.Leave }):
 		return replica.Leave(r.Context(), q.Who, q.Leave)
 	case joining.Name == "" || slices.Contains(replica.Members(), joining):
 		return nil

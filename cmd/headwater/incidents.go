@@ -24,20 +24,21 @@ var incidentFlags = map[string]string{
 func incidentsCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
 		connect := authorFlags(f)
-		most, asJSON := f.Int("max", 50, "maximum number of `items` per list in the output"), f.Bool("json", false, "print JSON")
-		failOnDoubt := failOnDoubtFlag(f)
+		most := f.Int("max", 50, "maximum number of `items` per list in the output")
+		asJSON, failOnDoubt := f.Bool("json", false, "print JSON"), failOnDoubtFlag(f)
 		filters := map[string]*string{
-			"state":    f.String("state", "", "only incidents in these `states`: open, acknowledged, muted or resolved"),
-			"kind":     f.String("kind", "", "only these `kinds`: failed-run, missing-run, late-partition, failed-test or row-drop"),
+			"state":    f.String("state", "", "only these `states`: open, acknowledged, muted or resolved"),
+			"kind":     f.String("kind", "", "only these `kinds`, such as failed-run, missing-run or failed-test"),
 			"owner":    f.String("owner", "", "only incidents that concern a job or table with this `owner`"),
 			"assignee": f.String("assignee", "", "only incidents that are assigned to this person or `team`"),
-			"match":    f.String("match", "", "only incidents that concern a job or table whose name contains this `text`"),
+			"match":    f.String("match", "", "only incidents of a job or table with this `text` in its name"),
 		}
 		since := timeFlag(f, "since", "also list the incidents that were resolved since this `time`")
 		var action incidentAction
 		f.StringVar(&action.note, "note", "", "with a verb: a `text` for the others who work on the incident")
 		f.StringVar(&action.to, "to", "", "for assign: the person or `team`")
-		f.StringVar(&action.region, "region", "", "with a verb: `region` of the node, if the name exists in several regions")
+		f.StringVar(&action.region, "region", "",
+			"with a verb: `region` of the node, if the name exists in several regions")
 		until := futureTimeFlag(f, "until", "for mute: the `time` at which notifications resume")
 
 		return func(ctx context.Context, args []string) error {
@@ -146,7 +147,8 @@ func (a incidentAction) findIncident(ctx context.Context, c client, args []strin
 	case len(ids) == 1:
 		return ids[0], nil
 	case len(ids) > 1:
-		return "", fmt.Errorf("%s has %d incidents; give one of these IDs instead:%s", name, len(ids), strings.Join(choices, ""))
+		return "", fmt.Errorf("%s has %d incidents; give one of these IDs instead:%s", name, len(ids),
+			strings.Join(choices, ""))
 	case !r.Incidents.Complete:
 		return "", fmt.Errorf("no incident of %s is known, but not everything could be checked; try again", name)
 	case a.verb == "unmute":

@@ -29,7 +29,8 @@ func TestWorkingOnIncidents(t *testing.T) {
 	want(`ack load --note "the disk is full" --user ann`, 0, "done")
 	want("assign load --to team:data", 0, "done")
 	want("mute copy --until 4h", 0, "done")
-	want("", 0, "2 open incidents", "[acknowledged] load", "acknowledged by ann", ": the disk is full", "[muted] copy", "muted until")
+	want("", 0, "2 open incidents", "[acknowledged] load", "acknowledged by ann", ": the disk is full", "[muted] copy",
+		"muted until")
 	want("--assignee TEAM:data", 0, "1 matching incident", "assigned to team:data")
 	want("--state muted --kind failed-run --match COP", 0, "1 matching incident")
 	want("--state open", 0, "0 matching incidents")

@@ -43,13 +43,15 @@ func (w *world) isPaging() bool {
 }
 
 func TestActionsOnIncidents(t *testing.T) {
+	// Each story has the rule a, which sends to the receiver hook.
 	for name, story := range map[string]func(*testing.T, *world){
 		"receivers_hear_of_each_once_also_across_leaders": func(t *testing.T, w *world) {
 			f := w.find("a", fact(catalog.FailedRun, "load"))
 			first := w.want("hook", "load failed")[0]
 			w.act(f, catalog.IncidentAction{Verb: catalog.Acknowledge, Note: "disk\nfull"})
 			m := w.want("hook", "Acknowledged: load failed")[0]
-			if m.Status != Changed || m.Incident != first.Incident || !slices.Equal(m.Lines, []string{"Acknowledged (ann): disk full"}) {
+			lines := []string{"Acknowledged (ann): disk full"}
+			if m.Status != Changed || m.Incident != first.Incident || !slices.Equal(m.Lines, lines) {
 				t.Errorf("got %+v", m)
 			}
 			w.stop()

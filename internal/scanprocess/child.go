@@ -19,6 +19,7 @@ import (
 const (
 	exitNoParent = 1
 	exitMemory   = 3
+	exitNoRoom   = 4
 )
 
 // Self returns the path by which this program can start itself, or an empty string. On Linux it is still that of the same
@@ -73,10 +74,11 @@ func exitOn(err error) {
 	}
 }
 
-// limitMemory ends the process once it has more memory than some bytes. Limits of the operating system would not do: they differ
+// limitMemory ends the process once it has more memory than some bytes, or its container runs short. Limits of the operating system would not do: they differ
 // between systems, and count addresses that Go only reserves.
 func limitMemory(limit int64) {
-	debug.SetMemoryLimit(limit / 4 * 3) // garbage must not count
+	container := findContainer(os.DirFS("/"))
+	debug.SetMemoryLimit(max(0, min(limit, container.room())) / 4 * 3) // garbage must not count
 	debug.SetMaxStack(256 << 20)
 	if runtime.GOOS == "linux" {
 		// If the machine or the container has less than the limit, the kernel should end this process, and not the server.
@@ -87,6 +89,9 @@ func limitMemory(limit int64) {
 		metrics.Read(used)
 		if used[0].Value.Uint64()-used[1].Value.Uint64() > uint64(limit) {
 			os.Exit(exitMemory)
+		}
+		if container.room() < 0 {
+			os.Exit(exitNoRoom)
 		}
 	}
 	check()

@@ -114,6 +114,9 @@ func (p Process) Folder(ctx context.Context, folder string, o scan.Options) (ing
 		err = fmt.Errorf("reading the folder exceeds the limit of %v; exclude files, or raise the timeout of the source", p.Timeout)
 	case cmd.ProcessState.ExitCode() == exitMemory:
 		err = fmt.Errorf("reading the folder exceeds the limit of %d MiB of memory; exclude files, or raise the memory of the source", p.Memory>>20)
+	case cmd.ProcessState.ExitCode() == exitNoRoom:
+		err = errors.New("reading the folder needs more memory than the server's container has left; " +
+			"exclude files, or raise the container's memory limit")
 	default:
 		err = fmt.Errorf("the process that reads the folder has failed (%v)%s; try headwater scan --dry-run on it", status, stderr.cause())
 	}

@@ -33,7 +33,10 @@ func (a *runAnalysis) filterIncidents(ctx context.Context, all []incident, f *In
 	if f.Name != nil {
 		part := strings.ToLower(*f.Name)
 		keep(func(in incident) bool {
-			return in.concerns(func(c *cause.Finding) bool { return strings.Contains(strings.ToLower(c.Name.Name), part) })
+			return in.concerns(func(c *cause.Finding) bool {
+				return strings.Contains(strings.ToLower(c.Name.Name),
+					part)
+			})
 		})
 	}
 	if f.Of != nil {

@@ -104,8 +104,8 @@ func (all Actions) Of(p *health.Problem, at time.Time) (s Status) {
 // lasts reports whether a mute, which may be nil, ends after a time.
 func lasts(mute *catalog.IncidentAction, after int64) bool { return mute != nil && mute.Until > after }
 
-// isAbout reports whether an action is about a problem of its node, or about an earlier or later one like it. Tests that
-// fail together are one incident, whose cause is whichever of them still fails.
+// isAbout reports whether an action is about a problem of its node, or about an earlier or later one like it. Tests
+// that fail together are one incident, whose cause is whichever of them still fails.
 func isAbout(c catalog.IncidentCause, p *health.Problem) bool {
 	sameTest := c.Test == p.Test && c.Column == p.Column
 	return c.Kind == string(p.Kind) && (sameTest || c.Since == p.Since.UnixNano())

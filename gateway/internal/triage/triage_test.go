@@ -36,11 +36,19 @@ func failure(test string, since, until int) *health.Problem {
 	return p
 }
 
+func word(applies bool, text string) string {
+	if !applies {
+		return ""
+	}
+	return " " + text
+}
+
 func TestStatus(t *testing.T) {
 	state := catalog.New()
 	act := func(at int, name graph.Name, p *health.Problem, a catalog.IncidentAction) {
 		a.Cause = CauseOf(name, p)
-		c := catalog.Command{ID: fmt.Sprint(at), Who: "ann", At: hour(at).UnixNano(), Change: catalog.ActOnIncident{IncidentAction: a}}
+		c := catalog.Command{ID: fmt.Sprint(at), Who: "ann", At: hour(at).UnixNano()}
+		c.Change = catalog.ActOnIncident{IncidentAction: a}
 		var err error
 		if state, _, err = state.Apply(c); err != nil {
 			t.Fatal(err)
@@ -57,31 +65,29 @@ func TestStatus(t *testing.T) {
 		t.Fatal(err)
 	}
 
+	// The cases have a problem, the hour of the question, and the number of actions with what is in effect.
+	failedRun := &health.Problem{Node: job.ID(), Kind: health.FailedRun, Since: hour(2)}
 	for name, c := range map[string]struct {
 		problem *health.Problem
 		at      int
 		want    string
 	}{
-		"before any action":                  {first, 2, `0 actions, acknowledged false, to "", muted false`},
-		"under a former name":                {first, 3, `1 actions, acknowledged true, to "", muted false`},
-		"all at once":                        {first, 5, `3 actions, acknowledged true, to "bo", muted true`},
-		"over, as at its end":                {first, 23, `5 actions, acknowledged false, to "bo", muted true`},
-		"its beginning has moved":            {failure("unique", 1, 0), 5, `3 actions, acknowledged true, to "bo", muted true`},
-		"a test that failed with it":         {failure("not_null", 2, 0), 5, `3 actions, acknowledged true, to "bo", muted true`},
-		"a test that failed at another time": {failure("not_null", 1, 0), 5, `0 actions, acknowledged false, to "", muted false`},
-		"a return is only muted":             {failure("unique", 10, 0), 11, `1 actions, acknowledged false, to "", muted true`},
-		"a return that was unmuted":          {failure("unique", 10, 0), 16, `2 actions, acknowledged false, to "", muted false`},
-		"an earlier failure":                 {failure("unique", 0, 1), 23, `0 actions, acknowledged false, to "", muted false`},
-		"another kind": {
-			&health.Problem{Node: job.ID(), Kind: health.FailedRun, Since: hour(2)}, 5,
-			`0 actions, acknowledged false, to "", muted false`,
-		},
+		"before any action":                  {first, 2, "0"},
+		"under a former name":                {first, 3, "1 acknowledged"},
+		"all at once":                        {first, 5, "3 acknowledged bo silenced muted"},
+		"over, and unmuted later":            {first, 23, "5 bo silenced"},
+		"its beginning has moved":            {failure("unique", 1, 0), 5, "3 acknowledged bo silenced muted"},
+		"a test that failed with it":         {failure("not_null", 2, 0), 5, "3 acknowledged bo silenced muted"},
+		"a test that failed at another time": {failure("not_null", 1, 0), 5, "0"},
+		"a return is only muted":             {failure("unique", 10, 0), 11, "1 silenced muted"},
+		"a return that was unmuted":          {failure("unique", 10, 0), 16, "2"},
+		"an earlier failure":                 {failure("unique", 0, 1), 23, "0"},
+		"another kind":                       {failedRun, 5, "0"},
 	} {
 		s := all.Of(c.problem, hour(c.at))
-		got := fmt.Sprintf("%d actions, acknowledged %t, to %q, muted %t", len(s.Actions), s.Acknowledged != nil, s.Assignee(), s.Silenced)
-		if isMuted := s.Silenced && c.at < 15; isMuted != (s.Muted != nil) {
-			t.Errorf("%s: the mute in effect is %v", name, s.Muted)
-		}
+		got := fmt.Sprint(len(s.Actions), word(s.Acknowledged != nil, "acknowledged"),
+			word(s.Assigned != nil, s.Assignee()),
+			word(s.Silenced, "silenced"), word(s.Muted != nil, "muted"))
 		if got != c.want {
 			t.Errorf("%s: %s, want %s", name, got, c.want)
 		}

@@ -114,3 +114,30 @@ func TestSourcesAreCheckedAsTheServerDoes(t *testing.T) {
 		}
 	}
 }
+
+func TestOpenShiftAssignsTheUser(t *testing.T) {
+	out, err := helm(t, "template hw . "+cluster+"--set pod.securityContext.runAsNonRoot=true")
+	if err != nil || strings.Contains(out, "65532") || !strings.Contains(out, "RuntimeDefault") {
+		t.Errorf("%v\n%s", err, out)
+	}
+}
+
+func TestRolloutCanBeTurnedOff(t *testing.T) {
+	for values, want := range map[string]bool{
+		"rollout.enabled=false": false, "rollout.enabled=true": true, "rollout=null": true,
+	} {
+		out, err := helm(t, "template hw . "+cluster+"--set "+values)
+		if err != nil || strings.Contains(out, "kind: Role") != want || strings.Contains(out, "__rollout") != want {
+			t.Errorf("%s: %v\n%s", values, err, out)
+		}
+	}
+}
+
+func TestRunningPodsKeepTheirSettings(t *testing.T) {
+	mounted := regexp.MustCompile(`secretName: hw-server-\w+`)
+	before, _ := helm(t, "template hw . "+single)
+	after, _ := helm(t, "template hw . "+single+"--set server.settings.retention=30d")
+	if mounted.FindString(before) == mounted.FindString(after) {
+		t.Errorf("both mount %q", mounted.FindString(before))
+	}
+}

@@ -35,8 +35,9 @@ func startControlPlane(ctx context.Context, dir string) (*controlPlane, error) {
 	if err != nil {
 		return nil, err
 	}
+	keyBlock := &pem.Block{Type: "RSA PRIVATE KEY", Bytes: x509.MarshalPKCS1PrivateKey(key)}
 	for name, text := range map[string]string{
-		"accounts.key": string(pem.EncodeToMemory(&pem.Block{Type: "RSA PRIVATE KEY", Bytes: x509.MarshalPKCS1PrivateKey(key)})),
+		"accounts.key": string(pem.EncodeToMemory(keyBlock)),
 		"admin.token":  admin,
 		"tokens.csv":   admin + ",admin,admin,system:masters\n",
 		"kubeconfig": fmt.Sprintf(`{apiVersion: v1, kind: Config, current-context: c,

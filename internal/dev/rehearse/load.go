@@ -29,7 +29,7 @@ type load struct {
 }
 
 // requestPause is how long a client waits between two requests.
-const requestPause = 400 * time.Millisecond
+const requestPause = 200 * time.Millisecond
 
 type tally struct {
 	sent, failed int

@@ -91,7 +91,8 @@ func (p *pod) mountVolumes(ctx context.Context) bool {
 	}
 	err := p.node.network.attach(&p.c)
 	for at, claim := range claims {
-		err = errors.Join(err, shell("mkdir -p "+p.c.root+at, "mount --bind "+p.node.volumes.path(claim)+" "+p.c.root+at))
+		err = errors.Join(err,
+			shell("mkdir -p "+p.c.root+at, "mount --bind "+p.node.volumes.path(claim)+" "+p.c.root+at))
 	}
 	if err != nil {
 		log.Fatalf("%s: %v", p.Metadata.Name, err)
@@ -110,6 +111,10 @@ const (
 	maxBackoff   = 5 * time.Minute
 )
 
+func longer(backoff time.Duration) time.Duration {
+	return min(max(2*backoff, firstBackoff), maxBackoff)
+}
+
 // runContainer starts the container, and again whenever it ends if the pod asks for that.
 func (p *pod) runContainer(ctx context.Context) error {
 	image := p.Spec.Containers[0].Image
@@ -119,7 +124,7 @@ func (p *pod) runContainer(ctx context.Context) error {
 		<-p.alive.Done()
 		return nil
 	}
-	for backoff := time.Duration(0); retry.Sleep(p.alive, backoff); backoff = min(max(2*backoff, firstBackoff), maxBackoff) {
+	for backoff := time.Duration(0); retry.Sleep(p.alive, backoff); backoff = longer(backoff) {
 		if p.broken.Load() {
 			continue
 		}

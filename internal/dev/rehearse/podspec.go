@@ -99,12 +99,13 @@ func (o *podObject) fillCommand(ctx context.Context, api objectStore, c *contain
 }
 
 // fillFiles gives a container the files of its volumes, and returns the claim for each folder that has one.
-func (o *podObject) fillFiles(ctx context.Context, api objectStore, c *container) (claims map[string]string, err error) {
+func (o *podObject) fillFiles(ctx context.Context, api objectStore, c *container) (_ map[string]string, err error) {
 	volumes := map[string]volumeSpec{}
 	for _, v := range o.Spec.Volumes {
 		volumes[v.Name] = v
 	}
-	claims, c.files, c.writable = map[string]string{}, map[string][]byte{}, nil
+	claims := map[string]string{}
+	c.files, c.writable = map[string][]byte{}, nil
 	for _, mount := range o.Spec.Containers[0].VolumeMounts {
 		var files map[string][]byte
 		switch v := volumes[mount.Name]; {

@@ -19,14 +19,16 @@ func (o objects) Do(_ context.Context, _, at string, _, result any) error {
 func TestContainerOfPod(t *testing.T) {
 	var pod podObject
 	err := json.Unmarshal([]byte(`{"metadata": {"name": "g-1"}, "spec": {
-		"volumes": [{"name": "v", "secret": {"secretName": "s"}}, {"name": "d", "persistentVolumeClaim": {"claimName": "c"}}],
+		"volumes": [{"name": "v", "secret": {"secretName": "s"}},
+			{"name": "d", "persistentVolumeClaim": {"claimName": "c"}}],
 		"containers": [{
 			"args": ["--name=$(POD)"],
 			"volumeMounts": [{"name": "v", "mountPath": "/etc/s"}, {"name": "d", "mountPath": "/data"}],
 			"env": [
 				{"name": "POD", "valueFrom": {"fieldRef": {"fieldPath": "metadata.name"}}},
 				{"name": "KEY", "valueFrom": {"secretKeyRef": {"name": "s", "key": "key"}}},
-				{"name": "NONE", "valueFrom": {"secretKeyRef": {"name": "s", "key": "none", "optional": true}}}]}]}}`), &pod)
+				{"name": "NONE", "valueFrom": {"secretKeyRef": {"name": "s", "key": "none", "optional": true}}}
+			]}]}}`), &pod)
 	api, got := objects{"s": `{"data": {"key": "dmFsdWU="}}`}, &container{}
 	claims, filesErr := pod.fillFiles(t.Context(), api, got)
 	if err := errors.Join(err, filesErr, pod.fillCommand(t.Context(), api, got)); err != nil {

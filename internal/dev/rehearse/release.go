@@ -150,8 +150,8 @@ func (r *release) podName(component string, ordinal int) string {
 	return fmt.Sprintf("%s-%s-%d", r.name, component, ordinal)
 }
 
-// watchPods looks at the containers until stop is called, which returns an error if two of a StatefulSet were down.
-// Only those count that have run since the call, or are among its first three.
+// watchPods looks at the containers until stop is called, which returns an error if two of the first three pods
+// of a StatefulSet were down at once.
 func (r *release) watchPods() (stop func() error) {
 	ctx, cancel := context.WithCancel(r.ctx)
 	result := make(chan error, 1)
@@ -218,7 +218,8 @@ func (r *release) movePrimary(atLeast, copies int) {
 			}
 			for ordinal := range copies {
 				p := r.node.pod(r.podName("region", ordinal))
-				if _, err := r.load.send(newClient(), "http://"+*p.ip.Load()+":8080/readyz?role=primary", ""); err != nil {
+				asPrimary := "http://" + *p.ip.Load() + ":8080/readyz?role=primary"
+				if _, err := r.load.send(newClient(), asPrimary, ""); err != nil {
 					continue
 				}
 				if ordinal >= atLeast {

@@ -49,7 +49,8 @@ func correctImage(r *release) {
 }
 
 func correctSetting(r *release) {
-	r.fails("install with a wrong setting", "not ready", "install", "--set-string", wrongSetting, "--wait", "--timeout=30s")
+	r.fails("install with a wrong setting", "not ready", "install", "--set-string", wrongSetting, "--wait",
+		"--timeout=30s")
 	r.converges("correct the setting", downtime, "upgrade")
 	r.fails("upgrade with a wrong setting", "retention: must not be 0", "upgrade", "--set-string", wrongSetting)
 	r.converges("roll back", oneAtATime, "rollback")
@@ -152,7 +153,8 @@ func upgradeFrom(chart string) func(*release) {
 
 		// With --reuse-values, the defaults of values that are new in the chart are missing.
 		r.chart = current
-		r.isRefused("upgrade and add gateways at once", "earlier release", "--reuse-values", "--set", "gateway.replicas=5")
+		r.isRefused("upgrade and add gateways at once", "earlier release", "--reuse-values", "--set",
+			"gateway.replicas=5")
 		r.converges("upgrade", unnoticed, "upgrade", "--reuse-values")
 		r.settles("kubectl rollout restart", oneAtATime, func() (err error) {
 			restart := kube.Object{"annotations": kube.Object{"kubectl.kubernetes.io/restartedAt": time.Now()}}

@@ -56,7 +56,8 @@ func (v volumes) create(ctx context.Context, c kube.Claim) error {
 			"spec": kube.Object{
 				"capacity": kube.Object{"storage": size}, "accessModes": []string{"ReadWriteOnce"},
 				"storageClassName": c.Spec.StorageClassName, "hostPath": kube.Object{"path": dir},
-				"claimRef": kube.Object{"namespace": c.Metadata.Namespace, "name": c.Metadata.Name, "uid": c.Metadata.UID},
+				"claimRef": kube.Object{"namespace": c.Metadata.Namespace, "name": c.Metadata.Name,
+					"uid": c.Metadata.UID},
 			},
 		}, nil))
 }
@@ -67,6 +68,7 @@ func (v volumes) expand(ctx context.Context, c kube.Claim) error {
 	capacity := kube.Object{"capacity": kube.Object{"storage": size}}
 	status := kube.Path(c.Metadata.Namespace, "persistentvolumeclaims", c.Metadata.Name) + "/status"
 	return errors.Join(err, shell(fmt.Sprintf("mount -o remount,size=%d %s", bytes, v.path(c.Metadata.Name))),
-		v.api.Do(ctx, http.MethodPatch, "/api/v1/persistentvolumes/"+c.Spec.VolumeName, kube.Object{"spec": capacity}, nil),
+		v.api.Do(ctx, http.MethodPatch, "/api/v1/persistentvolumes/"+c.Spec.VolumeName, kube.Object{"spec": capacity},
+			nil),
 		v.api.Do(ctx, http.MethodPatch, status, kube.Object{"status": capacity}, nil))
 }

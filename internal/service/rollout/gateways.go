@@ -20,19 +20,20 @@ func (j *job) changeGateways(ctx context.Context, s *state, change membership.Ch
 	return j.members.post(ctx, s.pods[i].address, membership.GatewaysPath, change)
 }
 
-// removeGateways removes the gateways from the cluster whose pods Helm is about to remove. Afterwards, the others might
-// have no quorum to do it.
+// maxReplicas is the most that the chart allows.
+const maxReplicas = 5
+
+// removeGateways removes the gateways from the cluster that are not planned.
 func (j *job) removeGateways(ctx context.Context, s *state) error {
 	// Those that are down go first, because each removal needs a majority of the rest.
 	for _, working := range []bool{false, true} {
-		for _, p := range slices.Backward(s.pods[s.Replicas:]) {
-			if p.works() != working {
+		for ordinal := maxReplicas - 1; ordinal >= s.Replicas; ordinal-- {
+			if working != (ordinal < len(s.pods) && s.pods[ordinal].works()) {
 				continue
 			}
-			if err := j.changeGateways(ctx, s, membership.Change{Leave: p.name}); err != nil {
+			if err := j.changeGateways(ctx, s, membership.Change{Leave: s.podName(ordinal)}); err != nil {
 				return fmt.Errorf("gateway.replicas: %w", err)
 			}
-			j.log.Printf("%s has left the cluster", p.name)
 		}
 	}
 	return nil
@@ -48,7 +49,9 @@ func (j *job) addGateways(ctx context.Context, s *state) error {
 			continue
 		}
 		host := s.host(p.ordinal)
-		joining := membership.Gateway{Name: p.name, Raft: net.JoinHostPort(host, raftPort), URL: "http://" + addressOf(host)}
+		joining := membership.Gateway{
+			Name: p.name, Raft: net.JoinHostPort(host, raftPort), URL: "http://" + addressOf(host),
+		}
 		err := j.changeGateways(ctx, s, membership.Change{Join: joining})
 
 		// The check before the upgrade has made sure that gateways of an earlier release need not add any.

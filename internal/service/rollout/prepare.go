@@ -41,8 +41,10 @@ func (j *job) prepare(ctx context.Context) error {
 			}
 		}
 	}
+
+	// A gateway that has left answers no queries, so it should stop first. But a minority could then not remove it.
 	for _, s := range states {
-		if s.Component == gatewayComponent && s.Replicas < len(s.pods) {
+		if s.Component == gatewayComponent && s.Replicas <= len(s.pods)/2 {
 			if err := j.removeGateways(ctx, s); err != nil {
 				return err
 			}

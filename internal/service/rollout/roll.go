@@ -19,9 +19,12 @@ const (
 	// troubleTime is how long a pod may fail to run, or a volume to grow, before the rollout stops. It is below Helm's
 	// default timeout, after which Helm would not show the reason.
 	troubleTime = 3 * time.Minute
+	// calmTime is how long a container must run before its trouble counts as over.
+	calmTime = 30 * time.Second
 	// startTime is how long a pod that runs may take to get ready. It is the time that the startup probe allows.
 	startTime = time.Hour
-	// failoverTime is how long the primary is kept while it could not hand over. A removed standby counts for 30 seconds.
+	// failoverTime is how long the primary is kept while it could not hand over. A removed standby counts for 30
+	// seconds.
 	failoverTime = time.Minute
 )
 
@@ -36,7 +39,8 @@ func (j *job) roll(ctx context.Context) error {
 	if err := errors.Join(errs...); err != nil {
 		// Helm quotes the log, so one line reads best.
 		return fmt.Errorf("the rollout has stopped: %s. The pods that work keep running. "+
-			"Correct the cause and run helm upgrade again, or run helm rollback", strings.ReplaceAll(err.Error(), "\n", "; "))
+			"Correct the cause and run helm upgrade again, or run helm rollback", strings.ReplaceAll(err.Error(), "\n",
+			"; "))
 	}
 	return nil
 }
@@ -125,7 +129,7 @@ func (j *job) rollSet(ctx context.Context, set Set) error {
 			return nil
 		case next.stuck && time.Since(moving) > troubleTime, time.Since(progressed) > startTime:
 			return errors.Join(errors.New(next.awaits), r.abandon(ctx))
-		case !next.stuck && time.Since(r.lastStuck) > troubleTime/6:
+		case !next.stuck && time.Since(r.lastStuck) > calmTime:
 			moving = time.Now()
 		}
 		r.note(next)
@@ -142,15 +146,22 @@ type setRollout struct {
 	lastStuck time.Time
 	// keptSince is when the primary was first kept, because it could not hand over.
 	keptSince time.Time
-	logged    string
+	// trimmed is set once the cluster has no gateways that are not planned.
+	trimmed bool
+	// awaited is what it has waited for since awaitedSince.
+	awaited      string
+	awaitedSince time.Time
 }
 
+// note logs what the rollout waits for, once a minute, if that takes longer than usual.
 func (r *setRollout) note(next step) {
 	if next.stuck {
 		r.lastStuck = time.Now()
 	}
-	if next.awaits != "" && next.awaits != r.logged {
-		r.logged = next.awaits
+	if next.awaits != r.awaited {
+		r.awaited, r.awaitedSince = next.awaits, time.Now()
+	} else if time.Since(r.awaitedSince) > time.Minute {
+		r.awaitedSince = time.Now()
 		r.log.Print("waiting: ", next.awaits)
 	}
 }
@@ -167,6 +178,14 @@ func (r *setRollout) advance(ctx context.Context) (step, error) {
 	small, failure := r.grow(ctx, s.Set, forReal)
 	if s.Component == gatewayComponent {
 		failure = errors.Join(failure, r.addGateways(ctx, s))
+
+		// While removed gateways still count, the others have no quorum to spare.
+		if !r.trimmed && s.count(pod.works) == len(s.pods) {
+			if err := r.removeGateways(ctx, s); err != nil && !errors.Is(err, errEarlierRelease) {
+				return step{}, err
+			}
+			r.trimmed = true
+		}
 	}
 	next := s.next(r.AllowDowntime)
 	switch {

@@ -39,8 +39,9 @@ func (j *job) grow(ctx context.Context, s Set, query string) ([]kube.Claim, erro
 			continue
 		}
 		name := c.Metadata.Name
-		patch := kube.Object{"spec": kube.Object{"resources": kube.Object{"requests": kube.Object{"storage": s.Storage}}}}
-		if err := j.api.Do(ctx, http.MethodPatch, j.path("persistentvolumeclaims", name)+query, patch, nil); err != nil {
+		resources := kube.Object{"requests": kube.Object{"storage": s.Storage}}
+		patch, at := kube.Object{"spec": kube.Object{"resources": resources}}, j.path("persistentvolumeclaims", name)
+		if err := j.api.Do(ctx, http.MethodPatch, at+query, patch, nil); err != nil {
 			return nil, fmt.Errorf("%s.storage.size: the volume %s cannot grow to %s: %w. "+
 				"Its storage class %q needs allowVolumeExpansion: true, and the namespace enough quota. Otherwise, "+
 				"back up this release, and restore the backup into a new one with larger volumes",
