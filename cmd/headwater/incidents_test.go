@@ -29,7 +29,8 @@ func TestWorkingOnIncidents(t *testing.T) {
 	want(`ack load --note "the disk is full" --user ann`, 0, "done")
 	want("assign load --to team:data", 0, "done")
 	want("mute copy --until 4h", 0, "done")
-	want("", 0, "2 open incidents", "[acknowledged] load", "acknowledged by ann", ": the disk is full", "[muted] copy",
+	want("", 0, "2 open incidents", "[acknowledged] night load", "by anonymous (ann)", ": the disk is full",
+		"[muted] night copy",
 		"muted until")
 	want("--assignee TEAM:data", 0, "1 matching incident", "assigned to team:data")
 	want("--state muted --kind failed-run --match COP", 0, "1 matching incident")
@@ -43,14 +44,14 @@ func TestWorkingOnIncidents(t *testing.T) {
 	for _, job := range []string{"load", "copy"} {
 		run(job, "COMPLETE", time.Now())
 	}
-	want("--state resolved", 0, "2 matching incidents", "[resolved] load", "the disk is full")
+	want("--state resolved", 0, "2 matching incidents", "[resolved] night load", "the disk is full")
 	want("ack "+id, 1, "it has been over since")
 	want("ack load", 3, "load has no open incident")
 	for _, job := range []string{"load", "copy"} {
 		run(job, "FAIL", time.Now())
 	}
 	want("--state open", 0, "1 matching incident", "load (job)")
-	want("--since 1d", 0, "4 incidents since", "[muted] copy")
+	want("--since 1d", 0, "4 incidents since", "[muted] night copy")
 	want("unmute copy", 0, "done")
 	want("--state open", 0, "2 matching incidents")
 

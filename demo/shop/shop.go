@@ -41,7 +41,7 @@ const (
 const Query = `{
   lineage(
     of: {namespace: "` + Office + `", name: "` + Page + `", column: "` + Field + `"}
-    direction: UPSTREAM, granularity: COLUMN, depth: 10
+    direction: UPSTREAM, granularity: COLUMN, depth: 20
     dependencies: [IDENTITY, TRANSFORMATION, AGGREGATION, CONDITIONAL]
   ) {
     nodes { distance node { id namespace name ... on Column { path } } }

@@ -158,7 +158,7 @@ func (r *setRollout) note(next step) {
 	if next.stuck {
 		r.lastStuck = time.Now()
 	}
-	if next.awaits != r.awaited {
+	if next.awaits != r.awaited || next.awaits == "" {
 		r.awaited, r.awaitedSince = next.awaits, time.Now()
 	} else if time.Since(r.awaitedSince) > time.Minute {
 		r.awaitedSince = time.Now()
@@ -181,6 +181,9 @@ func (r *setRollout) advance(ctx context.Context) (step, error) {
 
 		// While removed gateways still count, the others have no quorum to spare.
 		if !r.trimmed && s.count(pod.works) == len(s.pods) {
+			if name := r.surplusPod(ctx); name != "" { // once it has left, it would fail the queries that it still gets
+				return step{awaits: name + " is stopping"}, nil
+			}
 			if err := r.removeGateways(ctx, s); err != nil && !errors.Is(err, errEarlierRelease) {
 				return step{}, err
 			}
@@ -200,6 +203,18 @@ func (r *setRollout) advance(ctx context.Context) (step, error) {
 		return step{awaits: describeClaim(small[0]), stuck: true}, nil
 	}
 	return next, r.setStrategy(ctx, s, kube.RollingUpdate)
+}
+
+// surplusPod returns the name of a pod that is not planned and is still within its grace period, or an empty string.
+func (r *setRollout) surplusPod(ctx context.Context) string {
+	for ordinal := r.set.Replicas; ordinal < maxReplicas; ordinal++ {
+		var p kube.Pod
+		err := r.api.Get(ctx, r.path("pods", r.set.podName(ordinal)), &p)
+		if deadline := p.Metadata.DeletionTimestamp; err == nil && (deadline.IsZero() || time.Now().Before(deadline)) {
+			return p.Metadata.Name
+		}
+	}
+	return ""
 }
 
 // checkHandover returns an error if a primary is about to stop that could hand over a little later. Without gateways it
