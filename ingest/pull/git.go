@@ -32,7 +32,7 @@ func openGit(c Config, address string) (*Source, error) {
 		return nil, err
 	}
 	r := &repository{Config: c}
-	if r.remote, err = gitsource.New(*u, c.SecretFile); err != nil {
+	if r.remote, err = gitsource.New(c.From, *u, c.SecretFile); err != nil {
 		return nil, err
 	}
 	if r.ReadFolder == nil {

@@ -1,8 +1,10 @@
 package pull
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
+	"io"
 	"net/http"
 	"net/http/cgi"
 	"net/http/httptest"
@@ -40,6 +42,12 @@ func newGitServer(t *testing.T) *gitServer {
 		}
 		if r.Method == http.MethodPost {
 			s.fetches.Add(1)
+			body, _ := io.ReadAll(r.Body)
+			r.Body = io.NopCloser(bytes.NewReader(body))
+			if !bytes.Contains(body, []byte("multi_ack")) { // as Azure DevOps does
+				http.Error(w, "clients must support multi-ack", http.StatusBadRequest)
+				return
+			}
 		}
 		backend.ServeHTTP(w, r)
 	}))
@@ -75,6 +83,8 @@ func (s *gitServer) git(commands ...string) (last string) {
 
 func TestGitSource(t *testing.T) {
 	s := newGitServer(t)
+	s.write("Icon\r", "")
+	s.write("sql/odd\r/c.sql", "insert into behind_odd_name select x from raw")
 	first := s.git("add -A", "commit -m first", "tag -a v1 -m v1", "rev-parse HEAD")
 	secret := s.write("../token", "s3cret\r\n")
 	open := func(options, checkouts string) *Source {
@@ -100,7 +110,7 @@ func TestGitSource(t *testing.T) {
 
 	polled := open("path=sql", t.TempDir())
 	for range 2 {
-		expect(polled, "outside", "/dw/blob/"+first+"/sql/a.sql", "finance", `"dw/sql"`)
+		expect(polled, "outside", "/dw/blob/"+first+"/sql/a.sql", "finance", `"dw/sql"`, "behind_odd_name")
 	}
 	if n := s.fetches.Load(); n != 1 {
 		t.Errorf("one commit was fetched %d times", n)
@@ -115,4 +125,19 @@ func TestGitSource(t *testing.T) {
 	expect(open("path=other.sql", ""), "task", `trunk has no directory "other.sql"`)
 	s.write("../token", "expired")
 	expect(polled, "expired", "denied access")
+}
+
+func TestGitSourceExplainsSHA256(t *testing.T) {
+	s := newGitServer(t)
+	if err := os.RemoveAll(filepath.Join(s.dir, ".git")); err != nil {
+		t.Fatal(err)
+	}
+	s.git("init -b trunk --object-format=sha256", "add -A", "commit -m first")
+	source, err := Open(Config{From: s.URL + "/dw.git", SecretFile: s.write("../token", "s3cret")})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := source.Read(t.Context(), "").Err; !strings.Contains(fmt.Sprint(err), "SHA-256 object format") {
+		t.Errorf("got %v", err)
+	}
 }

@@ -5,12 +5,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"os"
-	"path"
 	"path/filepath"
-	"slices"
-	"strings"
 	"time"
 
 	"github.com/go-git/go-billy/v5/osfs"
@@ -18,8 +14,7 @@ import (
 	"github.com/go-git/go-git/v5/config"
 	"github.com/go-git/go-git/v5/plumbing"
 	"github.com/go-git/go-git/v5/plumbing/cache"
-	"github.com/go-git/go-git/v5/plumbing/filemode"
-	"github.com/go-git/go-git/v5/plumbing/object"
+	"github.com/go-git/go-git/v5/plumbing/protocol/packp/capability"
 	"github.com/go-git/go-git/v5/plumbing/transport"
 	"github.com/go-git/go-git/v5/storage/filesystem"
 )
@@ -32,6 +27,10 @@ const (
 	// largeObject is the size from which files are streamed, and objectCache the memory for smaller ones.
 	largeObject, objectCache = 1 << 20, 16 << 20
 )
+
+// Azure DevOps refuses clients without multi_ack. go-git turns it off, and only for the whole process, because it can't
+// negotiate which commits it already has. A fresh clone has none.
+func init() { transport.UnsupportedCapabilities = []capability.Capability{capability.ThinPack} }
 
 // A Checkout has the files of one commit.
 type Checkout struct {
@@ -67,7 +66,7 @@ func (r *Remote) Fetch(ctx context.Context, dir string, last Checkout) (Checkout
 
 // findBranch asks the server where the branch is.
 func (r *Remote) findBranch(ctx context.Context, auth transport.AuthMethod) (*plumbing.Reference, error) {
-	remote := git.NewRemote(nil, &config.RemoteConfig{Name: git.DefaultRemoteName, URLs: []string{r.url.String()}})
+	remote := git.NewRemote(nil, &config.RemoteConfig{Name: git.DefaultRemoteName, URLs: []string{r.address}})
 
 	// Over SSH, the library waits for a silent server regardless of ctx. The goroutine ends with the connection.
 	var list []*plumbing.Reference
@@ -114,7 +113,7 @@ func (r *Remote) clone(
 		cache.NewObjectLRU(objectCache), filesystem.Options{LargeObjectThreshold: largeObject, KeepDescriptors: true})
 	defer func() { _ = store.Close() }() // what is open was only read
 	repository, err := git.CloneContext(ctx, store, nil, &git.CloneOptions{
-		URL: r.url.String(), Auth: auth, ReferenceName: branch.Name(), SingleBranch: true, Depth: 1, Tags: git.NoTags,
+		URL: r.address, Auth: auth, ReferenceName: branch.Name(), SingleBranch: true, Depth: 1, Tags: git.NoTags,
 	})
 	if err != nil {
 		return c, err
@@ -135,77 +134,6 @@ func (r *Remote) clone(
 		return c, fmt.Errorf("%s has no directory %q", branch.Name().Short(), r.folder)
 	}
 	c = Checkout{Folder: filepath.Join(dir, r.folder), Commit: commit.Hash.String(), head: branch.Hash()}
-	c.Submodules, err = r.writeTree(ctx, dir, tree, maxFiles, maxBytes)
+	c.Submodules, err = r.writeTree(ctx, dir, store, tree, maxFiles, maxBytes)
 	return c, err
-}
-
-// writeTree writes the files of the Remote's folder, and those that name its owners. Nothing is written outside dir.
-func (r *Remote) writeTree(
-	ctx context.Context, dir string, tree *object.Tree, maxFiles int, maxBytes int64,
-) (submodules []string, _ error) {
-	root, err := os.OpenRoot(dir)
-	if err != nil {
-		return nil, err
-	}
-	defer func() { _ = root.Close() }() // it buffers nothing
-	if err := root.MkdirAll(r.folder, 0o700); err != nil {
-		return nil, err
-	}
-	walker := object.NewTreeWalker(tree, true, nil)
-	defer walker.Close()
-	var size int64
-	for range maxFiles {
-		name, entry, err := walker.Next()
-		if errors.Is(err, io.EOF) {
-			return submodules, nil
-		}
-		if err = cmp.Or(err, ctx.Err()); err != nil {
-			return nil, err
-		}
-		relative, inside := strings.CutPrefix(name, r.folder+"/")
-		switch {
-		case !inside && r.folder != "." && entry.Name != "CODEOWNERS", entry.Mode == filemode.Dir,
-			slices.Contains(strings.Split(strings.ToLower(name), "/"), git.GitDirName):
-			continue
-		case entry.Mode == filemode.Submodule:
-			submodules = append(submodules, relative)
-			continue
-		}
-		file, err := tree.TreeEntryFile(&entry)
-		if err != nil {
-			return nil, err
-		}
-		size += file.Size
-		if size > maxBytes {
-			return nil, fmt.Errorf("the files take more than %d GiB; choose a directory with ?path=", maxBytes>>30)
-		}
-		if err := writeFile(root, name, file); err != nil {
-			return nil, err
-		}
-	}
-	return nil, fmt.Errorf("the repository has more than %d files", maxFiles)
-}
-
-func writeFile(root *os.Root, name string, file *object.File) error {
-	if err := root.MkdirAll(path.Dir(name), 0o700); err != nil {
-		return err
-	}
-	if file.Mode == filemode.Symlink && file.Size < largeObject { // a scan follows none out of its folder
-		target, err := file.Contents()
-		if err != nil {
-			return err
-		}
-		return root.Symlink(target, name)
-	}
-	from, err := file.Reader()
-	if err != nil {
-		return err
-	}
-	defer func() { _ = from.Close() }() // it was only read
-	to, err := root.Create(name)
-	if err != nil {
-		return err
-	}
-	_, err = io.Copy(to, from)
-	return errors.Join(err, to.Close())
 }

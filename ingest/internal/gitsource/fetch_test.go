@@ -25,9 +25,19 @@ func TestTreeThatRepeatsItselfIsRefused(t *testing.T) {
 	}
 	r, tree := Remote{folder: "."}, must(object.GetTree(store, hash))
 	for size, want := range map[int64]string{maxBytes: "more than 100 files", 20: "choose a directory"} {
-		_, err := r.writeTree(t.Context(), t.TempDir(), tree, 100, size)
+		_, err := r.writeTree(t.Context(), t.TempDir(), store, tree, 100, size)
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("got %v, want %q", err, want)
+		}
+	}
+}
+
+func TestNamesThatGitRefusesAreNotWritten(t *testing.T) {
+	for _, name := range []string{"..", ".git", ".GIT", "git~1", "a/../.git"} {
+		tree := &object.Tree{Entries: []object.TreeEntry{{Name: name, Mode: filemode.Regular}}}
+		_, err := (&Remote{folder: "."}).writeTree(t.Context(), t.TempDir(), memory.NewStorage(), tree, 100, 100)
+		if err == nil || !strings.Contains(err.Error(), "git does not allow") {
+			t.Errorf("%s: got %v", name, err)
 		}
 	}
 }

@@ -21,9 +21,10 @@ import (
 )
 
 var (
-	gitURL = regexp.MustCompile(`^(git\+\w+://|ssh://|https?://[^?#]*\.git/?($|[?#]))`)
-	// scpLike matches git@host:project.git, the form in which hosting services show addresses for SSH.
-	scpLike = regexp.MustCompile(`^([\w.-]+@[\w.-]+):/?([^?#]*\.git($|\?.*))`)
+	gitURL = regexp.MustCompile(`^(git\+\w+://|ssh://|https?://[^?#]*(\.git|/_git/[^/?#]+)/?($|[?#]))`)
+	// scpLike matches git@host:project.git, the form in which hosting services show addresses for SSH. Those of
+	// Azure DevOps begin with v3 and have no suffix.
+	scpLike = regexp.MustCompile(`^([\w.-]+@[\w.-]+):/?((?:[^?#]*\.git|v3/[^?#]+)($|\?.*))`)
 )
 
 // URL returns the URL of a source that is a git repository, or else an empty string.
@@ -38,16 +39,18 @@ func URL(from string) string {
 // A Remote is a folder on one branch of a repository.
 type Remote struct {
 	// url has neither options nor credentials, so messages may show it.
-	url        url.URL
+	url url.URL
+	// address is what git is given. In git@host:path the path is relative to the home directory, which url can't express.
+	address    string
 	user       *url.Userinfo
 	secretFile string
 	// branch is a branch or a tag, or empty for the default branch. folder is "." for the whole repository.
 	branch, folder string
 }
 
-// New returns the Remote of a URL with the options branch and path. secretFile, unless empty, has a token or password,
-// or a private key for SSH.
-func New(u url.URL, secretFile string) (*Remote, error) {
+// New returns the Remote of a source, whose [URL] is u and may have the options branch and path. secretFile, unless
+// empty, has a token or password, or a private key for SSH.
+func New(from string, u url.URL, secretFile string) (*Remote, error) {
 	options, err := url.ParseQuery(strings.ReplaceAll(u.RawQuery, "+", "%2B"))
 	r := &Remote{user: u.User, secretFile: secretFile, branch: options.Get("branch")}
 	r.folder = path.Clean(strings.Trim(options.Get("path"), "/"))
@@ -62,7 +65,10 @@ func New(u url.URL, secretFile string) (*Remote, error) {
 		return nil, errors.New("the option path must be a directory inside the repository")
 	}
 	u.User, u.RawQuery = nil, ""
-	r.url = u
+	r.url, r.address = u, u.String()
+	if scpLike.MatchString(from) {
+		r.address, _, _ = strings.Cut(from, "?")
+	}
 	return r, nil
 }
 
@@ -124,10 +130,12 @@ func (r *Remote) explain(err error, secret string) error {
 		reason = "the server has denied access; check the user and the token"
 	case errors.Is(err, transport.ErrRepositoryNotFound):
 		reason = "the repository does not exist, or the secret gives no access to it"
+	case strings.Contains(reason, "no space after hash"): // the hash is longer than one of SHA-1
+		reason = "repositories in the SHA-256 object format can't be fetched; clone it with git, and scan that directory"
 	case strings.Contains(reason, "knownhosts:"):
 		reason += "; the server's key must be in ~/.ssh/known_hosts, or in the file that SSH_KNOWN_HOSTS names"
 	case secret != "":
 		reason = strings.ReplaceAll(reason, secret, "***")
 	}
-	return fmt.Errorf("%s: %.300s", &r.url, reason)
+	return fmt.Errorf("%s: %.300s", r.address, reason)
 }

@@ -47,7 +47,7 @@ func TestServerNeedsOneKnownKey(t *testing.T) {
 	}()
 
 	host, secret := listener.Addr().String(), save(pem.EncodeToMemory(must(ssh.MarshalPrivateKey(userKey, ""))))
-	remote := must(New(url.URL{Scheme: "ssh", Host: host, Path: "/dw"}, secret))
+	remote := must(New("", url.URL{Scheme: "ssh", Host: host, Path: "/dw"}, secret))
 	for want, known := range map[string]ed25519.PrivateKey{"connected": hostKey, "key mismatch": userKey} {
 		line := knownhosts.Line([]string{host}, must(ssh.NewPublicKey(known.Public())))
 		t.Setenv("SSH_KNOWN_HOSTS", save([]byte(line)))
