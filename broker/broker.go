@@ -34,6 +34,8 @@ type Cluster struct {
 	Mechanism Mechanism
 	OAuth     OAuthOptions
 	Kerberos  KerberosOptions
+
+	Compression Compression
 }
 
 // A Mechanism is a way of SASL to authenticate.
@@ -69,6 +71,7 @@ func (c *Cluster) Client(more ...kgo.Opt) (*kgo.Client, error) {
 	opts := []kgo.Opt{kgo.SeedBrokers(c.Addresses...), kgo.ClientID("headwater"), kgo.MetadataMinAge(250 * time.Millisecond)}
 	// Fetch sessions only save bytes for thousands of partitions, and the client closes one without waiting for its fetch.
 	opts = append(opts, kgo.DisableFetchSessions())
+	opts = append(opts, kgo.ProducerBatchCompression(codecs[c.Compression], kgo.NoCompression()))
 	if c.TLS != nil {
 		opts = append(opts, kgo.DialTLSConfig(c.TLS))
 	}

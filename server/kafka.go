@@ -38,6 +38,8 @@ type KafkaConfig struct {
 	KafkaKeytab   string `yaml:"kafkaKeytab"`
 	KafkaKrb5Conf string `yaml:"kafkaKrb5Conf"`
 	KafkaService  string `yaml:"kafkaService"`
+
+	KafkaCompression broker.Compression `yaml:"kafkaCompression"`
 }
 
 // A KafkaSource is a topic with events, written as the brokers of a cluster, separated by commas, a slash, and the topic.
@@ -110,6 +112,8 @@ func (c *KafkaConfig) connectionSettings() []setting {
 		{"kafka-keytab", "gssapi: keytab `file` for the user, instead of a password", (*Text)(&c.KafkaKeytab)},
 		{"kafka-krb5-conf", "gssapi: Kerberos configuration `file` (default: KRB5_CONFIG, or /etc/krb5.conf)", (*Text)(&c.KafkaKrb5Conf)},
 		{"kafka-service", "gssapi: service `name` in the brokers' principals (default: kafka)", (*Text)(&c.KafkaService)},
+		{"kafka-compression",
+			"`codec` for messages written to Kafka: snappy, gzip, lz4, zstd or none (default: snappy)", &c.KafkaCompression},
 	}
 }
 
@@ -150,7 +154,7 @@ func (c *KafkaConfig) check() error {
 
 // cluster returns the cluster with these brokers, which are separated by commas.
 func (c *KafkaConfig) cluster(brokers string) (broker.Cluster, error) {
-	k := broker.Cluster{User: c.KafkaUser, Mechanism: c.KafkaSASL}
+	k := broker.Cluster{User: c.KafkaUser, Mechanism: c.KafkaSASL, Compression: c.KafkaCompression}
 	separator := func(r rune) bool { return r == ',' || r == ' ' }
 	k.Addresses = strings.FieldsFunc(brokers, separator)
 	k.OAuth = broker.OAuthOptions{TokenURL: c.KafkaTokenURL, Scopes: strings.FieldsFunc(c.KafkaScopes, separator)}
