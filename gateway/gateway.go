@@ -144,6 +144,7 @@ func Open(o Options) (*Gateway, error) {
 		t := http.DefaultTransport.(*http.Transport).Clone()
 		// The transport adds its protocols to its configuration. Servers, which share o.TLS, do not speak them all.
 		t.TLSClientConfig, t.DialContext = o.TLS.Clone(), member.Dialer(o.TLS).DialContext
+		t.Proxy = nil // one in the environment is for other systems, and members connect directly
 		o.HTTP = &http.Client{Transport: t}
 	}
 	dials := o.Connect == nil

@@ -74,7 +74,8 @@ func newCrossOrigin(next http.Handler, listen, publicURL string, address net.Add
 		name, _, _ := net.SplitHostPort(listen)
 		c.hosts = map[string]bool{strings.ToLower(name): true}
 	}
-	o := cors.Options{AllowedHeaders: []string{"*"}, ExposedHeaders: []string{"Retry-After", "ETag"}, MaxAge: preflightAge, AllowPrivateNetwork: true}
+	exposed := []string{"Retry-After", "ETag", "WWW-Authenticate"} // clients of MCP find the issuer by the last
+	o := cors.Options{AllowedHeaders: []string{"*"}, ExposedHeaders: exposed, MaxAge: preflightAge, AllowPrivateNetwork: true}
 	if c.protection != nil {
 		o.AllowOriginFunc = func(origin string) bool { return slices.Contains(allowed, origin) }
 		for _, origin := range allowed {

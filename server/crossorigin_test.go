@@ -125,7 +125,11 @@ func TestPageOfOtherOrigin(t *testing.T) {
 				preflight.Get("Access-Control-Max-Age") != "7200") {
 				t.Errorf("preflight: %v", preflight)
 			}
-			send(http.MethodPost, "Content-Type", "application/json", "Authorization", "Bearer t")
+			refusal := send(http.MethodPost, "Content-Type", "application/json", "Authorization", "Bearer t")
+			exposed := strings.ToLower(refusal.Get("Access-Control-Expose-Headers"))
+			if c.want != "" && !strings.Contains(exposed, "www-authenticate") {
+				t.Errorf("a page can only read the headers %s", exposed)
+			}
 			if served == 1 != (c.want != "") {
 				t.Errorf("%d requests were served", served)
 			}

@@ -114,11 +114,15 @@ func NewHandler(o HandlerOptions) (*Handler, error) {
 	return h, nil
 }
 
+// idleTimeout is how long a server keeps an unused connection. A load balancer must close its side first, or it may send
+// a request on a closed connection and answer 502. Those of Google Cloud always wait 600 seconds.
+const idleTimeout = 620 * time.Second
+
 // NewServer returns a server for a [Handler], or for a mux that has one, with the protocol that a [Client] speaks:
 // HTTP/1.1, with TLS if config is not nil. The caller calls Serve or ServeTLS(listener, "", "").
 func NewServer(h http.Handler, config *tls.Config) *http.Server {
 	return &http.Server{
-		Handler: h, TLSConfig: config.Clone(), ReadHeaderTimeout: 10 * time.Second, IdleTimeout: 2 * time.Minute,
+		Handler: h, TLSConfig: config.Clone(), ReadHeaderTimeout: 10 * time.Second, IdleTimeout: idleTimeout,
 	}
 }
 
