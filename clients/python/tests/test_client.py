@@ -30,6 +30,15 @@ class ScriptedHandler(BaseHTTPRequestHandler):
             self.wfile.write(json.dumps(body).encode())
 
 
+class RefusingHandler(BaseHTTPRequestHandler):
+    """Refuses a request and closes the connection without reading the body."""
+
+    def do_POST(self) -> None:
+        self.send_response_only(401)
+        self.send_header("Content-Length", "0")
+        self.end_headers()
+
+
 class ClientTest(unittest.TestCase):
     def script(self, *replies: tuple) -> list[str]:
         """Returns the URLs of the servers a and b, which share a list of replies."""
@@ -51,6 +60,11 @@ class ClientTest(unittest.TestCase):
             with self.subTest(replies):
                 self.assertRaisesRegex(Error, code, Client(self.script(*replies)).query, "{ x }")
                 self.assertEqual(self.server.asked, "ab"[: len(replies)])
+
+    def test_refusal_of_a_large_request_is_read(self) -> None:
+        client = Client(self.script(), retry_for=0)
+        self.server.RequestHandlerClass = RefusingHandler
+        self.assertRaisesRegex(Error, "UNAUTHENTICATED", client.query, "{ x }" + " " * 32_000_000)
 
     def test_retry_after_is_respected_and_tokens_are_renewed(self) -> None:
         client = Client(self.script((503, None, "7"), LOST, SUCCESS), token=iter(["1\n", "2", "3"]).__next__)

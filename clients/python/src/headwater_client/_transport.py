@@ -8,8 +8,9 @@ import time
 import urllib.request
 import zlib
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from email.utils import parsedate_to_datetime
-from http.client import HTTPException
+from http.client import HTTPConnection, HTTPException, HTTPResponse, HTTPSConnection
 from typing import Any
 from urllib.parse import urlsplit
 
@@ -29,6 +30,35 @@ STATUS_CODES = {
     429: "OVERLOADED",
     500: "INTERNAL",
 }
+
+
+class _Connection(HTTPConnection):
+    """Reads the response even if the server has stopped reading the request, as it does when it refuses a large one."""
+
+    def request(self, *args: Any, **kwargs: Any) -> None:
+        self.connect()
+        with suppress(ConnectionError, ssl.SSLEOFError):  # without a response, reading fails too
+            super().request(*args, **kwargs)
+
+
+class _SecureConnection(_Connection, HTTPSConnection):
+    pass
+
+
+class _Handler(urllib.request.HTTPHandler):
+    """Opens http and https URLs with these connections."""
+
+    def __init__(self, context: ssl.SSLContext) -> None:
+        super().__init__()
+        self._context = context
+
+    def http_open(self, req: urllib.request.Request) -> HTTPResponse:
+        return self.do_open(_Connection, req)
+
+    def https_open(self, req: urllib.request.Request) -> HTTPResponse:
+        return self.do_open(_SecureConnection, req, context=self._context)
+
+    https_request = urllib.request.HTTPHandler.http_request
 
 
 class Error(Exception):
@@ -79,8 +109,7 @@ class Transport:
         # The default opener would follow redirects, and take the token along.
         self._opener = urllib.request.OpenerDirector()
         self._opener.add_handler(urllib.request.ProxyHandler())
-        self._opener.add_handler(urllib.request.HTTPHandler())
-        self._opener.add_handler(urllib.request.HTTPSHandler(context=ssl_context or ssl.create_default_context()))
+        self._opener.add_handler(_Handler(ssl_context or ssl.create_default_context()))
 
     def post(self, path: str, body: bytes, *, once: bool = False, wait: float | None = None) -> dict[str, Any]:
         """Returns the data of a GraphQL response, or the result of a batch.
