@@ -152,3 +152,15 @@ func TestModelIsSwitchedOffAndOn(t *testing.T) {
 		t.Errorf("too many:\n%s\nmissing:\n%s", without(got, want), without(want, got))
 	}
 }
+
+func TestIndexOfAUserIsExplainedWhenTheModelIsDropped(t *testing.T) {
+	p := openOnFakeServer(t, modes["topology"], func(*Options) {})
+	e, tag := p.store.e, modelTables[dataStoreTag].name
+	if _, err := e.pool.run(t.Context(), "CREATE TAG INDEX IF NOT EXISTS mine ON "+tag+"(name(64))", nil); err != nil {
+		t.Fatal(err)
+	}
+	err := e.dropModel(t.Context())
+	if err == nil || !strings.Contains(err.Error(), "drop TAG "+tag) || !strings.Contains(err.Error(), "SHOW TAG INDEXES") {
+		t.Errorf("got %v", err)
+	}
+}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"headwater/graph"
 	"headwater/graph/pebble"
@@ -50,7 +51,7 @@ func (e *engine) dropModel(ctx context.Context) error {
 			}
 		}
 		if _, err := e.pool.runUntilReady(ctx, true, never, fmt.Sprintf(dropTable, t.kind(), t.name)); err != nil {
-			return err
+			return explainDrop(t, err)
 		}
 	}
 
@@ -68,6 +69,15 @@ func (e *engine) dropModel(ctx context.Context) error {
 			}
 		}
 	})
+}
+
+// explainDrop adds the remedy to the error of dropping a tag or an edge type on which users have created an index.
+func explainDrop(t table, err error) error {
+	if !strings.Contains(err.Error(), "index exists") && !strings.Contains(err.Error(), "Conflict") {
+		return err
+	}
+	return fmt.Errorf("drop %s %s: %w; find the indexes on it with SHOW %[1]s INDEXES and SHOW FULLTEXT INDEXES, drop "+
+		"them and start again, or start with --init and without --store-no-tags to keep it", t.kind(), t.name, err)
 }
 
 // deletePrivate atomically deletes the private entries of the directory that have one of some prefixes.
