@@ -137,6 +137,7 @@ func Build(ctx context.Context, files Files, options func(root string) Options) 
 	for _, p := range projects {
 		p.parse()
 		p.place(p.Target, p.compiled)
+		p.noteEnvDefaults()
 	}
 	for _, p := range projects {
 		p.finish()

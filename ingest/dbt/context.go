@@ -261,7 +261,11 @@ func (e *evaluation) envVar(s *jinja.State, a jinja.Args) jinja.Value {
 	if v, ok := e.project.options.Env(name); ok {
 		return v
 	}
-	return a.Get(1, "default", &jinja.Unknown{What: problem.NeedEnvironment.New(name), Text: "${" + name + "}"})
+	v := a.Get(1, "default", &jinja.Unknown{What: problem.NeedEnvironment.New(name), Text: "${" + name + "}"})
+	if text, ok := v.(string); ok && text != "" {
+		e.project.envDefaults[envDefault{name, text}] = true
+	}
+	return v
 }
 
 // raise returns a function of the variable exceptions. An error after an assumption says nothing about the model, and is passed over.

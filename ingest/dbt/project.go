@@ -63,6 +63,8 @@ type project struct {
 	graph *jinja.Dict
 	// templates caches those in settings and variables.
 	templates map[string]parsed
+	// envDefaults are those that have been used so far.
+	envDefaults map[envDefault]bool
 	// expanding counts the settings that are being expanded.
 	expanding int
 	sqlBytes  int // of all models so far
@@ -83,7 +85,7 @@ type pkg struct {
 func newProject(ctx context.Context, files Files, root string, o Options) *project {
 	p := &project{ctx: ctx, files: files, options: o, byName: map[string][]*node{}, byTable: map[string]*node{}, templates: map[string]parsed{}}
 	p.Root, p.variables, p.implementations, p.matters = root, new(jinja.Dict), map[string][]*macro{}, map[string]bool{}
-	p.disabled = map[string]bool{}
+	p.disabled, p.envDefaults = map[string]bool{}, map[envDefault]bool{}
 	if o.Env == nil {
 		p.options.Env = func(string) (string, bool) { return "", false }
 	}

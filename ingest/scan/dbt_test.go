@@ -63,3 +63,27 @@ func TestAModelThatReadsBothNamesakesIsAGuess(t *testing.T) {
 		}
 	}
 }
+
+func TestDefaultOfAnEnvironmentVariableInANameIsAGuess(t *testing.T) {
+	folder := writeFiles(t, map[string]string{
+		"dbt_project.yml": "name: shop\nprofile: shop\nmodels: {shop: {+database: \"{{ env_var('MARTS', 'dev_db') }}\"}}",
+		"profiles.yml": `shop: {outputs: {prod: {type: snowflake, database: dw, schema: "{{ env_var('SCHEMA', 'port') }}",
+  password: "{{ env_var('PASSWORD', 'hunter2') }}"}}}`,
+		"models/trips.sql": "select {{ env_var('LIMIT', '7') }} as id",
+	})
+	for want, variables := range map[string]map[string]string{"SCHEMA MARTS": nil, "SCHEMA": {"MARTS": "marts"}} {
+		l, err := Folder(t.Context(), folder, Options{Variables: variables})
+		if err != nil {
+			t.Fatal(err)
+		}
+		var got []string
+		for _, name := range []string{"SCHEMA", "MARTS", "PASSWORD", "LIMIT"} {
+			if strings.Contains(strings.Join(l.Guesses, "\n"), "--var "+name+"=") {
+				got = append(got, name)
+			}
+		}
+		if strings.Join(got, " ") != want {
+			t.Errorf("got the guesses %q, want some about %s", l.Guesses, want)
+		}
+	}
+}
