@@ -75,6 +75,8 @@ func stepFor(u *ingest.Unread, projects []*project) string {
 		problem.TableAsArgument, problem.AssignedColumnAmbiguous, problem.FunctionInputsUnknown, problem.PivotColumns),
 		u.Extent == ingest.UnreadNames:
 		return ""
+	case u.Detail.HasCode(problem.FileInLFS):
+		return "Run git lfs pull in a clone of the repository, and scan that directory"
 	case stepForTool(u.Why()) != "":
 		return stepForTool(u.Why())
 	case u.Extent == ingest.UnreadColumns && !u.Detail.Code().Has(problem.TemplateInput):

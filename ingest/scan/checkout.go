@@ -24,6 +24,8 @@ var (
 	originURL = regexp.MustCompile(`\[remote "origin"\][^\[]*?\burl\s*=\s*(\S+)`)
 	// remoteURL matches https://user:token@host/project.git, ssh://git@host:22/project and git@host:project.git.
 	remoteURL = regexp.MustCompile(`^(?:https?://(?:.*@)?([^/]+)/|ssh://(?:.*@)?([^/:]+)(?::\d+)?/|[^/]*@([^/:]+):)([^?#]+?)(?:\.git)?/?$`)
+	// azureSSHPath matches the host and project of Azure DevOps over SSH. The groups are ORG/PROJECT and REPO.
+	azureSSHPath = regexp.MustCompile(`^(?:ssh\.dev\.azure|vs-ssh\.visualstudio)\.com/v3/([^/]+/[^/]+)/([^/]+)$`)
 )
 
 // checkoutOf finds the repository around an absolute path. It reads git's files, since git may not be installed.
@@ -55,10 +57,15 @@ func readResolved(file string) ([]byte, error) {
 
 // url returns what precedes the paths of files in links to the default branch, or an empty string.
 func (c *checkout) url() string {
-	switch c.host {
-	case "":
+	azure := azureSSHPath.FindStringSubmatch(c.host + "/" + c.project)
+	switch {
+	case c.host == "":
 		return ""
-	case "bitbucket.org":
+	case azure != nil:
+		return "https://dev.azure.com/" + azure[1] + "/_git/" + azure[2] + "?path=/" + escapeInQuery(c.prefix)
+	case strings.Contains("/"+c.project, "/_git/"):
+		return "https://" + c.host + "/" + c.project + "?path=/" + escapeInQuery(c.prefix)
+	case c.host == "bitbucket.org":
 		return "https://" + c.host + "/" + c.project + "/src/HEAD/" + c.prefix
 	}
 	return "https://" + c.host + "/" + c.project + "/blob/HEAD/" + c.prefix

@@ -76,8 +76,10 @@ func (s *scanner) readExports() {
 // unpack calls f for the wanted files in an archive, or for none if they exceed a limit. kept are the bytes that earlier
 // archives have used of it.
 func (s *scanner) unpack(archive string, kept int, wanted func(name string) bool, f func(tool.File)) error {
-	b, err := s.all.Read(archive)
-	if err != nil {
+	b, err := s.all.content(archive)
+	if errors.Is(err, errInLFS) {
+		return err
+	} else if err != nil {
 		return readError{problem.ArchiveUnreadable.New(err), err}
 	}
 	r, err := zip.NewReader(bytes.NewReader(b), int64(len(b)))

@@ -99,7 +99,7 @@ func (s *scanner) readProjects(projects []*project) (jobs []*job) {
 			built = all[i]
 		} else if p.hasSource {
 			continue // it is a package of another
-		} else if artifacts, err := dbt.ReadFrom(p.root, s.all.Read); err != nil {
+		} else if artifacts, err := dbt.ReadFrom(p.root, s.all.content); err != nil {
 			built.Err = err
 		} else {
 			built.Artifacts, built.Notes = *artifacts, []string{p.onlyFile + " was scanned as a dbt project, although the project's source files are missing"}

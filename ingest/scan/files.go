@@ -39,13 +39,24 @@ const (
 
 var (
 	errBinary  = problem.FileBinary.New()
+	errInLFS   = problem.FileInLFS.New()
 	errSpecial = problem.FileSpecial.New()
 	errHuge    = problem.FileTooLarge.New(MaxFile >> 20)
 )
 
+// content is Read, but returns errInLFS for the pointer that git has in place of a file in LFS. Rows are not needed, so
+// the pointer to a seed passes.
+func (f *Files) content(file string) ([]byte, error) {
+	b, err := f.Read(file)
+	if bytes.HasPrefix(b, []byte("version https://git-lfs.github.com/spec/")) && !hasExtension(file, ".csv") {
+		return nil, errInLFS
+	}
+	return b, err
+}
+
 // text returns the text of a file in UTF-8. guessed is set if the file is in a code page that nothing names.
 func (f *Files) text(file string) (text string, guessed usertext.Guess, err error) {
-	b, err := f.Read(file)
+	b, err := f.content(file)
 	if e, ok := errors.AsType[*fs.PathError](err); ok {
 		return "", guessed, readError{problem.FileUnreadable.New(e.Err), e.Err}
 	} else if err != nil {

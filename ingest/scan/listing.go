@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"hash/fnv"
 	"maps"
-	"net/url"
 	"slices"
 	"strings"
 
@@ -93,18 +92,6 @@ func (s *scanner) reporter() string {
 	h := fnv.New64a()
 	_, _ = h.Write([]byte(s.name))
 	return fmt.Sprintf("scan-%x", h.Sum64())
-}
-
-// link returns the URL of a file, or an empty string. line may be 0.
-func (s *scanner) link(file string, line int) string {
-	if s.settings.URL == "" {
-		return ""
-	}
-	link := strings.TrimSuffix(s.settings.URL, "/") + "/" + (&url.URL{Path: file}).EscapedPath()
-	if line > 1 {
-		link += fmt.Sprintf("#L%d", line)
-	}
-	return link
 }
 
 // tasks returns the jobs that become tasks: those that move data, those that run one of them, and those that a

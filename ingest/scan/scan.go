@@ -128,7 +128,7 @@ func Folder(ctx context.Context, name string, o Options) (ingest.Listing, error)
 	c := checkoutOf(f.root)
 	s.settings.URL = cmp.Or(s.settings.URL, c.url())
 	if o.Commit != "" && s.settings.URL != "" {
-		s.settings.URL = strings.Replace(strings.TrimSuffix(s.settings.URL, "/")+"/", "/HEAD/", "/"+o.Commit+"/", 1)
+		s.settings.URL = linksAt(s.settings.URL, o.Commit)
 	}
 	if s.owners == nil {
 		s.owners, s.prefix = ownersIn(&Files{Read: (&folder{root: c.root}).read}), c.prefix
@@ -236,7 +236,8 @@ func (s *scanner) recognize(name string) (f file, p ingest.Problem) {
 	}
 	text, guessed, err := s.all.text(name)
 	if err != nil {
-		if IsExpected(name) || program.Kind(name, "") != "" || !errors.Is(err, errBinary) && !errors.Is(err, errHuge) {
+		mayBeData := errors.Is(err, errBinary) || errors.Is(err, errHuge) || errors.Is(err, errInLFS)
+		if IsExpected(name) || program.Kind(name, "") != "" || !mayBeData {
 			p = ingest.Problem{Where: name, Unread: true}.Because(problem.Of(err))
 		}
 		return f, p

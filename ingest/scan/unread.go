@@ -167,7 +167,7 @@ func (s *scanner) unreadOf(name string, f *file, a *account) (list []ingest.Unre
 		if f != nil {
 			return f.text
 		}
-		b, _ := s.all.Read(name) // a file that can't be read still has a name, and a binary one may have words
+		b, _ := s.all.content(name) // a file that can't be read still has a name, and a binary one may have words
 		text, _ := decode(b, s.settings.encodingOf(name))
 		return strings.ReplaceAll(text, "\x00", "")
 	}

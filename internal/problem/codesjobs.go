@@ -100,6 +100,12 @@ var (
 		"Flink did not report the data store behind %s",
 		"Flink は {0} の実体のデータストアを報告しませんでした",
 		"Flink 未报告 {0} 背后的数据存储")
+	ExtractionFailed = define("EXTRACTION_FAILED", other,
+		"the producer could not extract all lineage; fix the errors in its extractionError facet, "+
+			"or send the job's SQL",
+		"プロデューサーがリネージの一部を抽出できませんでした。"+
+			"extractionError ファセットのエラーを修正するか、ジョブの SQL を送信してください",
+		"生产者未能提取全部血缘；请修复其 extractionError facet 中的错误，或发送该作业的 SQL")
 	StreamOutputOmitted = define("STREAM_OUTPUT_OMITTED", other,
 		"Spark did not report the output of this streaming query",
 		"Spark はこのストリーミングクエリの出力を報告しませんでした",

@@ -134,6 +134,10 @@ var (
 		"the file is binary",
 		"バイナリファイルです",
 		"文件是二进制文件")
+	FileInLFS = define("FILE_IN_LFS", other,
+		"the file is only a Git LFS pointer; run git lfs pull in a clone, and scan that directory",
+		"このファイルは Git LFS のポインターです。クローンで git lfs pull を実行し、そのディレクトリをスキャンしてください",
+		"该文件只是 Git LFS 指针；请在克隆中运行 git lfs pull，然后扫描该目录")
 	FileSpecial = define("FILE_SPECIAL", unsupportedCode,
 		"it is a named pipe, a socket or a device, and is not read",
 		"名前付きパイプ、ソケット、デバイスは読み取られません",

@@ -27,8 +27,10 @@ func OfTag(value string, facet []byte) Value {
 // ofKey decodes the tags that have no facet, because they are set where only a job's content is at hand. Their value is
 // the [Value.Key] of the problem, which never changes. Any other value is a problem without a code.
 func ofKey(value string) Value {
-	if value == keys()[string(TemporaryWriteUnknown)] {
-		return TemporaryWriteUnknown.New()
+	for _, c := range []Code{TemporaryWriteUnknown, ExtractionFailed} {
+		if value == keys()[string(c)] {
+			return c.New()
+		}
 	}
 	for _, c := range []Code{HiveTableOmitted, FlinkStoreOmitted, JobSQLUnparsed} {
 		if arg, ok := c.argumentIn(value); ok {
