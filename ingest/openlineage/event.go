@@ -264,6 +264,7 @@ func (e *event) jobDeltas() []graph.Delta {
 	d.Content.Reads, d.Content.Writes = e.inputs.list, e.outputs.list
 	removeRowPositions(&d.Content)
 	e.tagUnlocated(&d.Content)
+	e.tagExtractionErrors(&d.Content)
 	for i := range e.outputs.extras {
 		if x := e.outputs.extras[i].jobs; x != nil {
 			d.Content.Processes = x.flows(d.Content.Processes, d.Subject, d.Subject)
@@ -272,6 +273,9 @@ func (e *event) jobDeltas() []graph.Delta {
 	if len(e.job.entries) > 0 && applyEntries(e.job.entries, d.Subject, &d.Content) {
 		e.addFault(partJob, false, &fault{path: "$.job.facets.lineage", offset: e.job.lineageAt,
 			reason: "inputs of another job are ignored; send them as inputs in an event of that job"})
+	}
+	if e.job.kind.isSnapshot && d.Content.Streaming {
+		closeLineage(&d.Content)
 	}
 	if e.manifest {
 		d.Origin = graph.ManifestOrigin

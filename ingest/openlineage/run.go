@@ -18,6 +18,8 @@ type run struct {
 	dependencies dependencies
 	deleted      []string
 	rawFacets    span
+	// hasExtractionErrors is set if the producer has failed to find the lineage of some statements.
+	hasExtractionErrors bool
 }
 
 func (e *event) readRun() {
@@ -58,6 +60,8 @@ func (e *event) runFacet(name []byte) {
 		_, raw = readFacet(e, &e.run.airflow, airflowMember)
 	case "airflowState":
 		_, raw = readFacet(e, &e.run.skipped, airflowStateMember)
+	case "extractionError":
+		_, raw = readFacet(e, &e.run.hasExtractionErrors, extractionErrorMember)
 	case "processing_engine":
 		_, raw = readFacet(e, &e.run.engine, engineMember)
 	default:
@@ -300,7 +304,11 @@ func (e *event) jobFacet(name []byte) {
 	}
 }
 
-type jobType struct{ processing, integration, job string }
+type jobType struct {
+	processing, integration, job string
+	// isSnapshot is set if each event has all the lineage of a window of time.
+	isSnapshot bool
+}
 
 func jobTypeMember(r *reader, v *jobType) {
 	switch string(r.name) {
@@ -312,6 +320,8 @@ func jobTypeMember(r *reader, v *jobType) {
 		if t := r.untyped(); t.kind == '"' {
 			v.job = t.s
 		}
+	case "emissionPattern":
+		v.isSnapshot = r.isSnapshotPattern()
 	default:
 		r.skip()
 	}

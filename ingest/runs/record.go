@@ -92,12 +92,25 @@ func (r *Recorder) Record(d *graph.Delta) {
 			run.state = skipped
 		}
 	}
+	if run.ownTests && len(d.Content.Writes) == 0 {
+		r.recordTestsOfInputs(d, &run)
+	}
 	// Some producers send a great many events while they run.
 	if d.Subject.Kind == graph.ProcessKind && d.Run != "" && (d.State != graph.Running || run.hasResults()) {
 		r.add(subject, &run)
 	}
 	if d.Subject.Kind == graph.ProcessKind && d.Run != "" {
 		r.recordLineage(d, subject, partitions)
+	}
+}
+
+// recordTestsOfInputs records the tests of a run that writes nothing, such as a singular test of dbt, for what it reads.
+// Nothing is downstream of such a job, so no search for a cause would find them there.
+func (r *Recorder) recordTestsOfInputs(d *graph.Delta, run *event) {
+	e := event{time: run.time, state: run.state, run: run.run, rows: NoRows, by: d.Subject.ID(), tests: run.tests}
+	for i := range d.Content.Reads {
+		r.add(d.Content.Reads[i].Name.ID(), &e)
+		run.ownTests = false
 	}
 }
 
