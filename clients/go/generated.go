@@ -273,8 +273,8 @@ type SearchRequest struct {
 	Kinds []NodeKind `json:"kinds,omitzero"`
 	// Search only in this namespace, which must match exactly.
 	Namespace string `json:"namespace,omitzero"`
-	// Search only nodes with this tag name, including propagated tags. A data store also matches if one of its
-	// columns has the tag.
+	// Search only nodes with this tag, written as NAME or NAME=VALUE, including propagated tags. A data store also
+	// matches if one of its columns has the tag.
 	Tag string `json:"tag,omitzero"`
 	// Search only nodes with this owner. Case is ignored.
 	Owner string `json:"owner,omitzero"`

@@ -112,7 +112,7 @@ func searchCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []st
 		ask := questionFlags(f, out, 20)
 		kind := f.String("type", "", "only nodes of this `type`: column, job, table, view, topic, file, page, dashboard …")
 		owner := f.String("owner", "", "only nodes with this `owner`")
-		tag := f.String("tag", "", "only nodes with this `tag`, including nodes that inherit it from upstream")
+		tag := f.String("tag", "", "only nodes with this `tag` (NAME or NAME=VALUE), including nodes that inherit it from upstream")
 		namespace := f.String("namespace", "", "only nodes in this `namespace`")
 		order := f.String("order", "", "sort `order`: relevance or name (default: relevance, or name with --json)")
 		return func(ctx context.Context, args []string) error {

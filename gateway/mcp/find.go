@@ -18,7 +18,7 @@ type findArguments struct {
 	Kind      string `json:"kind,omitempty" jsonschema:"only nodes of this kind; table or view is a type"`
 	Type      string `json:"type,omitempty" jsonschema:"only this type: table, view, topic, file, page, endpoint, dashboard, chart, metric …"`
 	Owner     string `json:"owner,omitempty" jsonschema:"only nodes with this owner, as answers spell it"`
-	Tag       string `json:"tag,omitempty" jsonschema:"only nodes with this tag, also where it arrives by lineage"`
+	Tag       string `json:"tag,omitempty" jsonschema:"only nodes with this tag, as NAME or NAME=VALUE, also where it arrives by lineage"`
 	Namespace string `json:"namespace,omitempty" jsonschema:"only this namespace"`
 	Order     string `json:"order,omitempty" jsonschema:"name lists every match"`
 	Paging
@@ -158,8 +158,11 @@ func addTaggedColumns(ctx context.Context, c *call, in findArguments) error {
 	if err != nil || data.Node == nil {
 		return err
 	}
+	isWanted := func(t apiclient.Tag) bool {
+		return strings.EqualFold(t.Name, in.Tag) || strings.EqualFold(t.Name+"="+t.Value, in.Tag)
+	}
 	for _, column := range data.Node.Columns.Nodes {
-		if slices.ContainsFunc(column.Tags, func(t apiclient.Tag) bool { return strings.EqualFold(t.Name, in.Tag) }) {
+		if slices.ContainsFunc(column.Tags, isWanted) {
 			c.add("Columns of "+short(store)+" with the tag", sentences(escape(column.Path), labelled("tags", tagList(column.Tags))))
 		}
 	}

@@ -3,6 +3,7 @@ package policy
 import (
 	"context"
 	"slices"
+	"strings"
 	"sync"
 
 	"headwater/graph"
@@ -203,7 +204,8 @@ func (v *View) Search(ctx context.Context, q view.SearchQuery) (view.SearchPage,
 		}
 		// The query is matched again with what the reader sees: a data store is also found by the tags of its columns.
 		gaps, err := v.Nodes(ctx, ids, 0, func(n view.Node) error {
-			visible[n.ID] = !v.set.partly[n.ID] || q.Selects(&n)
+			// A value may be withheld from a node that is visible.
+			visible[n.ID] = !v.set.partly[n.ID] && !strings.Contains(q.Tag, "=") || q.Selects(&n)
 			return nil
 		})
 		return visible, gaps, err

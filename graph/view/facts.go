@@ -172,6 +172,9 @@ func (k *nodeFacts) addDefaults() {
 	if k.name.Kind != graph.DataStoreKind {
 		return
 	}
+	if strings.HasPrefix(k.name.Name, "@") && DefaultPlatform(k.name.Namespace) == "snowflake" { // a stage, or a path in it
+		k.facts.Kind = cmp.Or(k.facts.Kind, "FILE")
+	}
 	k.facts.Kind = cmp.Or(k.facts.Kind, defaultKind(k.name.Namespace))
 	k.facts.Platform = cmp.Or(k.facts.Platform, DefaultPlatform(k.name.Namespace))
 }

@@ -110,7 +110,13 @@ func (q *SearchQuery) Selects(n *Node) bool {
 	return n.Deleted == 0 && (q.Region == "" || n.Name.Region == q.Region) && (q.Namespace == "" || n.Name.Namespace == q.Namespace) &&
 		(q.Type == "" || strings.EqualFold(n.Facts.Kind, q.Type)) &&
 		(q.Owner == "" || slices.ContainsFunc(n.Facts.Owners, func(o string) bool { return FoldText(o) == FoldText(q.Owner) })) &&
-		(q.Tag == "" || slices.ContainsFunc(n.Facts.Tags, func(t graph.Tag) bool { return FoldText(t.Name) == FoldText(q.Tag) }))
+		(q.Tag == "" || slices.ContainsFunc(n.Facts.Tags, q.selectsTag))
+}
+
+// selectsTag reports whether the query's tag is the name of t, or NAME=VALUE.
+func (q *SearchQuery) selectsTag(t graph.Tag) bool {
+	want := FoldText(q.Tag)
+	return want == FoldText(t.Name) || strings.Contains(want, "=") && want == FoldText(t.Name+"="+t.Value)
 }
 
 func (v *rowView) Conflicts(ctx context.Context, after graph.ID, limit int) ([]Conflict, []Gap, error) {

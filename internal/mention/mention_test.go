@@ -46,6 +46,7 @@ func TestFind(t *testing.T) {
 		{"a condition in a script", Script, `hive -e "select a from pay where meta_table='staff'"`, "pay:r"},
 		{"a long run of joined commas", SQL, "set @q = 'select a from pay' + " + strings.Repeat("','+", 500_000) + "' staff'",
 			"pay:r"},
+		{"a path in a stage", SQL, "copy into @hr.outbox/pay.parquet from hr.pay", ""},
 		{"labels", SQL, "set @m = 'Insert staff (new): ' + @n; set @m = 'Insert hr.pay: ' + @n", ""},
 		{"columns before a variable", SQL, "set @q = 'insert pay (a) ' + @rows", "pay:w"},
 		{"errors", SQL, "raiserror(N'select from staff', 1, 1) throw 50000, 'insert into pay', 1", ""},

@@ -208,11 +208,16 @@ func (f *finder) readWrite(q *query, verb string) {
 	case verb == "copy" && next == 1: // what follows FROM is a file
 		*q = query{}
 		f.expectTable(next, Writes, true)
+	case verb == "copy" && f.token(next+1).mark == '/' && f.isParsed(): // the target is a path, not its stage
+		*q = query{verb: verb, at: f.at}
 	default:
 		*q = query{verb: verb, at: f.at}
 		f.expectTable(next, Writes, true)
 	}
 }
+
+// isParsed reports whether the parser of SQL has read the current token.
+func (f *finder) isParsed() bool { return f.language == SQL && !f.token(0).inString }
 
 // isMessageAfterInsert reports whether an INSERT without INTO goes on with two words, as in "Insert rows into sales". In SQL, the
 // table is followed by its columns, a query or values. A colon ends the label of a message too.
@@ -284,7 +289,7 @@ func (f *finder) expectTable(distance int, use Use, mayBeComputed bool) {
 		}
 	}
 	t := f.token(distance)
-	if f.language == SQL && use != Writes && !f.token(0).inString {
+	if use != Writes && f.isParsed() {
 		return // the parser has read it
 	}
 	switch {

@@ -3286,8 +3286,8 @@ type Query {
     "Search only in this namespace, which must match exactly."
     namespace: String
     """
-    Search only nodes with this tag name, including propagated tags. A data store also matches if one of its columns has
-    the tag.
+    Search only nodes with this tag, written as NAME or NAME=VALUE, including propagated tags. A data store also matches
+    if one of its columns has the tag.
     """
     tag: String
     "Search only nodes with this owner. Case is ignored."

@@ -3,6 +3,7 @@ package api
 import (
 	"context"
 	"slices"
+	"strings"
 
 	"headwater/analysis/tags"
 	"headwater/graph"
@@ -18,8 +19,11 @@ type taggedView struct {
 }
 
 // withPropagatedTags returns the view in which to search for a tag, which may be empty.
-func (s *session) withPropagatedTags(ctx context.Context, v view.View, tag string) view.View {
+func (s *session) withPropagatedTags(ctx context.Context, v *sharedView, tag string) view.View {
 	if tag == "" || !s.governsTags(ctx) {
+		return v
+	}
+	if v.restricted != nil && strings.Contains(tag, "=") { // such a client sees no values of propagated tags
 		return v
 	}
 	x, gaps := s.awaitTags(ctx, v)
@@ -33,7 +37,7 @@ func (v taggedView) Search(ctx context.Context, q view.SearchQuery) (page view.S
 		page.Gaps = append(page.Gaps, v.gaps...)
 		return page, err
 	}
-	if _, defined := v.tags.Config.Definition(tag); !defined {
+	if !v.isDefined(tag) {
 		return v.View.Search(ctx, q)
 	}
 	after, err := view.ParseRank(q.After)
@@ -42,7 +46,7 @@ func (v taggedView) Search(ctx context.Context, q view.SearchQuery) (page view.S
 	}
 	var ids []graph.ID
 	for id := range v.tags.All() {
-		if v.tags.Find(id, tag) != nil {
+		if v.find(id, tag) != nil {
 			ids = append(ids, id, id.Base())
 		}
 	}
@@ -74,9 +78,26 @@ func (v taggedView) Search(ctx context.Context, q view.SearchQuery) (page view.S
 // hasForCertain reports whether a node, or one of its columns, has a tag that is more than possible.
 func (v taggedView) hasForCertain(id graph.ID, tag string) bool {
 	return v.anyPart(id, func(id graph.ID) bool {
-		m := v.tags.Find(id, tag)
+		m := v.find(id, tag)
 		return m != nil && !m.Possible
 	})
+}
+
+// isDefined reports whether a folded NAME or NAME=VALUE is that of a tag that propagates.
+func (v taggedView) isDefined(tag string) bool {
+	name, _, _ := strings.Cut(tag, "=")
+	_, defined := v.tags.Config.Definition(name)
+	return defined
+}
+
+// find returns the mark of a node for a folded NAME or NAME=VALUE, or nil.
+func (v taggedView) find(id graph.ID, tag string) *tags.Mark {
+	name, value, hasValue := strings.Cut(tag, "=")
+	m := v.tags.Find(id, name)
+	if m != nil && hasValue && view.FoldText(m.Value) != value {
+		return nil
+	}
+	return m
 }
 
 // anyPart reports whether a node, or one of its columns with tags, passes a test.
@@ -89,10 +110,10 @@ func (v taggedView) hasTag(tag string) func(graph.ID) bool {
 	if tag = view.FoldText(tag); v.tags == nil {
 		return nil
 	}
-	if _, defined := v.tags.Config.Definition(tag); !defined {
+	if !v.isDefined(tag) {
 		return nil
 	}
-	has := func(id graph.ID) bool { return v.tags.Find(id, tag) != nil }
+	has := func(id graph.ID) bool { return v.find(id, tag) != nil }
 	return func(id graph.ID) bool { return v.anyPart(id, has) }
 }
 

@@ -449,8 +449,8 @@ class Queries(Caller):
 
         :param namespace: Search only in this namespace, which must match exactly.
 
-        :param tag: Search only nodes with this tag name, including propagated tags. A data store also matches
-        if one of its columns has the tag.
+        :param tag: Search only nodes with this tag, written as NAME or NAME=VALUE, including propagated tags. A
+        data store also matches if one of its columns has the tag.
 
         :param owner: Search only nodes with this owner. Case is ignored.
 
