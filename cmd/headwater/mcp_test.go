@@ -72,7 +72,7 @@ func (a agent) ask(call string) string {
 	return text
 }
 
-var answerHead = regexp.MustCompile(`^.+\nAs of \d{4}-\S+Z; (complete|INCOMPLETE: )`)
+var answerHead = regexp.MustCompile(`^.+\nAs of \d{4}-\S+Z; (complete|INCOMPLETE: |UNCERTAIN: )`)
 
 func TestAgentAsksTheDemo(t *testing.T) {
 	t.Parallel()
@@ -115,6 +115,7 @@ func TestAgentAsksTheDemo(t *testing.T) {
 		{`find "query": "cash", "type": "job"`, []string{"finance_nightly.dws_cash (job)"}},
 		{`find "owner": "finance"`, []string{`error: owner: no node has "finance"; try team:finance`}},
 		{`find "namespace": "hive"`, []string{"error: ", "hive://metastore.shop.example:9083"}},
+		{`find "tag": "title=Customer"`, []string{"/customers/{id}"}},
 		{`find "tag": "personal"`, []string{"error: ", "pii"}},
 		{`lineage "name": "crm.users", "only": ["screen"]`, []string{"error: only: ", "page"}},
 		{`lineage "name": "crm.users", "as_of": "2999-01-01"`, []string{"error: as_of: ", "future"}},
@@ -144,7 +145,7 @@ func TestAgentCountsWhatItCannotList(t *testing.T) {
 	a := agentOverHTTP(t, url)
 	wantParts(t, a.ask(`describe "name": "date"`), "read by 1,500 jobs", "Not listed: ")
 	wantParts(t, a.ask(`impact "name": "date"`), "breaks 1,500 nodes and changes 1 more", "Changes: 1)")
-	wantParts(t, a.ask(`lineage "name": "date"`), "Downstream: 1,501 tables", "; complete; items 1 to ", "Downstream, 2 hops: 1)")
+	wantParts(t, a.ask(`lineage "name": "date"`), "Downstream: 1,501 tables", "; complete counts, partial list; items 1 to ", "Downstream, 2 hops: 1)")
 
 	listed, cursor := map[string]bool{}, ""
 	for pages := 0; pages < readers; pages++ {

@@ -38,6 +38,8 @@ type answer struct {
 	doubts []string
 	// hasAccepted is set if it has further doubts, which the team has accepted.
 	hasAccepted bool
+	// inDoubt counts the results that rest on a guess, which their items state.
+	inDoubt int
 	// items are sorted, the nearest or most important first.
 	items []item
 	// unlisted counts by section what comes after the items.
@@ -97,25 +99,35 @@ func (a *answer) add(section, text string, lines ...string) {
 
 // The tokens that are kept for the lines that say what is not shown.
 const (
-	stateTokens = 25
+	stateTokens = 30
 	restTokens  = 120
 )
 
+const complete = "complete"
+
+// state says whether the result can be relied on.
+func (a *answer) state() string {
+	switch reasons := slices.Concat(a.gaps, a.doubts); {
+	case len(reasons) > 0:
+		return "INCOMPLETE: " + clip(strings.Join(reasons, "; "), a.budget/10)
+	case a.inDoubt > 0:
+		return "UNCERTAIN: " + plural(a.inDoubt, "result") + " in doubt"
+	case a.hasAccepted:
+		return "complete, except for doubts that the team has accepted"
+	}
+	return complete
+}
+
 // String returns the text of the page.
 func (a *answer) String() string {
-	state := "complete"
-	if reasons := slices.Concat(a.gaps, a.doubts); len(reasons) > 0 {
-		state = "INCOMPLETE: " + clip(strings.Join(reasons, "; "), a.budget/10)
-	} else if a.hasAccepted {
-		state = "complete, except for doubts that the team has accepted"
-	}
+	state := a.state()
 	result := clip(oneLine(a.result), a.budget/5)
-	state = "As of " + formatTime(a.time) + "; " + state
+	asOf := "As of " + formatTime(a.time) + "; "
 	notes := ""
 	if len(a.notes) > 0 {
 		notes = "\n" + clip(strings.Join(a.notes, "\n"), a.budget/6)
 	}
-	left := a.budget - tokens(result+state+notes) - stateTokens - restTokens
+	left := a.budget - tokens(result+asOf+state+notes) - stateTokens - restTokens
 
 	var list strings.Builder
 	from := min(a.skip, len(a.items))
@@ -141,6 +153,9 @@ func (a *answer) String() string {
 	for _, c := range a.unlisted {
 		rest.add(c.key, c.n)
 	}
+	if state == complete && (len(rest) > 0 || from > 0) {
+		state = "complete counts, partial list"
+	}
 	if total := len(a.items) + a.unlisted.total(); next-from < total && next > from {
 		state += fmt.Sprintf("; items %s to %s of %s are listed", number(from+1), number(next), number(total))
 	} else if next == from && from > 0 {
@@ -157,7 +172,7 @@ func (a *answer) String() string {
 			fmt.Fprintf(&list, " To continue, call again with cursor=%q.", strconv.Itoa(next))
 		}
 	}
-	return result + "\n" + state + "." + notes + list.String()
+	return result + "\n" + asOf + state + "." + notes + list.String()
 }
 
 // counts are numbers by key, in the order in which the keys were first added.

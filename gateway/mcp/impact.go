@@ -70,6 +70,7 @@ func impact(ctx context.Context, c *call, in impactArguments) error {
 	if effects["BREAKS"] == 0 && len(listed.Fixes) > 0 {
 		c.result += fmt.Sprintf(" You still have to fix %s.", plural(len(listed.Fixes), "thing"))
 	}
+	c.inDoubt = doubts
 	if doubts > 0 {
 		c.result += fmt.Sprintf(" In doubt: %s of these.", number(doubts))
 	}
