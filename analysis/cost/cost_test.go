@@ -268,6 +268,22 @@ func TestUnusedListsSeedsAndColumnsOfSources(t *testing.T) {
 	}
 }
 
+func TestUnusedNamesEveryColumn(t *testing.T) {
+	var g snapshottest.Graph
+	g.Flow("raw", "board")
+	g.Store("board").Facts.Kind, g.Store("raw").Facts.Columns = "DASHBOARD", []graph.Field{{Path: "a"}}
+	unread := func(stores []snapshot.Node) (map[snapshot.Node][]string, error) {
+		return map[snapshot.Node][]string{stores[0]: strings.Fields("a b c d e f g h i j k l")}, nil
+	}
+	r, err := newModel(&g, nil).Unused(UnusedQuery{Demand: &report.Demand{}, OfSources: true, UnreadColumns: unread})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := snapshottest.Rows(t, r)[0].Reason; !strings.Contains(got, ": a, b, c, d, e, f, g, h, i, j, k and l.") {
+		t.Errorf("got %s", got)
+	}
+}
+
 func TestUnusedKnowsNamesakes(t *testing.T) {
 	var g snapshottest.Graph
 	g.Task("build", "raw", "prod.report")

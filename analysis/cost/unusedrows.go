@@ -44,6 +44,15 @@ func (u *unused) Cell(i, column int) report.Cell {
 	}
 }
 
+// listAll is report.Enumerate without its limit.
+func listAll(names []string) string {
+	last := len(names) - 1
+	if last < 1 {
+		return strings.Join(names, "")
+	}
+	return strings.Join(names[:last], ", ") + " and " + names[last]
+}
+
 // Explain implements report.Rows.
 func (u *unused) Explain(i int) (e report.Explanation) {
 	row := &u.rows[i]
@@ -65,9 +74,9 @@ func (u *unused) Explain(i int) (e report.Explanation) {
 			e.Mention(u.graph, other))
 		return e
 	case unusedColumns:
-		e.Reason = fmt.Sprintf("Nothing downstream uses %s, and no query read them %s: %s.", some, period, report.Enumerate(columns))
+		e.Reason = fmt.Sprintf("Nothing downstream uses %s, and no query read them %s: %s.", some, period, listAll(columns))
 	case noColumnReader:
-		e.Reason = fmt.Sprintf("Nothing downstream uses %s: %s. There is no query log to show whether people query them.", some, report.Enumerate(columns))
+		e.Reason = fmt.Sprintf("Nothing downstream uses %s: %s. There is no query log to show whether people query them.", some, listAll(columns))
 	}
 	if u.isAbandoned(row.node) {
 		e.Reason += " The jobs that used to read it no longer do."
