@@ -9,7 +9,7 @@ import (
 )
 
 // firstCommands are those that the first help explains.
-var firstCommands = strings.Fields("demo scan search describe explain lineage affected why incidents serve")
+var firstCommands = strings.Fields("demo scan search describe explain lineage affected impact why incidents serve")
 
 // helpWidth is the width at which lists and the descriptions of flags are wrapped.
 const helpWidth = 100
@@ -20,6 +20,11 @@ comes from and what depends on it, for tables, columns and jobs.
 Usage: headwater COMMAND [flags] [arguments]
 `
 
+const helpOnChanges = `
+Before you make a change, ask affected: you name a column, table or job, and it searches the graph.
+To check a pull request, run impact in the repository: it finds the changes by comparing revisions.
+`
+
 // help prints the commands that most people need, and the names of the others.
 func help(w io.Writer) {
 	fmt.Fprint(w, helpHead, "\n")
@@ -27,6 +32,7 @@ func help(w io.Writer) {
 		c, _ := findCommand(name)
 		fmt.Fprintf(w, "  %-10s %s\n", c.name, c.short)
 	}
+	fmt.Fprint(w, helpOnChanges)
 	var others []string
 	for _, c := range commands(w, w) {
 		if !slices.Contains(firstCommands, c.name) && !strings.HasPrefix(c.short, "deprecated") {

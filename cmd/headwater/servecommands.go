@@ -52,7 +52,8 @@ func runRegion(f *flag.FlagSet, c *server.RegionConfig, logTo io.Writer) func(co
 	c.ScanProgram = self
 	return configured(f, c, &c.LogLevel, logTo, func(ctx context.Context, logger *slog.Logger) error {
 		return server.RunRegion(ctx, *c, logger, func(url string) {
-			logger.Info("serving", "region", c.Region, "graphql", url+"/graphql", "editor", url+"/graphiql/", "openlineage", url+"/api/v1/lineage", "data", c.Data)
+			logger.Info("serving", "region", c.Region, "ui", url, "graphql", url+"/graphql", "editor", url+"/graphiql/",
+				"openlineage", url+"/api/v1/lineage", "data", c.Data)
 		})
 	})
 }
@@ -96,7 +97,8 @@ func gatewayCommand(logTo io.Writer) func(*flag.FlagSet) func(context.Context, [
 				return err
 			}
 			return s.Run(ctx, func(url string) {
-				logger.Info("serving", "gateway", c.Name, "graphql", url+"/graphql", "editor", url+"/graphiql/", "raft", c.Raft, "data", c.Data)
+				logger.Info("serving", "gateway", c.Name, "ui", url, "graphql", url+"/graphql", "editor", url+"/graphiql/",
+					"raft", c.Raft, "data", c.Data)
 			})
 		})
 	}
