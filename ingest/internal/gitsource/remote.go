@@ -40,7 +40,7 @@ func URL(from string) string {
 type Remote struct {
 	// url has neither options nor credentials, so messages may show it.
 	url url.URL
-	// address is what git is given. In git@host:path the path is relative to the home directory, which url can't express.
+	// address is what git is given. Unlike url, it can have a path relative to the home directory: git@host:path.
 	address    string
 	user       *url.Userinfo
 	secretFile string
@@ -131,7 +131,7 @@ func (r *Remote) explain(err error, secret string) error {
 	case errors.Is(err, transport.ErrRepositoryNotFound):
 		reason = "the repository does not exist, or the secret gives no access to it"
 	case strings.Contains(reason, "no space after hash"): // the hash is longer than one of SHA-1
-		reason = "repositories in the SHA-256 object format can't be fetched; clone it with git, and scan that directory"
+		reason = "the SHA-256 object format can't be fetched; clone it with git, and scan that directory"
 	case strings.Contains(reason, "knownhosts:"):
 		reason += "; the server's key must be in ~/.ssh/known_hosts, or in the file that SSH_KNOWN_HOSTS names"
 	case secret != "":

@@ -32,7 +32,8 @@ type treeWriter struct {
 
 // writeTree writes the files of the Remote's folder, and those that name its owners. Nothing is written outside dir.
 func (r *Remote) writeTree(
-	ctx context.Context, dir string, objects storer.EncodedObjectStorer, tree *object.Tree, maxFiles int, maxBytes int64,
+	ctx context.Context, dir string, objects storer.EncodedObjectStorer, tree *object.Tree,
+	maxFiles int, maxBytes int64,
 ) (submodules []string, _ error) {
 	root, err := os.OpenRoot(dir)
 	if err != nil {
