@@ -18,6 +18,9 @@ import (
 //go:embed probe.json
 var probeResults []byte
 
+// metabase is the namespace of the dashboards, which the demo sends as a connected source.
+const metabase = "metabase://reports.shop.example"
+
 // sendApplications sends what the applications send and a query log, each to its region, and waits until it can be queried.
 func (p *Platform) sendApplications(ctx context.Context, now time.Time) error {
 	requests, err := shop.Requests()
@@ -29,7 +32,12 @@ func (p *Platform) sendApplications(ctx context.Context, now time.Time) error {
 		return err
 	}
 	for _, r := range append(requests, queries) {
-		if err := p.send(ctx, r); err != nil {
+		if bytes.Contains(r.Body, []byte(metabase)) {
+			err = p.sendAsSource(ctx, "metabase", r)
+		} else {
+			err = p.send(ctx, r)
+		}
+		if err != nil {
 			return fmt.Errorf("send the sample applications to region %s: %w", r.Region, err)
 		}
 	}

@@ -38,7 +38,7 @@ func (p *Platform) openGateways(ctx context.Context, listen string, more http.Ha
 		c := server.DefaultGatewayConfig()
 		c.Name, c.Listen, c.Raft, c.Serves, c.First, c.Data, c.LogLevel = self.Name, serves[i], self.Address, self.URL, first, "", "warn"
 		c.Kafka, c.Timeout = p.kafka, cmp.Or(p.timeout, c.Timeout)
-		c.AllowOrigin = p.allowOrigin
+		c.AllowOrigin, c.Notify = p.allowOrigin, p.receivers
 		if p.answers < 0 {
 			c.Answers = 0
 		}

@@ -27,11 +27,18 @@ func (p *Platform) addNight(ctx context.Context, now time.Time) error {
 	if err == nil {
 		err = p.send(ctx, others)
 	}
+	if err == nil {
+		err = p.addDeadLetter(ctx, now)
+	}
+	table := catalog.Node{Kind: graph.DataStoreKind, Region: shop.Reports, Namespace: shop.Namespace, Name: shop.CashTable}
+	if err == nil {
+		err = p.watchCashReport(ctx, table, now)
+	}
 	if err != nil {
 		return err
 	}
 	return p.change(ctx, []catalog.Change{catalog.SetDeadline{Deadline: catalog.Deadline{
 		Name: shop.CashDeadline, At: shop.CashDue, TimeZone: zone, Why: "Treasury needs this report to move money when the banks open.",
-		Of: catalog.Node{Kind: graph.DataStoreKind, Region: shop.Reports, Namespace: shop.Namespace, Name: shop.CashTable},
+		Of: table,
 	}}})
 }

@@ -49,6 +49,8 @@ type Platform struct {
 	kafka string
 	// answers is negative if the gateways cache no answers.
 	answers int
+	// receivers are those of the gateways.
+	receivers []server.NotifyReceiver
 	// timeout, unless zero, is the time limit of a query.
 	timeout server.Duration
 
@@ -121,6 +123,9 @@ func (p *Platform) open(ctx context.Context, listen string, now time.Time) (even
 		return events, err
 	}
 	if err := p.sendApplications(ctx, now); err != nil {
+		return events, err
+	}
+	if err := p.openReceiver(ctx); err != nil {
 		return events, err
 	}
 	if err := p.openGateways(ctx, listen, p.handler(ctx)); err != nil {

@@ -54,7 +54,7 @@ func (s *Region) routes() (http.Handler, error) {
 			r, err := s.Node.Delete(ctx, n)
 			return r.String(), err
 		},
-		Undo: s.undoForClient, Uncached: m.uncached,
+		Undo: s.undoForClient, Operator: regionOperator{s}, Uncached: m.uncached,
 		Declare: s.declareForClient, Usage: s.usageForClient, Runs: s.runsWithLineage, Authorize: authorizeField, Serving: s.serving, Catalog: catalog, Who: author,
 	})
 	if err != nil {
@@ -125,6 +125,7 @@ func (s *Region) routeGateways() (err error) {
 	undo.Finish.Handle(calls, s.finishRetractions)
 	undo.Method.Handle(calls, s.undoForGateway)
 	shared.Restricted.Handle(calls, func(context.Context, bool) (bool, error) { return s.router.restriction.applies(), nil })
+	regionOperator{s}.serve(calls)
 	s.indexes.words.Serve(calls)
 	s.indexes.firstTags.Serve(calls)
 	s.indexes.names.Serve(calls)

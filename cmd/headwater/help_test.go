@@ -76,7 +76,7 @@ func TestWrongUsage(t *testing.T) {
 		"lineage a b --columns --processes": "Usage: headwater lineage",
 		"search":                            "specify search words",
 		"why":                               "headwater incidents",
-		"reads":                             "specify a table name or --user",
+		"reads":                             "specify a table name, --user or --tag",
 		"impact crm.users":                  "headwater affected",
 		"delete a":                          "specify the namespace too",
 		"admin regoin list":                 "did you mean region?",

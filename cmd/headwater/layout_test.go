@@ -185,9 +185,10 @@ var layout = map[string][]string{
 	"internal/cluster/touched":      {"graph", "graph/plan", "internal/cluster/call"},
 	"internal/cluster/shared":       {"graph/plan", "graph", "internal/cluster/call", "internal/doubt"},
 	// Previews and retractions.
-	"internal/arrival":        {"graph", "ingest", "internal/cluster/undo"},
-	"internal/cluster/undo":   {"graph", "internal/cluster/call"},
-	"region/internal/journal": {"graph", "graph/codec", "ingest", "internal/cluster/undo"},
+	"internal/arrival":          {"graph", "ingest", "internal/cluster/undo"},
+	"internal/cluster/operator": {"graph/view", "internal/cluster/call"},
+	"internal/cluster/undo":     {"graph", "internal/cluster/call"},
+	"region/internal/journal":   {"graph", "graph/codec", "ingest", "internal/cluster/undo"},
 
 	// It removes secrets from the folders of earlier releases.
 	"internal/service/scrub": {"graph", "graph/pebble", "graph/plan", "ingest/redact", "region/bus", "region/log"},
@@ -233,7 +234,7 @@ var layout = map[string][]string{
 	"region/bus/kafka":          {"broker", "graph", "region/bus"},
 	"region/cdc":                {"internal/columntype", "graph", "graph/codec", "graph/pebble", "graph/plan", "graph/view", "region/bus"},
 	"region/forward":            {"graph", "graph/pebble", "graph/plan", "graph/view", "ingest/openlineage", "ingest/redact", "region/bus", "internal/retry"},
-	"region/standby":            {"graph", "region/log", "region/term", "internal/retry"},
+	"region/standby":            {"internal/cluster/operator", "graph", "region/log", "region/term", "internal/retry"},
 	"region/term":               {},
 	"region/rpc":                {"region/rpc/internal/regionpb", "analysis/health", "graph", "graph/codec", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/runs", "ingest/usage", "internal/cluster/call", "internal/doubt", "internal/problem"},
 	// The messages of region/rpc, and what generates them.
@@ -269,7 +270,7 @@ var layout = map[string][]string{
 	"access":                  {"graph", "internal/usertext"},
 
 	// Gateways over regions.
-	"gateway":              {"analysis/health", "broker", "gateway/api", "gateway/border", "gateway/catalog", "gateway/federation", "gateway/feed", "gateway/internal/fanout", "gateway/internal/sharing", "graph", "graph/view", "ingest/declared", "ingest/naming", "ingest/redact", "ingest/usage", "internal/cluster/call", "internal/cluster/remote", "internal/cluster/shared", "internal/cluster/undo", "internal/doubt", "internal/retry", "member", "region/bus", "region/bus/embedded", "region/bus/kafka", "region/cdc", "region/rpc", "region/term"},
+	"gateway":              {"internal/cluster/operator", "analysis/health", "broker", "gateway/api", "gateway/border", "gateway/catalog", "gateway/federation", "gateway/feed", "gateway/internal/fanout", "gateway/internal/sharing", "graph", "graph/view", "ingest/declared", "ingest/naming", "ingest/redact", "ingest/usage", "internal/cluster/call", "internal/cluster/remote", "internal/cluster/shared", "internal/cluster/undo", "internal/doubt", "internal/retry", "member", "region/bus", "region/bus/embedded", "region/bus/kafka", "region/cdc", "region/rpc", "region/term"},
 	"gateway/border":       {"internal/identity/earlier", "gateway/catalog", "graph", "graph/view", "ingest/naming", "internal/cluster/remote", "internal/identity/dated"},
 	"gateway/cache":        {"graph", "graph/view"},
 	"gateway/catalog":      {"internal/accept", "graph", "ingest/naming", "internal/identity/wildcard", "member", "gateway/internal/pattern", "gateway/catalog/internal/gate"},
@@ -279,7 +280,7 @@ var layout = map[string][]string{
 	"gateway/policy":       {"internal/traced", "internal/identity/earlier", "internal/identity/reported", "internal/identity/dated", "ingest/naming", "internal/identity/nametext", "internal/mention", "internal/fieldpath", "access", "analysis/health", "analysis/report", "analysis/tags", "gateway/border", "gateway/catalog", "graph", "graph/plan", "graph/view", "graph/walk", "ingest/runs", "ingest/usage", "internal/columntype", "ingest/metadata"},
 	"gateway/federation":   {"internal/fieldpath", "gateway/border", "graph", "graph/plan", "graph/view", "graph/walk", "internal/cluster/call"},
 	"gateway/api":          {"access", "analysis/affected", "gateway/catalog", "gateway/internal/api", "graph", "ingest/derive", "ingest/sql"},
-	"gateway/internal/api": {"internal/traced", "internal/problem", "internal/need", "analysis/script", "internal/identity/sametable", "internal/identity/reported", "internal/service/catalogfile", "internal/service/inventory", "internal/cluster/call", "internal/accept", "internal/phrase", "internal/fieldpath", "internal/cluster/undo", "internal/jobs/jobstate", "gateway/internal/transport", "graph/snapshot", "analysis/change", "gateway/search", "gateway/policy", "analysis/tags", "gateway/tagging", "access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage", "gateway/internal/pattern", "internal/doubt", "internal/mention", "internal/identity/dated", "gateway/internal/runlineage", "internal/jobs/runuse", "internal/columntype"},
+	"gateway/internal/api": {"internal/cluster/operator", "internal/traced", "internal/problem", "internal/need", "analysis/script", "internal/identity/sametable", "internal/identity/reported", "internal/service/catalogfile", "internal/service/inventory", "internal/cluster/call", "internal/accept", "internal/phrase", "internal/fieldpath", "internal/cluster/undo", "internal/jobs/jobstate", "gateway/internal/transport", "graph/snapshot", "analysis/change", "gateway/search", "gateway/policy", "analysis/tags", "gateway/tagging", "access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage", "gateway/internal/pattern", "internal/doubt", "internal/mention", "internal/identity/dated", "gateway/internal/runlineage", "internal/jobs/runuse", "internal/columntype"},
 	// It writes the files of exports.
 	"gateway/internal/parquetfile": {},
 	// GraphQL without a knowledge of the schema.

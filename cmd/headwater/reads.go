@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"errors"
 	"flag"
 	"fmt"
 	"io"
@@ -33,10 +32,8 @@ func readsCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []str
 			switch {
 			case len(args) == 2:
 				of = apiclient.NodeRef{Namespace: args[0], Name: args[1], Region: *region, Kind: "DATASTORE"}
-			case len(args) == 0 && *user == "" && *tag != "":
-				return errors.New("--tag requires --user or a table name")
-			case len(args) == 0 && *user == "":
-				return wrongFlags("specify a table name or --user")
+			case len(args) == 0 && *user+*tag == "":
+				return wrongFlags("specify a table name, --user or --tag")
 			case len(args) != 0:
 				return errUsage
 			}

@@ -32,6 +32,7 @@ func Definitions() []Definition {
 		layersReport,
 		driftReport,
 		connectionsReport,
+		ownersReport,
 	}
 }
 

@@ -146,6 +146,10 @@ var (
 		"no reads are recorded for this user; Headwater records only reads of tagged tables in connected query logs",
 		"このユーザーの読み取りの記録はありません。記録されるのは、接続済みクエリログにあるタグ付きテーブルの読み取りだけです",
 		"没有此用户的读取记录；Headwater 只记录已接入的查询日志中对带标签表的读取")
+	NoReadsOfTag = define("NO_READS_OF_TAG", notConnected,
+		"no reads are recorded for this tag; Headwater records only reads of tagged tables in connected query logs",
+		"このタグの読み取りの記録はありません。記録されるのは、接続済みクエリログにあるタグ付きテーブルの読み取りだけです",
+		"没有此标签的读取记录；Headwater 只记录已接入的查询日志中对带标签表的读取")
 	RowsUnlogged = define("ROWS_UNLOGGED", notConnected,
 		"no query log covers %s of the listed items, so people may still be querying them",
 		"{0} 行はクエリログの対象外のため、実際には読まれている可能性があります",

@@ -182,6 +182,30 @@ type DayUsage struct {
 	Reads int `json:"reads"`
 }
 
+// An event that a region could not decode or apply. `headwater dead` shows its content.
+type DeadLetter struct {
+	// The region.
+	Region string `json:"region"`
+	// Identifies the dead letter within its region, for example `1042.0`.
+	Key string `json:"key"`
+	// When the region received the event.
+	At string `json:"at"`
+	// The job or data store that the event is about, or where it came from if it could not be decoded.
+	Subject string `json:"subject"`
+	// Why the event was rejected.
+	Reason string `json:"reason"`
+}
+
+// The dead letters of all regions.
+type DeadLetters struct {
+	// The dead letters, sorted by region, oldest first.
+	Letters []*DeadLetter `json:"letters"`
+	// Whether a region has more than `first` dead letters.
+	HasMore bool `json:"hasMore"`
+	// The regions that did not respond.
+	Gaps []*view.Gap `json:"gaps"`
+}
+
 // A job or table with a deadline or priority. The prediction applies to the latest occurrence of the deadline for which
 // runs have started.
 type Deadline struct {
@@ -1177,6 +1201,30 @@ type RecentChanges struct {
 	Certain bool `json:"certain"`
 	// The regions that did not respond.
 	Gaps []*view.Gap `json:"gaps"`
+}
+
+// The copies of all regions.
+type RegionCopies struct {
+	// The copies, sorted by region. Each region's primary comes first.
+	Copies []*RegionCopy `json:"copies"`
+	// The regions that did not respond. Their copies are unknown.
+	Gaps []*view.Gap `json:"gaps"`
+}
+
+// The primary or a standby of a region, as the primary sees it.
+type RegionCopy struct {
+	// The region.
+	Region string `json:"region"`
+	// The address of the copy, as host:port.
+	Address string `json:"address"`
+	// True for the primary, false for a standby.
+	Primary bool `json:"primary"`
+	// Whether a standby is following the primary's log. Always true for the primary.
+	Connected bool `json:"connected"`
+	// When a standby last asked for the log. Null for the primary, and if it has not asked since the primary started.
+	LastContact *string `json:"lastContact"`
+	// The number of log entries that a standby has not confirmed. Null if `lastContact` is null.
+	EntriesBehind *float64 `json:"entriesBehind"`
 }
 
 // An analysis of the whole graph, in table form.
@@ -3692,6 +3740,8 @@ const (
 	RightAudit Right = "AUDIT"
 	// Change policies, and add or remove gateways.
 	RightAdminister Right = "ADMINISTER"
+	// See metrics.
+	RightObserve Right = "OBSERVE"
 )
 
 var AllRight = []Right{
@@ -3699,11 +3749,12 @@ var AllRight = []Right{
 	RightEdit,
 	RightAudit,
 	RightAdminister,
+	RightObserve,
 }
 
 func (e Right) IsValid() bool {
 	switch e {
-	case RightRead, RightEdit, RightAudit, RightAdminister:
+	case RightRead, RightEdit, RightAudit, RightAdminister, RightObserve:
 		return true
 	}
 	return false

@@ -72,6 +72,8 @@ const queryOfEveryField = `query($ds: NodeRef!, $col: NodeRef!, $job: NodeRef!, 
 	serviceMap { services { service { id } handled { ...numbers } } dataStores { id } edges { from to use traffic { ...numbers } } complete certain doubts { ...doubt } gaps { region reason } }
 	regions { name healthy problem revision position settled lagSeconds
 		sources { name kind description pulled lastAttempt lastSuccess error items problemCount problems { where line reason unread } } }
+	regionCopies { copies { region address primary connected lastContact entriesBehind } gaps { region } }
+	deadLetters { letters { region key at subject reason } hasMore gaps { region } }
 	aliasConflicts { nodes { name { id region namespace name } targets { id region namespace name } } edges { cursor node { name { id } } } pageInfo { hasNextPage endCursor } }
 	process: node(of: $job) { ...all }
 	sqlChain(of: $col) { steps { process { id } dataStore { id } column distance sql formulas { name expression } assumes dialect
@@ -138,6 +140,7 @@ mutation acceptDoubts { acceptDoubts(doubts: [], reason: "") { version } reopenD
 mutation undo {
 	retract(since: "") { applied reports estimated added changed deleted caveats gaps { region }
 		senders { region client source reports firstArrival lastArrival } changes { effect kind region namespace name details } }
+	replayDeadLetter(region: "", key: "") dropDeadLetter(region: "", key: "")
 	retireJobs { applied count spared gaps { region } jobs { region namespace name environment activity lastRunAt } }
 }
 mutation changeTags {

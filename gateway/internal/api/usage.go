@@ -150,14 +150,19 @@ func (q *query) Reads(ctx context.Context, user *string, of *NodeRef, tag, from,
 		}
 	}
 	switch _, invalid := hex.DecodeString(question.After); {
-	case question.User == "" && of == nil:
-		return nil, badInput("user: at least one of `user` and `of` is required")
+	case question.User+question.Tag == "" && of == nil:
+		return nil, badInput("user: at least one of `user`, `of` and `tag` is required")
 	case !question.From.Before(question.To):
 		return nil, badInput("from: must be before to")
 	case invalid != nil:
 		return nil, badInput("after: must be the `next` value from a previous page")
 	}
-	a, err := q.askUsage(ctx, question, of)
+	var a usageAnswer
+	if question.User == "" && of == nil {
+		a, err = q.askReadsByTag(ctx, question)
+	} else {
+		a, err = q.askUsage(ctx, question, of)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -190,6 +195,9 @@ func (q *query) Reads(ctx context.Context, user *string, of *NodeRef, tag, from,
 func (q *query) basisOfReads(ctx context.Context, a *usageAnswer, question usage.Question, of *NodeRef) (basis, error) {
 	if len(a.Readers) > 0 && of == nil || !wantsDoubts(ctx) {
 		return a.basis(problem.Value{}), nil
+	}
+	if of == nil && question.User == "" {
+		return a.basis(problem.NoReadsOfTag.New()), nil
 	}
 	if of == nil {
 		return a.basis(problem.NoReadsOfUser.New()), nil

@@ -43,6 +43,10 @@ func ParseArguments(ctx context.Context, field string, raw map[string]any) (map[
 		return new(executionContext).field_Mutation_retract_args(ctx, raw)
 	case "Mutation.retireJobs":
 		return new(executionContext).field_Mutation_retireJobs_args(ctx, raw)
+	case "Mutation.replayDeadLetter":
+		return new(executionContext).field_Mutation_replayDeadLetter_args(ctx, raw)
+	case "Mutation.dropDeadLetter":
+		return new(executionContext).field_Mutation_dropDeadLetter_args(ctx, raw)
 	case "Mutation.removeRegion":
 		return new(executionContext).field_Mutation_removeRegion_args(ctx, raw)
 	case "Mutation.setNamespaceRule":
@@ -183,6 +187,8 @@ func ParseArguments(ctx context.Context, field string, raw map[string]any) (map[
 		return new(executionContext).field_Query_paths_args(ctx, raw)
 	case "Query.serviceMap":
 		return new(executionContext).field_Query_serviceMap_args(ctx, raw)
+	case "Query.deadLetters":
+		return new(executionContext).field_Query_deadLetters_args(ctx, raw)
 	case "Query.aliasConflicts":
 		return new(executionContext).field_Query_aliasConflicts_args(ctx, raw)
 	case "Query.compareCatalogFile":

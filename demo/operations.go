@@ -1,0 +1,84 @@
+package demo
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"time"
+
+	"headwater/demo/shop"
+	"headwater/gateway/catalog"
+	"headwater/graph"
+	"headwater/ingest"
+	"headwater/ingest/openlineage"
+	"headwater/ingest/source"
+	"headwater/server"
+)
+
+// onCall is the name of the demo's receiver of notifications.
+const onCall = "on-call"
+
+// openReceiver starts a webhook on the loopback interface that accepts and discards messages, until ctx ends.
+func (p *Platform) openReceiver(ctx context.Context) error {
+	ln, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		return fmt.Errorf("start the receiver %s: %w", onCall, err)
+	}
+	webhook := &http.Server{
+		ReadHeaderTimeout: time.Minute,
+		Handler:           http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { _, _ = io.Copy(io.Discard, r.Body) }),
+	}
+	context.AfterFunc(ctx, func() { _ = webhook.Close() })
+	p.running.Go(func() {
+		if err := webhook.Serve(ln); !errors.Is(err, http.ErrServerClosed) {
+			p.fail(fmt.Errorf("receiver %s: %w", onCall, err))
+		}
+	})
+	p.receivers = []server.NotifyReceiver{{Name: onCall, Kind: "webhook", URL: "http://" + ln.Addr().String()}}
+	return nil
+}
+
+// watchCashReport adds a rule that is older than last night, so that the failed job causes a notification.
+func (p *Platform) watchCashReport(ctx context.Context, table catalog.Node, now time.Time) error {
+	rule := catalog.NotificationRule{
+		Name: shop.CashDeadline, Of: table, Upstream: true, Events: catalog.Events(), Receiver: onCall,
+	}
+	_, err := p.Gateways[0].Gateway.Catalog.Change(ctx, catalog.Command{
+		Who: "demo", At: now.AddDate(0, 0, -2).UnixNano(), Change: catalog.SetNotificationRule{NotificationRule: rule},
+	})
+	return err
+}
+
+// addDeadLetter sets an invalid event aside, as a region does with one from Kafka.
+func (p *Platform) addDeadLetter(ctx context.Context, now time.Time) error {
+	body := []byte(`{"eventType": "COMPLETE", "eventTime": "last night", "run": {"runId": "7"},
+		"job": {"namespace": "shop-warehouse", "name": "returns_daily"}}`)
+	decoded := openlineage.Decode(ingest.Message{Body: body, Region: shop.Lake, Received: now})
+	if !decoded.Fatal() {
+		return errors.New("the sample of an invalid event was accepted")
+	}
+	message := ingest.Undecoded{Source: "kafka lineage/0@1042", Reason: decoded.Rejected[0].Error(), Body: body}
+	_, err := p.regions[shop.Lake].server.Node.AppendDelivery(ctx, ingest.Delivery{
+		Events: make([][]graph.Delta, 1), Undecoded: map[int]ingest.Undecoded{0: message},
+	})
+	return err
+}
+
+// sendAsSource sends a batch of messages as the scan of a connected source.
+func (p *Platform) sendAsSource(ctx context.Context, name string, r shop.Request) error {
+	var messages []json.RawMessage
+	if err := json.Unmarshal(r.Body, &messages); err != nil {
+		return err
+	}
+	var listing ingest.Listing
+	for i, m := range messages {
+		listing.Items = append(listing.Items, ingest.Item{Where: fmt.Sprint("item ", i+1), Body: m})
+	}
+	region := source.LoadOptions{Server: "http://" + p.regions[r.Region].config.Listen}
+	_, err := source.SendListing(ctx, name, "dashboards", &listing, region)
+	return err
+}

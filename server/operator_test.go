@@ -1,0 +1,55 @@
+package server
+
+import (
+	"fmt"
+	"testing"
+
+	"headwater/graph"
+	"headwater/ingest"
+)
+
+func TestDeadLettersInGraphQL(t *testing.T) {
+	s := serveNames(t, regionConfigForTest(t))
+	_, err := s.region.Node.AppendDelivery(t.Context(), ingest.Delivery{
+		Events: make([][]graph.Delta, 2),
+		Undecoded: map[int]ingest.Undecoded{
+			0: {Source: "queue", Reason: "invalid", Body: []byte(`{}`)},
+			1: {Source: "queue", Reason: "too large", Body: []byte(`{"dataStore": {"namespace": "db", "name": "t"}}`)},
+		},
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	letters, err := s.region.Node.Dead().DeadLetters("", 2)
+	if err != nil {
+		t.Fatal(err)
+	}
+	resolve := func(verb string, i int) string {
+		return fmt.Sprintf(`mutation { %sDeadLetter(region: %q, key: %q) }`, verb, s.region.config.Region, letters[i].ID)
+	}
+	s.want(`{ deadLetters(first: 1) { letters { reason } hasMore } }`, `[{"reason":"invalid"}],"hasMore":true`)
+	s.want(resolve("replay", 0), "still can't be decoded")
+	s.want(resolve("replay", 1), `"replayDeadLetter":true`)
+	s.want(resolve("drop", 0), `"dropDeadLetter":true`)
+	s.want(resolve("drop", 0), "no such dead letter")
+	s.want(`{ deadLetters { letters { reason } hasMore } }`, `[],"hasMore":false`)
+}
+
+func TestOperatorsAndAuditorsAskAllRegions(t *testing.T) {
+	t.Parallel()
+	file, tokens := tokensForRoles(t)
+	d, intake := declarerAtGateway(t, file, tokens["admin"])
+	for region, user := range map[string]string{"eu": "ann", "us": "bob"} {
+		s := namesServer{person: d.person, url: intake[region]}
+		s.send(`{"dataStore": {"namespace": "db", "name": "shop.t", "tags": {"pii": ""}}}`)
+		s.send(`{"dataStore": {"namespace": "db", "name": "shop.u", "tags": {"cost": ""}}}`)
+		s.sendLog("queries", "db", queryLog(0, user+": select a from t", "eve: select b from u"))
+	}
+	d.await(`{ reads(tag: "pii") { readers { user reads } complete } }`,
+		`[{"user":"ann","reads":1},{"user":"bob","reads":1}],"complete":true`)
+	d.await(fmt.Sprintf(`mutation { setRegion(name: "asia", addresses: [%q]) { changed } }`, freeAddress(t)), `"changed":`)
+	d.await(`{ regionCopies { copies { region primary } gaps { region } } }`,
+		`[{"region":"eu","primary":true},{"region":"us","primary":true}],"gaps":[{"region":"asia"}]`)
+	d.await(`{ deadLetters { letters { key } gaps { region } } }`, `[],"gaps":[{"region":"asia"}]`)
+	d.await(`{ reads(tag: "pii") { complete gaps { region } } }`, `false,"gaps":[{"region":"asia"}]`)
+}
