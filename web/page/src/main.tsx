@@ -1,6 +1,6 @@
 import '@fontsource-variable/inter/wght.css'
 import {QueryClientProvider} from '@tanstack/react-query'
-import {AlarmClock, ClipboardList, FolderTree, Siren, SunMoon} from 'lucide-react'
+import {AlarmClock, ClipboardList, FolderTree, ServerCog, Siren, SunMoon} from 'lucide-react'
 import {lazy, StrictMode, Suspense, type ComponentType, type ReactNode} from 'react'
 import {createRoot} from 'react-dom/client'
 import {queries} from './api/client'
@@ -41,6 +41,7 @@ const Deadlines = lazy(() => import('./health/deadlines').then(m => ({default: m
 const Reports = lazy(() => import('./reports/reports').then(m => ({default: m.Reports})))
 const LineageTable = lazy(() => import('./lineage/table').then(m => ({default: m.LineageTable})))
 const Incidents = lazy(() => import('./health/incidents').then(m => ({default: m.Incidents})))
+const Operations = lazy(() => import('./operations/operations').then(m => ({default: m.Operations})))
 
 /** Returns what a view shows below the header, or null for the platform. */
 function contentOf(view: View): ReactNode {
@@ -48,6 +49,7 @@ function contentOf(view: View): ReactNode {
   if (view.report) return <Reports />
   if (view.deadline) return <Deadlines />
   if (view.incidents) return <Incidents />
+  if (view.operations) return <Operations />
   if (view.about || view.browse || view.find) return <Catalog />
   if (!view.of) return null
   return view.table === 'down' ? <Affected /> : view.table ? <LineageTable /> : <Lineage />
@@ -58,6 +60,7 @@ const sections = [
   {name: 'incidents', Icon: Siren, open: () => showOnly({incidents: true})},
   {name: 'deadlines', Icon: AlarmClock, open: () => showDeadlines(allDeadlines)},
   {name: 'reports', Icon: ClipboardList, open: () => showReport(firstReport)},
+  {name: 'operations', Icon: ServerCog, open: () => showOnly({operations: 'cluster'})},
 ] as const
 
 function Page() {

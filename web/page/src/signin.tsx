@@ -32,7 +32,7 @@ const texts = {
 
 const text = (key: keyof typeof texts): string => texts[key][language]
 
-function useAccount(): {account: Account | undefined; loading: boolean} {
+export function useAccount(): {account: Account | undefined; loading: boolean} {
   const {data, isPending} = useQuery({queryKey: ['account'], queryFn: loadAccount, staleTime: 5000})
   return {account: data, loading: isPending}
 }

@@ -42,7 +42,7 @@ export function Sources() {
 }
 
 function SourceState({source, region}: {source: Source; region: string}) {
-  const {name, kind, pulled, items, error, lastAttempt, lastSuccess, problems, problemCount} = source
+  const {name, kind, pulled, items, error, lastAttempt, lastSuccess} = source
   const facts = [kind, region, !pulled && t('sourceSent'), t('sourceItems', items)]
   return (
     <section>
@@ -51,8 +51,15 @@ function SourceState({source, region}: {source: Source; region: string}) {
       </h2>
       {error && <p className="notice">{lastAttempt ? t('sourceFailed', formatTime(lastAttempt), error) : error}</p>}
       <p className="quiet">{lastSuccess ? t('lastSuccess', formatTime(lastSuccess)) : t('neverRead')}</p>
-      {problemCount > 0 && (
-        <details>
+      <SourceProblems source={source} />
+    </section>
+  )
+}
+
+export function SourceProblems({source: {problems, problemCount}}: {source: Source}) {
+  if (problemCount === 0) return null
+  return (
+<details>
           <summary>{t('problems', problemCount)}</summary>
           <ul>
             {problems.map(({where, line, reason}, i) => (
@@ -63,7 +70,5 @@ function SourceState({source, region}: {source: Source; region: string}) {
             {problemCount > problems.length && <li>{t('moreProblems', problemCount - problems.length)}</li>}
           </ul>
         </details>
-      )}
-    </section>
-  )
+)
 }

@@ -90,6 +90,15 @@ export interface View {
   unhealthy: boolean
   /** Whether the incidents are shown instead of all else. */
   incidents: boolean
+  /** The state and the assignee of the incidents that are shown, or empty for all that are not resolved. */
+  state: string
+  assignee: string
+  /** The database user whose reads are shown. */
+  user: string
+  /** How many days of reads or of resolved incidents are shown. */
+  days: number
+  /** The tab of the Operations view that is shown instead of all else. */
+  operations: string
 }
 
 export const initial: View = {
@@ -97,6 +106,7 @@ export const initial: View = {
   unimportant: false, inactive: false, unseen: false, possible: false, production: false, change: 'DATA', rows: '', newType: '', selectOnly: false, deadline: '',
   columnUp: -1, columnDown: -1, unfolded: [], allLines: false, trail: [], report: '', kind: '', owner: '', options: [], sort: '', descending: false,
   symptom: '', about: '', tab: '', filter: '', line: '', browse: '', folder: [], find: '', tag: '', unhealthy: false, incidents: false,
+  state: '', assignee: '', user: '', days: 7, operations: '',
 }
 
 /** The parts of an address that static files can't show. */
@@ -175,6 +185,9 @@ export const firstReport = '*'
 
 /** The Doubts view is listed among the reports, under this name. */
 export const doubtsReport = 'doubts'
+
+/** So are the reads of tagged data. */
+export const readsReport = 'reads'
 
 /** Shows something new, and keeps nothing of the present view. */
 export const showOnly = (view: Partial<View>, replace = false) => show({...initial, ...view}, replace)

@@ -9,6 +9,7 @@ export interface Change {
   pending: boolean
   /** Shows why the last one failed, or is null. */
   failure: ReactNode
+  error: Error | null
 }
 
 export function useChange(): Change {
@@ -17,5 +18,5 @@ export function useChange(): Change {
     networkMode: 'always',
     onSuccess: () => queries.invalidateQueries(),
   })
-  return {send: mutate, pending: isPending, failure: error && <Failure error={error} retry={() => mutate(variables)} />}
+  return {send: mutate, pending: isPending, error, failure: error && <Failure error={error} retry={() => mutate(variables)} />}
 }

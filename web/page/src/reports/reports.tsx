@@ -1,6 +1,6 @@
 // The reports on the whole graph. They all have one shape, so nothing here depends on which is shown.
 import {LoaderCircle} from 'lucide-react'
-import {useState} from 'react'
+import {lazy, useState} from 'react'
 import {useApi} from '../api/client'
 import {ReportDocument, ReportListDocument, type ReportQuery} from '../api/generated'
 import {Doubts} from '../doubts/doubts'
@@ -9,7 +9,8 @@ import {formatTime, t} from '../messages'
 import {missingFrom, type Result} from '../missing'
 import {Failure, Loading, Notes, type Note} from '../state'
 import {useTitle} from '../title'
-import {doubtsReport, firstReport, showReport, useView} from '../view'
+import {doubtsReport, firstReport, readsReport, showOnly, showReport, useView} from '../view'
+import {useTagSettings} from '../tagsettings'
 import {Download} from './download'
 import {Filters, TagFilter} from './filters'
 import {wordsOf, type ReportInfo} from './questions'
@@ -19,8 +20,11 @@ import {Summary} from './summary'
 import {ReportTable} from './table'
 import {CopyCommand} from './copycommand'
 
+const Reads = lazy(() => import('../operations/reads').then(m => ({default: m.Reads})))
+
 export function Reports() {
   const view = useView()
+  const tags = useTagSettings()?.definitions.map(d => d.name) ?? []
   const {data, error, refetch} = useApi(ReportListDocument, {})
   if (error && !data) return <Failure error={error} retry={() => void refetch()} />
   if (!data) return <Loading />
@@ -39,13 +43,18 @@ export function Reports() {
             {wordsOf(r).title}
           </button>
         ))}
+        <button aria-current={view.report === readsReport} onClick={() => showOnly({report: readsReport, tag: tags.find(name => name === 'pii') ?? tags[0] ?? ''})}>
+          {t('readsTab')}
+        </button>
         <button aria-current={showsDoubts} onClick={() => showReport(doubtsReport)}>
           {t('doubts')}
         </button>
       </nav>
       {showsDoubts ? (
         <Doubts />
-      ) : chosen ? (
+      ) : view.report === readsReport ? (
+<Reads />
+) : chosen ? (
         <ReportView key={chosen.name} info={chosen} />
       ) : (
         <p className="empty">{t('noReport')}</p>
@@ -94,7 +103,7 @@ function ReportView({info}: {info: ReportInfo}) {
         kinds={report?.kinds ?? []}
         status={report?.ready && <Status report={report} busy={result.isPlaceholderData} />}
       >
-        {(view.tag || report?.columns.some(c => c.key === 'tag')) && <TagFilter />}
+        {(view.tag || info.name === 'owners' || report?.columns.some(c => c.key === 'tag')) && <TagFilter />}
         {report?.ready && <Download variables={{...selection, first: mostRows}} notes={notesOf(report, result)} />}
         <CopyCommand name={info.name} />
       </Filters>
