@@ -59,16 +59,16 @@ function SourceState({source, region}: {source: Source; region: string}) {
 export function SourceProblems({source: {problems, problemCount}}: {source: Source}) {
   if (problemCount === 0) return null
   return (
-<details>
-          <summary>{t('problems', problemCount)}</summary>
-          <ul>
-            {problems.map(({where, line, reason}, i) => (
-              <li key={i}>
-                <b>{[where, line].filter(Boolean).join(':')}</b> {reason}
-              </li>
-            ))}
-            {problemCount > problems.length && <li>{t('moreProblems', problemCount - problems.length)}</li>}
-          </ul>
-        </details>
-)
+    <details>
+      <summary>{t('problems', problemCount)}</summary>
+      <ul>
+        {problems.map(({where, line, reason}, i) => (
+          <li key={i}>
+            <b>{[where, line].filter(Boolean).join(':')}</b> {reason}
+          </li>
+        ))}
+        {problemCount > problems.length && <li>{t('moreProblems', problemCount - problems.length)}</li>}
+      </ul>
+    </details>
+  )
 }

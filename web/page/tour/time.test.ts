@@ -109,7 +109,7 @@ test('a restricted reader learns why a run has no lineage', {timeout: patience},
   asAdmin('tag', 'set', 'pii', 'db', 'raw.fines')
   asAdmin('policy', 'set', 'pii', '--group', 'privacy')
   await openJob('renamed', '&tab=runs')
-  await page.locator('.runs li > button').first().click()
+  await page.locator('.runs td > button').first().click()
   await page
     .locator('.run-lineage')
     .getByText(/You do not have permission.*requires access to all/)

@@ -314,6 +314,15 @@ export type Granularity =
    */
   | 'PROCESS';
 
+/** What happens to a job or a data store. */
+export type GraphEffect =
+  /** The node is added. */
+  | 'ADDED'
+  /** The information reported about the node changes. */
+  | 'CHANGED'
+  /** The node is deleted. */
+  | 'DELETED';
+
 /** What data stores are grouped by. */
 export type GroupBy =
   /** The application that services and their endpoints belong to. Available only in lineage results. */
@@ -371,6 +380,48 @@ export type ImpactEffect =
   | 'BREAKS'
   /** The node's job still runs, but the node's data or columns change. */
   | 'CHANGES';
+
+/** A type of action on an incident. */
+export type IncidentActionKind =
+  /** Somebody is working on the incident. */
+  | 'ACKNOWLEDGE'
+  /** The incident was assigned. */
+  | 'ASSIGN'
+  /** The incident was muted. */
+  | 'MUTE'
+  /** The acknowledgement was withdrawn. */
+  | 'UNACKNOWLEDGE'
+  /** The assignment was removed. */
+  | 'UNASSIGN'
+  /** The mute was ended early. */
+  | 'UNMUTE';
+
+/** Selects the incidents that match all of the given fields. */
+export type IncidentFilter = {
+  /** Only incidents that are assigned to this person or team. Case is ignored. */
+  assignee?: string | null | undefined;
+  /** Only incidents whose cause is of one of these types. */
+  kinds?: Array<FindingKind> | null | undefined;
+  /** Only incidents whose cause or a consequence is on a node whose name contains this text. Case is ignored. */
+  name?: string | null | undefined;
+  /** Only incidents whose cause or a consequence is on this data store or job. */
+  of?: NodeRef | null | undefined;
+  /** Only incidents whose cause or a consequence is on a node with this owner. Case is ignored. */
+  owner?: string | null | undefined;
+  /** Only incidents in one of these states. RESOLVED needs the argument `since`. */
+  states?: Array<IncidentState> | null | undefined;
+};
+
+/** The state of an incident. If several apply, it is the last of them. */
+export type IncidentState =
+  /** Somebody is working on it. */
+  | 'ACKNOWLEDGED'
+  /** It causes no notifications until the mute ends. */
+  | 'MUTED'
+  /** Nobody has acknowledged or muted the incident. */
+  | 'OPEN'
+  /** Its cause is over. */
+  | 'RESOLVED';
 
 /** What has a need. */
 export type NeedKind =
@@ -448,6 +499,15 @@ export type NodeRef = {
   region?: string | null | undefined;
 };
 
+/** A message's delivery status. */
+export type NotificationDeliveryState =
+  /** The receiver rejected the message, or did not accept it within 24 hours. */
+  | 'FAILED'
+  /** The message is queued or being sent. */
+  | 'PENDING'
+  /** The receiver accepted the message. */
+  | 'SENT';
+
 /** An event that a notification rule can subscribe to. */
 export type NotificationEvent =
   /** A deadline is at risk, or was missed. */
@@ -481,6 +541,17 @@ export type NotificationEvent =
    */
   | 'TAG_SPREAD';
 
+/** The protocol of a receiver. */
+export type NotificationReceiverKind =
+  /** Prometheus Alertmanager. */
+  | 'ALERTMANAGER'
+  /** A Lark or Feishu custom bot. */
+  | 'LARK'
+  /** A Slack incoming webhook. */
+  | 'SLACK'
+  /** A signed webhook. */
+  | 'WEBHOOK';
+
 /** A notification rule. Set either `of`, or at least one of `match` and `owner`. */
 export type NotificationRuleInput = {
   /** The events. Default: all. */
@@ -496,6 +567,15 @@ export type NotificationRuleInput = {
   /** Whether to include events from all upstream nodes. */
   upstream?: boolean;
 };
+
+/** What a message is about. */
+export type NotificationStatus =
+  /** Something was changed, or will be. */
+  | 'CHANGED'
+  /** An incident has started, or now puts a deadline at risk. */
+  | 'FIRING'
+  /** The incident is over. */
+  | 'RESOLVED';
 
 /** What `headwater probe` found out about an edge through a service. */
 export type ProbeVerdict =
@@ -722,12 +802,41 @@ export type HistoryQuery = { rootCause: { suspectCount: number, complete: boolea
           | { __typename: 'Process', id: string, name: string, owners: Array<string> }
          }> }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
 
-export type IncidentsQueryVariables = Exact<{
-  first: number;
+export type AcknowledgeIncidentMutationVariables = Exact<{
+  incident: string;
+  acknowledged: boolean;
+  note?: string | null | undefined;
 }>;
 
 
-export type IncidentsQuery = { incidents: { totalCount: number, complete: boolean, nodes: Array<{ consequenceCount: number, cause: { kind: FindingKind, since: string, until: string | null, evidence: string, node:
+export type AcknowledgeIncidentMutation = { acknowledgeIncident: { version: number } };
+
+export type AssignIncidentMutationVariables = Exact<{
+  incident: string;
+  to?: string | null | undefined;
+  note?: string | null | undefined;
+}>;
+
+
+export type AssignIncidentMutation = { assignIncident: { version: number } };
+
+export type MuteIncidentMutationVariables = Exact<{
+  incident: string;
+  until?: string | null | undefined;
+  note?: string | null | undefined;
+}>;
+
+
+export type MuteIncidentMutation = { muteIncident: { version: number } };
+
+export type IncidentsQueryVariables = Exact<{
+  first: number;
+  since?: string | null | undefined;
+  filter?: IncidentFilter | null | undefined;
+}>;
+
+
+export type IncidentsQuery = { incidents: { totalCount: number, complete: boolean, nodes: Array<{ id: string, state: IncidentState, assignee: string | null, consequenceCount: number, acknowledgement: { who: string, note: string | null } | null, mute: { until: string | null } | null, actions: Array<{ kind: IncidentActionKind, who: string, at: string, note: string | null, assignee: string | null, until: string | null }>, cause: { kind: FindingKind, since: string, until: string | null, evidence: string, node:
           | { __typename: 'Column', id: string, name: string, owners: Array<string> }
           | { __typename: 'DataStore', id: string, name: string, owners: Array<string> }
           | { __typename: 'Process', id: string, name: string, owners: Array<string> }
@@ -1060,10 +1169,11 @@ export type RootCauseQuery = { rootCause: { suspectCount: number, examined: numb
 export type RunsQueryVariables = Exact<{
   of: NodeRef;
   at?: string | null | undefined;
+  first?: number;
 }>;
 
 
-export type RunsQuery = { runs: { complete: boolean, due: { time: string, why: string } | null, runs: Array<{ runId: string, state: string, startedAt: string, endedAt: string | null, error: string | null, rows: number | null }>, writes: Array<{ time: string, partitions: Array<string>, rows: number | null }>, tests: Array<{ passed: boolean }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
+export type RunsQuery = { runs: { next: string | null, complete: boolean, due: { time: string, why: string } | null, runs: Array<{ runId: string, state: string, startedAt: string, endedAt: string | null, error: string | null, rows: number | null }>, writes: Array<{ time: string, partitions: Array<string>, rows: number | null }>, tests: Array<{ passed: boolean }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type DeadlineListQueryVariables = Exact<{
   through?: NodeRef | null | undefined;
@@ -1221,6 +1331,92 @@ export type NeedsQueryVariables = Exact<{
 
 
 export type NeedsQuery = { needs: { complete: boolean, needs: Array<{ kind: NeedKind, name: string | null, statement: string | null, file: string | null, line: number | null, callsPerDay: number | null, observedDays: number | null, lastUsedAt: string | null, version: string | null, doubt: string | null, dataStore: { id: string, name: string } }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
+
+export type RegionStatesQueryVariables = Exact<{ [key: string]: never; }>;
+
+
+export type RegionStatesQuery = { regions: Array<{ name: string, healthy: boolean, problem: string | null, position: string, lagSeconds: number | null }> };
+
+export type RegionCopiesQueryVariables = Exact<{ [key: string]: never; }>;
+
+
+export type RegionCopiesQuery = { regionCopies: { copies: Array<{ region: string, address: string, primary: boolean, connected: boolean, lastContact: string | null, entriesBehind: number | null }>, gaps: Array<{ region: string, reason: string }> } };
+
+export type GatewaysQueryVariables = Exact<{ [key: string]: never; }>;
+
+
+export type GatewaysQuery = { catalog: { leader: string, gateways: Array<{ name: string, url: string, leads: boolean }>, cluster: { problems: Array<{ gateway: string, message: string }> } | null } };
+
+export type DeadLettersQueryVariables = Exact<{
+  first: number;
+}>;
+
+
+export type DeadLettersQuery = { deadLetters: { hasMore: boolean, letters: Array<{ region: string, key: string, at: string, subject: string, reason: string }>, gaps: Array<{ region: string, reason: string }> } };
+
+export type ReplayDeadLetterMutationVariables = Exact<{
+  region: string;
+  key: string;
+}>;
+
+
+export type ReplayDeadLetterMutation = { replayDeadLetter: boolean };
+
+export type DropDeadLetterMutationVariables = Exact<{
+  region: string;
+  key: string;
+}>;
+
+
+export type DropDeadLetterMutation = { dropDeadLetter: boolean };
+
+export type RetractMutationVariables = Exact<{
+  source?: string | null | undefined;
+  token?: string | null | undefined;
+  namespace?: string | null | undefined;
+  since: string;
+  until: string;
+  region?: string | null | undefined;
+  apply: boolean;
+  why: string;
+}>;
+
+
+export type RetractMutation = { retract: { applied: boolean, reports: number, estimated: number, added: number, changed: number, deleted: number, caveats: Array<string>, senders: Array<{ region: string, client: string | null, source: string, reports: number, firstArrival: string, lastArrival: string }>, changes: Array<{ effect: GraphEffect, region: string, namespace: string, name: string, details: Array<string> }>, gaps: Array<{ region: string, reason: string }> } };
+
+export type ReceiversQueryVariables = Exact<{ [key: string]: never; }>;
+
+
+export type ReceiversQuery = { notificationReceivers: Array<{ name: string, kind: NotificationReceiverKind, pending: number, lastSuccess: string | null, lastFailure: string | null }>, notificationRules: Array<{ name: string, receiver: string, of: { name: string } | null }> };
+
+export type SentAlertsQueryVariables = Exact<{
+  first: number;
+}>;
+
+
+export type SentAlertsQuery = { notifications: Array<{ state: NotificationDeliveryState, queuedAt: string, attempts: number, error: string | null, message: { key: string, status: NotificationStatus, time: string, title: string, lines: Array<string>, receiver: string } }>, notificationReceivers: Array<{ name: string, lastError: string | null }> };
+
+export type AlertPreviewQueryVariables = Exact<{
+  name: string;
+}>;
+
+
+export type AlertPreviewQuery = { notificationDryRun: { totalCount: number, complete: boolean, messages: Array<{ key: string, status: NotificationStatus, time: string, title: string, lines: Array<string>, receiver: string }>, gaps: Array<{ region: string, reason: string }> } };
+
+export type AlertFragment = { key: string, status: NotificationStatus, time: string, title: string, lines: Array<string>, receiver: string };
+
+export type ReadsQueryVariables = Exact<{
+  user?: string | null | undefined;
+  of?: NodeRef | null | undefined;
+  tag?: string | null | undefined;
+  from?: string | null | undefined;
+  first: number;
+}>;
+
+
+export type ReadsQuery = { reads: { from: string, next: string | null, complete: boolean, readers: Array<{ user: string, tags: Array<string>, reads: number, lastRead: string, dataStore: { id: string, region: string | null, namespace: string, name: string } }>, reads: Array<{ time: string, user: string, through: string | null, columns: Array<string>, allColumnsKnown: boolean, statement: string, dataStore: { id: string, region: string | null, namespace: string, name: string } }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
+
+export type ReadStoreFragment = { id: string, region: string | null, namespace: string, name: string };
 
 export type TagMarkFragment = { name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null };
 
@@ -1778,6 +1974,24 @@ export const NeedDetailsFragmentDoc = new TypedDocumentString(`
   version
 }
     `, {"fragmentName":"NeedDetails"}) as unknown as TypedDocumentString<NeedDetailsFragment, unknown>;
+export const AlertFragmentDoc = new TypedDocumentString(`
+    fragment Alert on Notification {
+  key
+  status
+  time
+  title
+  lines
+  receiver
+}
+    `, {"fragmentName":"Alert"}) as unknown as TypedDocumentString<AlertFragment, unknown>;
+export const ReadStoreFragmentDoc = new TypedDocumentString(`
+    fragment ReadStore on ReportedName {
+  id
+  region
+  namespace
+  name
+}
+    `, {"fragmentName":"ReadStore"}) as unknown as TypedDocumentString<ReadStoreFragment, unknown>;
 export const PlanOperatorFragmentDoc = new TypedDocumentString(`
     fragment PlanOperator on PlanNode {
   number
@@ -2458,10 +2672,53 @@ export const HistoryDocument = new TypedDocumentString(`
     owners
   }
 }`) as unknown as TypedDocumentString<HistoryQuery, HistoryQueryVariables>;
+export const AcknowledgeIncidentDocument = new TypedDocumentString(`
+    mutation AcknowledgeIncident($incident: ID!, $acknowledged: Boolean!, $note: String) {
+  acknowledgeIncident(
+    incident: $incident
+    acknowledged: $acknowledged
+    note: $note
+  ) {
+    version
+  }
+}
+    `) as unknown as TypedDocumentString<AcknowledgeIncidentMutation, AcknowledgeIncidentMutationVariables>;
+export const AssignIncidentDocument = new TypedDocumentString(`
+    mutation AssignIncident($incident: ID!, $to: String, $note: String) {
+  assignIncident(incident: $incident, to: $to, note: $note) {
+    version
+  }
+}
+    `) as unknown as TypedDocumentString<AssignIncidentMutation, AssignIncidentMutationVariables>;
+export const MuteIncidentDocument = new TypedDocumentString(`
+    mutation MuteIncident($incident: ID!, $until: DateTime, $note: String) {
+  muteIncident(incident: $incident, until: $until, note: $note) {
+    version
+  }
+}
+    `) as unknown as TypedDocumentString<MuteIncidentMutation, MuteIncidentMutationVariables>;
 export const IncidentsDocument = new TypedDocumentString(`
-    query Incidents($first: Int!) {
-  incidents(first: $first) {
+    query Incidents($first: Int!, $since: DateTime, $filter: IncidentFilter) {
+  incidents(first: $first, since: $since, filter: $filter) {
     nodes {
+      id
+      state
+      assignee
+      acknowledgement {
+        who
+        note
+      }
+      mute {
+        until
+      }
+      actions {
+        kind
+        who
+        at
+        note
+        assignee
+        until
+      }
       cause {
         ...Problem
       }
@@ -3342,8 +3599,9 @@ fragment Problem on Finding {
   }
 }`) as unknown as TypedDocumentString<RootCauseQuery, RootCauseQueryVariables>;
 export const RunsDocument = new TypedDocumentString(`
-    query Runs($of: NodeRef!, $at: DateTime) {
-  runs(of: $of, at: $at, first: 7) {
+    query Runs($of: NodeRef!, $at: DateTime, $first: Int! = 7) {
+  runs(of: $of, at: $at, first: $first) {
+    next
     due {
       time
       why: whyPhrase
@@ -3936,6 +4194,246 @@ export const NeedsDocument = new TypedDocumentString(`
   lastUsedAt
   version
 }`) as unknown as TypedDocumentString<NeedsQuery, NeedsQueryVariables>;
+export const RegionStatesDocument = new TypedDocumentString(`
+    query RegionStates {
+  regions {
+    name
+    healthy
+    problem
+    position
+    lagSeconds
+  }
+}
+    `) as unknown as TypedDocumentString<RegionStatesQuery, RegionStatesQueryVariables>;
+export const RegionCopiesDocument = new TypedDocumentString(`
+    query RegionCopies {
+  regionCopies {
+    copies {
+      region
+      address
+      primary
+      connected
+      lastContact
+      entriesBehind
+    }
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    `) as unknown as TypedDocumentString<RegionCopiesQuery, RegionCopiesQueryVariables>;
+export const GatewaysDocument = new TypedDocumentString(`
+    query Gateways {
+  catalog {
+    leader
+    gateways {
+      name
+      url
+      leads
+    }
+    cluster {
+      problems {
+        gateway
+        message
+      }
+    }
+  }
+}
+    `) as unknown as TypedDocumentString<GatewaysQuery, GatewaysQueryVariables>;
+export const DeadLettersDocument = new TypedDocumentString(`
+    query DeadLetters($first: Int!) {
+  deadLetters(first: $first) {
+    letters {
+      region
+      key
+      at
+      subject
+      reason
+    }
+    hasMore
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    `) as unknown as TypedDocumentString<DeadLettersQuery, DeadLettersQueryVariables>;
+export const ReplayDeadLetterDocument = new TypedDocumentString(`
+    mutation ReplayDeadLetter($region: String!, $key: String!) {
+  replayDeadLetter(region: $region, key: $key)
+}
+    `) as unknown as TypedDocumentString<ReplayDeadLetterMutation, ReplayDeadLetterMutationVariables>;
+export const DropDeadLetterDocument = new TypedDocumentString(`
+    mutation DropDeadLetter($region: String!, $key: String!) {
+  dropDeadLetter(region: $region, key: $key)
+}
+    `) as unknown as TypedDocumentString<DropDeadLetterMutation, DropDeadLetterMutationVariables>;
+export const RetractDocument = new TypedDocumentString(`
+    mutation Retract($source: String, $token: String, $namespace: String, $since: DateTime!, $until: DateTime!, $region: String, $apply: Boolean!, $why: String!) {
+  retract(
+    source: $source
+    token: $token
+    namespace: $namespace
+    since: $since
+    until: $until
+    region: $region
+    apply: $apply
+    why: $why
+  ) {
+    applied
+    reports
+    estimated
+    added
+    changed
+    deleted
+    caveats
+    senders {
+      region
+      client
+      source
+      reports
+      firstArrival
+      lastArrival
+    }
+    changes {
+      effect
+      region
+      namespace
+      name
+      details
+    }
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    `) as unknown as TypedDocumentString<RetractMutation, RetractMutationVariables>;
+export const ReceiversDocument = new TypedDocumentString(`
+    query Receivers {
+  notificationReceivers {
+    name
+    kind
+    pending
+    lastSuccess
+    lastFailure
+  }
+  notificationRules {
+    name
+    of {
+      name
+    }
+    receiver
+  }
+}
+    `) as unknown as TypedDocumentString<ReceiversQuery, ReceiversQueryVariables>;
+export const SentAlertsDocument = new TypedDocumentString(`
+    query SentAlerts($first: Int!) {
+  notifications(first: $first) {
+    state
+    queuedAt
+    attempts
+    error
+    message {
+      ...Alert
+    }
+  }
+  notificationReceivers {
+    name
+    lastError
+  }
+}
+    fragment Alert on Notification {
+  key
+  status
+  time
+  title
+  lines
+  receiver
+}`) as unknown as TypedDocumentString<SentAlertsQuery, SentAlertsQueryVariables>;
+export const AlertPreviewDocument = new TypedDocumentString(`
+    query AlertPreview($name: String!) {
+  notificationDryRun(name: $name) {
+    totalCount
+    messages {
+      ...Alert
+    }
+    complete
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    fragment Alert on Notification {
+  key
+  status
+  time
+  title
+  lines
+  receiver
+}`) as unknown as TypedDocumentString<AlertPreviewQuery, AlertPreviewQueryVariables>;
+export const ReadsDocument = new TypedDocumentString(`
+    query Reads($user: String, $of: NodeRef, $tag: String, $from: DateTime, $first: Int!) {
+  reads(user: $user, of: $of, tag: $tag, from: $from, first: $first) {
+    from
+    next
+    readers {
+      user
+      dataStore {
+        ...ReadStore
+      }
+      tags
+      reads
+      lastRead
+    }
+    reads {
+      time
+      user
+      dataStore {
+        ...ReadStore
+      }
+      through
+      columns
+      allColumnsKnown
+      statement
+    }
+    complete
+    doubts {
+      ...Doubt
+    }
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    fragment Doubt on Doubt {
+  stableId
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}
+fragment ReadStore on ReportedName {
+  id
+  region
+  namespace
+  name
+}`) as unknown as TypedDocumentString<ReadsQuery, ReadsQueryVariables>;
 export const SearchColumnsDocument = new TypedDocumentString(`
     query SearchColumns($text: String!, $tag: String, $owner: String, $type: String, $region: String) {
   search(

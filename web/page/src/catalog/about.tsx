@@ -220,7 +220,7 @@ function sectionsOf(node: Details, hasRuns: boolean, tests: Test[]): Section[] {
     'runsTab',
     (hasRuns || partitions.length > 0) && (
       <>
-        {hasRuns && <Runs id={node.id} />}
+        {hasRuns && <Runs key={node.id} id={node.id} chart={node.__typename === 'Process'} />}
         {partitions.length > 0 && (
           <section>
             <h2>{t('partitions')}</h2>

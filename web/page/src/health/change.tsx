@@ -18,5 +18,10 @@ export function useChange(): Change {
     networkMode: 'always',
     onSuccess: () => queries.invalidateQueries(),
   })
-  return {send: mutate, pending: isPending, error, failure: error && <Failure error={error} retry={() => mutate(variables)} />}
+  return {
+    send: mutate,
+    pending: isPending,
+    error,
+    failure: error && <Failure error={error} retry={() => mutate(variables)} />,
+  }
 }

@@ -7,7 +7,15 @@ import {show, useView, type View} from '../view'
 import {word} from './words'
 
 const states: IncidentState[] = ['OPEN', 'ACKNOWLEDGED', 'MUTED', 'RESOLVED']
-const kinds: FindingKind[] = ['FAILED_RUN', 'MISSING_RUN', 'LATE_PARTITION', 'FAILED_TEST', 'ROW_DROP', 'CHANGED_SQL', 'CHANGED_SCHEMA']
+const kinds: FindingKind[] = [
+  'FAILED_RUN',
+  'MISSING_RUN',
+  'LATE_PARTITION',
+  'FAILED_TEST',
+  'ROW_DROP',
+  'CHANGED_SQL',
+  'CHANGED_SCHEMA',
+]
 const periods = [7, 30, 90]
 const day = 86_400_000
 
@@ -30,21 +38,33 @@ export function selectionOf(view: View, now: number): {filter: IncidentFilter | 
 
 export function IncidentFilters(): ReactNode {
   const view = useView()
-  const texts = [['owner', t('owner')], ['assignee', word('assignee')], ['filter', t('name')]] as const
+  const texts = [
+    ['owner', t('owner')],
+    ['assignee', word('assignee')],
+    ['filter', t('name')],
+  ] as const
   return (
     <div className="controls" role="search" aria-label={t('incidents')}>
       <label>
         {word('state')}
         <select value={view.state} onChange={e => show({state: e.target.value})}>
           <option value="">{word('unresolved')}</option>
-          {states.map(s => <option key={s} value={s}>{word(s)}</option>)}
+          {states.map(s => (
+            <option key={s} value={s}>
+              {word(s)}
+            </option>
+          ))}
         </select>
       </label>
       {view.state === 'RESOLVED' && (
         <label>
           {word('period')}
           <select value={view.days} onChange={e => show({days: Number(e.target.value)})}>
-            {[...new Set([...periods, view.days])].map(n => <option key={n} value={n}>{word('lastDays', n)}</option>)}
+            {[...new Set([...periods, view.days])].map(n => (
+              <option key={n} value={n}>
+                {word('lastDays', n)}
+              </option>
+            ))}
           </select>
         </label>
       )}
@@ -52,7 +72,11 @@ export function IncidentFilters(): ReactNode {
         {t('kind')}
         <select value={view.kind} onChange={e => show({kind: e.target.value})}>
           <option value="">{t('all')}</option>
-          {kinds.map(k => <option key={k} value={k}>{term(k)}</option>)}
+          {kinds.map(k => (
+            <option key={k} value={k}>
+              {term(k)}
+            </option>
+          ))}
         </select>
       </label>
       {texts.map(([field, label]) => (

@@ -1,57 +1,90 @@
 // What is wrong now, anywhere: the view for whoever is on call.
-import type {ReactNode} from 'react'
+import {useState, type ReactNode} from 'react'
 import {useApi} from '../api/client'
-import {DependentsDocument, IncidentsDocument, type IncidentsQuery} from '../api/generated'
+import {DependentsDocument, IncidentsDocument} from '../api/generated'
 import {More, useLength} from '../catalog/more'
+import {Status, Time} from '../datatable'
 import {splitName} from '../lineage/graph'
 import {Link} from '../link'
-import {t, term, timeZone} from '../messages'
+import {formatTime, t, term, timeZone} from '../messages'
 import {missingFrom} from '../missing'
+import {useHasRole} from '../roles'
 import {Failure, Loading, Notes} from '../state'
 import {useTitle} from '../title'
+import {useView} from '../view'
 import {formatDuration} from './format'
+import {IncidentFilters, selectionOf} from './incidentfilters'
 import {refresh} from './problems'
+import {Actions, Triage, type Incident} from './triage'
+import {word} from './words'
 import {shownName} from '../names'
 
-type Incident = IncidentsQuery['incidents']['nodes'][number]
+const tones = {OPEN: 'wrong', ACKNOWLEDGED: 'unsure', MUTED: 'neutral', RESOLVED: 'good'} as const
 
 export function Incidents(): ReactNode {
-  const [first, grow] = useLength('', 50)
-  const result = useApi(IncidentsDocument, {first}, {keep: true, refresh})
+  const [opened] = useState(Date.now)
+  const {filter, since} = selectionOf(useView(), opened)
+  const [first, grow] = useLength(filter ?? '', 50)
+  const result = useApi(IncidentsDocument, {first, filter, since}, {keep: true, refresh})
+  const isEditor = useHasRole('editor')
   const all = result.data?.incidents
   useTitle(all?.totalCount ? `(${all.totalCount}) ${t('incidents')}` : t('incidents'))
-  if (result.error && !all) return <Failure error={result.error} retry={() => void result.refetch()} />
-  if (!all) return <Loading />
-  const notes = missingFrom(result)
+  const notes = all ? missingFrom(result) : []
+  const none = filter ? word('noMatch') : t(notes.length > 0 ? 'noIncidentKnown' : 'noIncident')
   return (
     <main className="list incidents">
-      <h1>{t('wrongNow')}</h1>
-      {all.totalCount > 0 && <p className="quiet">{t('timesIn', timeZone)}</p>}
-      <Notes notes={notes} />
-      {all.totalCount === 0 && <p>{t(notes.length > 0 ? 'noIncidentKnown' : 'noIncident')}</p>}
+      <h1>{since ? word('history') : t('wrongNow')}</h1>
+      <IncidentFilters />
+      {!all && (result.error ? <Failure error={result.error} retry={() => void result.refetch()} /> : <Loading />)}
+      {all && all.totalCount > 0 && (
+        <p className="quiet">
+          {t('timesIn', timeZone)} {isEditor === false && word('needsEditor')}
+        </p>
+      )}
+      <Notes notes={notes} busy={result.isPlaceholderData} />
+      {all?.totalCount === 0 && !result.isPlaceholderData && <p>{none}</p>}
       <ol>
-        {all.nodes.map((incident, i) => (
-          <IncidentItem key={`${incident.cause.node.id} ${i}`} incident={incident} now={result.dataUpdatedAt} />
+        {all?.nodes.map(incident => (
+          <IncidentItem key={incident.id} incident={incident} now={result.dataUpdatedAt}>
+            {isEditor && incident.state !== 'RESOLVED' && <Triage incident={incident} />}
+          </IncidentItem>
         ))}
       </ol>
-      <More left={all.totalCount - all.nodes.length} length={first} grow={grow} />
+      {all && <More left={all.totalCount - all.nodes.length} length={first} grow={grow} />}
     </main>
   )
 }
 
-function IncidentItem({incident, now}: {incident: Incident; now: number}) {
-  const {cause, consequences, consequenceCount, deadlines} = incident
+function IncidentItem({incident, now, children}: {incident: Incident; now: number; children: ReactNode}) {
+  const {cause, consequences, consequenceCount, deadlines, state, assignee, acknowledgement, mute} = incident
   const {id, name, owners} = cause.node
+  const facts = [
+    owners.length > 0 ? `${t('owner')}: ${owners.join(', ')}` : t('noOwner'),
+    assignee && word('assignedTo', assignee),
+    mute?.until && word('mutedUntil', formatTime(mute.until)),
+  ]
   return (
-    <li>
+    <li className={state.toLowerCase()}>
       <h2>
-        <span className="bad">{term(cause.kind)}</span> <Link to={{about: id, tab: 'runs'}}>{name}</Link>
+        <span className="bad">{term(cause.kind)}</span> <Link to={{about: id, tab: 'runs'}}>{name}</Link>{' '}
+        <Status tone={tones[state]}>{word(state)}</Status>
       </h2>
       <p>{cause.evidence}</p>
       <p className="quiet">
-        <time dateTime={cause.since}>{t('lasting', formatDuration(Math.max(0, now - Date.parse(cause.since))))}</time>
-        {` · ${owners.length > 0 ? `${t('owner')}: ${owners.join(', ')}` : t('noOwner')}`}
+        {state === 'RESOLVED' ? (
+          <>
+            <Time at={cause.since} /> – <Time at={cause.until} />
+          </>
+        ) : (
+          <time dateTime={cause.since}>{t('lasting', formatDuration(Math.max(0, now - Date.parse(cause.since))))}</time>
+        )}
+        {` · ${facts.filter(Boolean).join(' · ')}`}
       </p>
+      {acknowledgement && (
+        <p>
+          <b>{`${word('ACKNOWLEDGED')} (${acknowledgement.who})`}</b> {acknowledgement.note}
+        </p>
+      )}
       {deadlines.map(d => (
         <p key={d.name + d.node.id} className="problem">
           <b>{`${t('endangers')} (${d.priority})`}</b> <Link to={{deadline: d.name}}>{shownName(d.node)}</Link>{' '}
@@ -74,10 +107,13 @@ function IncidentItem({incident, now}: {incident: Incident; now: number}) {
           </ul>
         </details>
       )}
+      <Actions actions={incident.actions} />
       <p className="links">
+        <Link to={{about: id, tab: 'runs'}}>{t('runsTab')}</Link>
         <Link to={{of: id}}>{t('lineage')}</Link>
         <Link to={{of: id, table: 'down'}}>{t('impact')}</Link>
       </p>
+      {children}
     </li>
   )
 }

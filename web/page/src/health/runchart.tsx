@@ -42,18 +42,27 @@ export function RunChart({id, runs}: {id: string; runs: Run[]}): ReactNode {
         {runs.flatMap(r => [
           <tr key={r.runId}>
             <td>
-              <button className="link" title={t('runLineage')} aria-expanded={open === r.runId} onClick={() => toggle(r.runId)}>
+              <button
+                className="link"
+                title={t('runLineage')}
+                aria-expanded={open === r.runId}
+                onClick={() => toggle(r.runId)}
+              >
                 <Time at={r.startedAt} />
               </button>
             </td>
-            <td><Mark state={r.state} /> {term(r.state)}</td>
+            <td>
+              <Mark state={r.state} /> {term(r.state)}
+            </td>
             <td className="number">{durationText(r)}</td>
             <td className="number">{r.rows?.toLocaleString(language)}</td>
             <td>{r.error}</td>
           </tr>,
           open === r.runId && (
             <tr key={`lineage of ${r.runId}`}>
-              <td colSpan={headings.length}><RunLineage id={id} runId={r.runId} /></td>
+              <td colSpan={headings.length}>
+                <RunLineage id={id} runId={r.runId} />
+              </td>
             </tr>
           ),
         ])}
@@ -87,13 +96,18 @@ function Plot({runs, open, toggle}: {runs: Run[]; open: string | null; toggle: (
       </figcaption>
       <div className="plot" role="group" aria-label={word('runChart')} onKeyDown={move}>
         {ticks.map(tick => (
-          <div key={tick} className="tick" style={{bottom: percent(tick / top)}} aria-hidden="true"><span>{formatDuration(tick)}</span></div>
+          <div key={tick} className="tick" style={{bottom: percent(tick / top)}} aria-hidden="true">
+            <span>{formatDuration(tick)}</span>
+          </div>
         ))}
         <div className="points">
           {runs.map(r => (
             <button
               key={r.runId}
-              style={{left: percent(to > from ? (Date.parse(r.startedAt) - from) / (to - from) : 0.5), height: percent((durationOf(r) ?? 0) / top)}}
+              style={{
+                left: percent(to > from ? (Date.parse(r.startedAt) - from) / (to - from) : 0.5),
+                height: percent((durationOf(r) ?? 0) / top),
+              }}
               tabIndex={r === current ? 0 : -1}
               aria-label={describe(r)}
               aria-pressed={open === r.runId}

@@ -1,9 +1,11 @@
 // The last runs or writes of a node, when it is due, and the deadlines that need it.
-import {useState, type FormEvent} from 'react'
+import {lazy, Suspense, useState, type FormEvent} from 'react'
 import {request, useApi} from '../api/client'
 import {DeadlineListDocument, RunsDocument, SetDeadlineDocument, type RunsQuery} from '../api/generated'
+import {More, useLength} from '../catalog/more'
 import {formatShortTime, t, term, timeZone} from '../messages'
 import {missingFrom} from '../missing'
+import {shownName} from '../names'
 import {Notes} from '../state'
 import {showDeadlines, useView} from '../view'
 import {useChange} from './change'
@@ -11,8 +13,15 @@ import {formatDuration, nameOfDeadline} from './format'
 import {timeOf} from './problems'
 import {RunLineage} from './runlineage'
 
-export function Runs({id}: {id: string}) {
-  const result = useApi(RunsDocument, {of: {id}, at: timeOf(useView())})
+/** The chart stops growing here, since its runs would overlap. */
+const mostRuns = 240
+
+const RunChart = lazy(() => import('./runchart').then(m => ({default: m.RunChart})))
+
+/** Lists the last runs or writes. With chart, which needs a wide page, it shows more runs, and draws them. */
+export function Runs({id, chart = false}: {id: string; chart?: boolean}) {
+  const [first, grow] = useLength(`runs of ${id}`, 30)
+  const result = useApi(RunsDocument, {of: {id}, at: timeOf(useView()), ...(chart && {first})}, {keep: chart})
   const history = result.data?.runs
   const notes = missingFrom(result)
   if (notes.length === 0 && (!history || history.runs.length + history.writes.length + history.tests.length === 0)) {
@@ -22,12 +31,14 @@ export function Runs({id}: {id: string}) {
     <section className="runs" aria-label={t('runs')}>
       <h2>{t('runs')}</h2>
       <Notes notes={notes} />
-      {history && <History key={id} id={id} history={history} />}
+      {history && <History key={id} id={id} history={history} chart={chart} />}
+      {chart && history?.next && first < mostRuns && <More left={null} length={first} grow={grow} />}
     </section>
   )
 }
 
-function History({id, history: {due, runs, writes, tests}}: {id: string; history: RunsQuery['runs']}) {
+function History({id, history, chart}: {id: string; history: RunsQuery['runs']; chart: boolean}) {
+  const {due, runs, writes, tests} = history
   const [open, setOpen] = useState<string | null>(null)
   const rowsOf = (rows: number | null) => (rows === null ? '' : t('rowCount', rows))
   return (
@@ -37,25 +48,31 @@ function History({id, history: {due, runs, writes, tests}}: {id: string; history
           {t('dueAt', formatShortTime(due.time))} <span className="quiet">{due.why}</span>
         </p>
       )}
+      {chart && runs.length > 0 && (
+        <Suspense>
+          <RunChart id={id} runs={runs} />
+        </Suspense>
+      )}
       <ul>
-        {runs.map(r => (
-          <li key={r.runId} title={r.error ?? ''}>
-            <button
-              className="link"
-              title={t('runLineage')}
-              aria-expanded={open === r.runId}
-              onClick={() => setOpen(open === r.runId ? null : r.runId)}
-            >
-              <time dateTime={r.startedAt}>{formatShortTime(r.startedAt)}</time>
-            </button>
-            <span className={r.state === 'FAIL' || r.state === 'ABORT' ? 'bad' : ''}>
-              {term(r.state)}
-              {r.endedAt && ` · ${formatDuration(Date.parse(r.endedAt) - Date.parse(r.startedAt))}`}
-            </span>
-            <small>{rowsOf(r.rows)}</small>
-            {open === r.runId && <RunLineage id={id} runId={r.runId} />}
-          </li>
-        ))}
+        {!chart &&
+          runs.map(r => (
+            <li key={r.runId} title={r.error ?? ''}>
+              <button
+                className="link"
+                title={t('runLineage')}
+                aria-expanded={open === r.runId}
+                onClick={() => setOpen(open === r.runId ? null : r.runId)}
+              >
+                <time dateTime={r.startedAt}>{formatShortTime(r.startedAt)}</time>
+              </button>
+              <span className={r.state === 'FAIL' || r.state === 'ABORT' ? 'bad' : ''}>
+                {term(r.state)}
+                {r.endedAt && ` · ${formatDuration(Date.parse(r.endedAt) - Date.parse(r.startedAt))}`}
+              </span>
+              <small>{rowsOf(r.rows)}</small>
+              {open === r.runId && <RunLineage id={id} runId={r.runId} />}
+            </li>
+          ))}
         {writes.map((w, i) => (
           <li key={i} title={w.partitions.join('\n')}>
             <time dateTime={w.time}>{formatShortTime(w.time)}</time>
@@ -93,7 +110,8 @@ export function Core({id, name}: {id: string; name: string}) {
         {deadlines?.map(d => (
           <li key={d.name + d.node.id}>
             <button onClick={() => showDeadlines(d.name)}>
-              {d.name} <small>{`${d.priority} · ${term(d.state)}`}</small>
+              {d.node.name === d.node.id ? d.name : shownName(d.node)}{' '}
+              <small>{`${d.priority} · ${term(d.state)}`}</small>
             </button>
           </li>
         ))}

@@ -1,7 +1,12 @@
 // Acknowledging, assigning and muting an incident, and the record of who did so.
 import {useState, type FormEvent, type ReactNode} from 'react'
 import {request} from '../api/client'
-import {AcknowledgeIncidentDocument, AssignIncidentDocument, MuteIncidentDocument, type IncidentsQuery} from '../api/generated'
+import {
+  AcknowledgeIncidentDocument,
+  AssignIncidentDocument,
+  MuteIncidentDocument,
+  type IncidentsQuery,
+} from '../api/generated'
 import {localInput, Time} from '../datatable'
 import {formatTime} from '../messages'
 import {useChange} from './change'
@@ -17,9 +22,12 @@ export function Triage({incident: {id: incident, acknowledgement, assignee, mute
   const [verb, setVerb] = useState<Verb | null>(null)
   const change = useChange()
   const send = (mutation: () => Promise<unknown>) => change.send(() => mutation().then(() => setVerb(null)))
-  const acknowledge = (acknowledged: boolean, note: string | null) => send(() => request(AcknowledgeIncidentDocument, {incident, acknowledged, note}))
-  const assign = (to: string | null, note: string | null) => send(() => request(AssignIncidentDocument, {incident, to, note}))
-  const muteUntil = (until: string | null, note: string | null) => send(() => request(MuteIncidentDocument, {incident, until, note}))
+  const acknowledge = (acknowledged: boolean, note: string | null) =>
+    send(() => request(AcknowledgeIncidentDocument, {incident, acknowledged, note}))
+  const assign = (to: string | null, note: string | null) =>
+    send(() => request(AssignIncidentDocument, {incident, to, note}))
+  const muteUntil = (until: string | null, note: string | null) =>
+    send(() => request(MuteIncidentDocument, {incident, until, note}))
 
   const submit = (e: FormEvent<HTMLFormElement>) => {
     e.preventDefault()
@@ -30,9 +38,15 @@ export function Triage({incident: {id: incident, acknowledgement, assignee, mute
     else muteUntil(new Date(text('until') ?? Date.now() + Number(text('hours')) * hour).toISOString(), text('note'))
   }
   const opener = (name: Verb) => (
-    <button className="action" aria-expanded={verb === name} onClick={() => setVerb(verb === name ? null : name)}>{word(name)}</button>
+    <button className="action" aria-expanded={verb === name} onClick={() => setVerb(verb === name ? null : name)}>
+      {word(name)}
+    </button>
   )
-  const undoer = (text: string, undo: () => void) => <button className="action" disabled={change.pending} onClick={undo}>{text}</button>
+  const undoer = (text: string, undo: () => void) => (
+    <button className="action" disabled={change.pending} onClick={undo}>
+      {text}
+    </button>
+  )
   return (
     <>
       <div className="triage">
@@ -43,13 +57,25 @@ export function Triage({incident: {id: incident, acknowledgement, assignee, mute
       </div>
       {verb && (
         <form key={verb} className="controls" aria-label={word(verb)} onSubmit={submit}>
-          {verb === 'assign' && <label>{word('assignee')} <input name="to" defaultValue={assignee ?? ''} pattern=".*\S.*" required autoFocus /></label>}
+          {verb === 'assign' && (
+            <label>
+              {word('assignee')} <input name="to" defaultValue={assignee ?? ''} pattern=".*\S.*" required autoFocus />
+            </label>
+          )}
           {verb === 'mute' && <MuteEnd />}
-          <label>{word('note')} <input name="note" size={36} autoFocus={verb === 'acknowledge'} /></label>
-          <button className="action" disabled={change.pending}>{word('save')}</button>
+          <label>
+            {word('note')} <input name="note" size={36} autoFocus={verb === 'acknowledge'} />
+          </label>
+          <button className="action" disabled={change.pending}>
+            {word('save')}
+          </button>
         </form>
       )}
-      {change.error && <p className="problem" role="alert">{change.error.message}</p>}
+      {change.error && (
+        <p className="problem" role="alert">
+          {change.error.message}
+        </p>
+      )}
     </>
   )
 }
@@ -62,11 +88,19 @@ function MuteEnd(): ReactNode {
       <label>
         {word('muteFor')}
         <select name="hours" value={hours} onChange={e => setHours(e.target.value)} autoFocus>
-          {muteHours.map(n => <option key={n} value={n}>{n < 24 ? word('hours', n) : word('days', n / 24)}</option>)}
+          {muteHours.map(n => (
+            <option key={n} value={n}>
+              {n < 24 ? word('hours', n) : word('days', n / 24)}
+            </option>
+          ))}
           <option value="">{word('otherTime')}</option>
         </select>
       </label>
-      {!hours && <label>{word('until')} <input type="datetime-local" name="until" min={localInput(now)} required /></label>}
+      {!hours && (
+        <label>
+          {word('until')} <input type="datetime-local" name="until" min={localInput(now)} required />
+        </label>
+      )}
     </>
   )
 }
@@ -84,7 +118,10 @@ export function Actions({actions}: {actions: Incident['actions']}): ReactNode {
       <ul>
         {actions.map((action, i) => (
           <li key={i}>
-            <span className="quiet"><Time at={action.at} /> · {action.who} ·</span> {describe(action)}
+            <span className="quiet">
+              <Time at={action.at} /> · {action.who} ·
+            </span>{' '}
+            {describe(action)}
             {action.note && `: ${action.note}`}
           </li>
         ))}

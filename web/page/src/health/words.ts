@@ -14,7 +14,11 @@ export const word = translator({
   assignee: ['Assignee', '担当者', '处理人'],
   assignedTo: ['Assigned to {0}', '担当: {0}', '已指派给 {0}'],
   mutedUntil: ['Muted until {0}', '{0} までミュート', '静音至 {0}'],
-  noMatch: ['No known incident matches the filters.', '条件に一致するインシデントは見つかりません。', '未找到符合筛选条件的事件。'],
+  noMatch: [
+    'No known incident matches the filters.',
+    '条件に一致するインシデントは見つかりません。',
+    '未找到符合筛选条件的事件。',
+  ],
   acknowledge: ['Acknowledge', '確認', '确认'],
   unacknowledge: ['Withdraw acknowledgement', '確認を取り消す', '撤销确认'],
   assign: ['Assign', '割り当て', '指派'],

@@ -1,7 +1,13 @@
 // The receivers of notifications, the messages sent to them, and the messages that a rule would cause.
 import {useState, type ReactNode} from 'react'
 import {useApi} from '../api/client'
-import {AlertPreviewDocument, ReceiversDocument, SentAlertsDocument, type AlertFragment, type ReceiversQuery} from '../api/generated'
+import {
+  AlertPreviewDocument,
+  ReceiversDocument,
+  SentAlertsDocument,
+  type AlertFragment,
+  type ReceiversQuery,
+} from '../api/generated'
 import {DataTable, Status, Time} from '../datatable'
 import {t} from '../messages'
 import {Answer, refresh} from './answer'
@@ -30,10 +36,16 @@ export function Alerts(): ReactNode {
                   <tr key={r.name}>
                     <td>{r.name}</td>
                     <td>{r.kind.toLowerCase()}</td>
-                    <td><ReceiverState receiver={r} /></td>
+                    <td>
+                      <ReceiverState receiver={r} />
+                    </td>
                     <td className="number">{r.pending}</td>
-                    <td><Time at={r.lastSuccess} otherwise={word('never')} /></td>
-                    <td><Time at={r.lastFailure} otherwise={word('never')} /> <small>{errorOf(r.name)}</small></td>
+                    <td>
+                      <Time at={r.lastSuccess} otherwise={word('never')} />
+                    </td>
+                    <td>
+                      <Time at={r.lastFailure} otherwise={word('never')} /> <small>{errorOf(r.name)}</small>
+                    </td>
                   </tr>
                 ))}
               </DataTable>
@@ -52,10 +64,16 @@ export function Alerts(): ReactNode {
               <DataTable label={word('sent')} headings={[word('time'), word('message'), t('receiver'), word('state')]}>
                 {notifications.map(({message, queuedAt, state, error}, i) => (
                   <tr key={i}>
-                    <td><Time at={queuedAt} /></td>
-                    <td><Message message={message} /></td>
+                    <td>
+                      <Time at={queuedAt} />
+                    </td>
+                    <td>
+                      <Message message={message} />
+                    </td>
                     <td>{message.receiver}</td>
-                    <td><Status tone={tones[state]}>{word(state)}</Status> <small>{error}</small></td>
+                    <td>
+                      <Status tone={tones[state]}>{word(state)}</Status> <small>{error}</small>
+                    </td>
                   </tr>
                 ))}
               </DataTable>
@@ -75,7 +93,14 @@ function ReceiverState({receiver}: {receiver: ReceiversQuery['notificationReceiv
 }
 
 function Message({message: {title, lines}}: {message: AlertFragment}): ReactNode {
-  return <>{title} {lines.map((line, i) => <small key={i}>{line}</small>)}</>
+  return (
+    <>
+      {title}{' '}
+      {lines.map((line, i) => (
+        <small key={i}>{line}</small>
+      ))}
+    </>
+  )
 }
 
 function Rules({rules}: {rules: ReceiversQuery['notificationRules']}): ReactNode {
@@ -87,12 +112,18 @@ function Rules({rules}: {rules: ReceiversQuery['notificationRules']}): ReactNode
         <p className="quiet">{word('noRules')}</p>
       ) : (
         <DataTable label={word('rules')} headings={[t('name'), t('receiver'), word('actions')]}>
-          {rules.map(({name, receiver}) => (
+          {rules.map(({name, of, receiver}) => (
             <tr key={name}>
-              <td>{name}</td>
+              <td>
+                {of?.name ?? name} {of && <small>{name}</small>}
+              </td>
               <td>{receiver}</td>
               <td>
-                <button className="action" aria-expanded={name === previewed} onClick={() => setPreviewed(name === previewed ? '' : name)}>
+                <button
+                  className="action"
+                  aria-expanded={name === previewed}
+                  onClick={() => setPreviewed(name === previewed ? '' : name)}
+                >
                   {word('preview')}
                 </button>
               </td>
@@ -116,8 +147,12 @@ function Preview({name}: {name: string}): ReactNode {
             <DataTable label={word('preview')} headings={[word('time'), word('message')]}>
               {messages.toReversed().map((message, i) => (
                 <tr key={i}>
-                  <td><Time at={message.time} /></td>
-                  <td><Message message={message} /></td>
+                  <td>
+                    <Time at={message.time} />
+                  </td>
+                  <td>
+                    <Message message={message} />
+                  </td>
                 </tr>
               ))}
             </DataTable>

@@ -1,7 +1,14 @@
 // The state of the regions, their copies, the gateways and the connected sources.
 import type {ReactNode} from 'react'
 import {useApi} from '../api/client'
-import {GatewaysDocument, RegionCopiesDocument, RegionStatesDocument, SourcesDocument, type GatewaysQuery, type RegionCopiesQuery} from '../api/generated'
+import {
+  GatewaysDocument,
+  RegionCopiesDocument,
+  RegionStatesDocument,
+  SourcesDocument,
+  type GatewaysQuery,
+  type RegionCopiesQuery,
+} from '../api/generated'
 import {DataTable, Status, Time} from '../datatable'
 import {formatDuration} from '../health/format'
 import {t} from '../messages'
@@ -17,7 +24,9 @@ export function Cluster(): ReactNode {
       <h2>{t('regions')}</h2>
       <Regions />
       <h2>{word('copies')}</h2>
-      <WithRole role="monitor"><Copies /></WithRole>
+      <WithRole role="monitor">
+        <Copies />
+      </WithRole>
       <h2>{word('gateways')}</h2>
       <Answer result={gateways}>{({catalog}) => <Gateways catalog={catalog} />}</Answer>
     </>
@@ -34,7 +43,9 @@ function Regions(): ReactNode {
           {regions.map(({name, healthy, lagSeconds, position, problem}) => (
             <tr key={name}>
               <td>{name}</td>
-              <td><Status tone={healthy ? 'good' : 'wrong'}>{word(healthy ? 'healthy' : 'unhealthy')}</Status></td>
+              <td>
+                <Status tone={healthy ? 'good' : 'wrong'}>{word(healthy ? 'healthy' : 'unhealthy')}</Status>
+              </td>
               <td className="number">{lagSeconds === null ? word('unknown') : formatDuration(lagSeconds * 1000)}</td>
               <td>{lagSeconds === null ? word('lastKnown', position) : position}</td>
               <td>{problem}</td>
@@ -51,7 +62,9 @@ function SilentRegion({name, columns}: {name: string; columns: number}): ReactNo
   return (
     <tr>
       <td>{name}</td>
-      <td colSpan={columns - 1}><Status tone="unsure">{word('silent')}</Status></td>
+      <td colSpan={columns - 1}>
+        <Status tone="unsure">{word('silent')}</Status>
+      </td>
     </tr>
   )
 }
@@ -63,8 +76,12 @@ function Copies(): ReactNode {
     <Answer result={result}>
       {({regionCopies: {copies, gaps}}) => (
         <DataTable label={word('copies')} headings={headings} numbers={[4]}>
-          {gaps.map(gap => <SilentRegion key={gap.region} name={gap.region} columns={headings.length} />)}
-          {copies.map((copy, i) => <CopyRow key={i} copy={copy} />)}
+          {gaps.map(gap => (
+            <SilentRegion key={gap.region} name={gap.region} columns={headings.length} />
+          ))}
+          {copies.map((copy, i) => (
+            <CopyRow key={i} copy={copy} />
+          ))}
         </DataTable>
       )}
     </Answer>
@@ -78,10 +95,14 @@ function CopyRow({copy}: {copy: RegionCopiesQuery['regionCopies']['copies'][numb
     <tr>
       <td>{region}</td>
       <td>{word(primary ? 'primary' : 'standby')}</td>
-      <td><Status tone={connected ? 'good' : 'wrong'}>{word(connected ? 'connected' : 'disconnected')}</Status></td>
+      <td>
+        <Status tone={connected ? 'good' : 'wrong'}>{word(connected ? 'connected' : 'disconnected')}</Status>
+      </td>
       <td>{address}</td>
       <td className="number">{primary ? '–' : lag}</td>
-      <td><Time at={lastContact} otherwise={primary ? '–' : word('unknown')} /></td>
+      <td>
+        <Time at={lastContact} otherwise={primary ? '–' : word('unknown')} />
+      </td>
     </tr>
   )
 }
@@ -93,7 +114,11 @@ function Gateways({catalog: {cluster, gateways, leader}}: {catalog: GatewaysQuer
   return (
     <>
       {!leader && <p className="notice">{word('noLeader')}</p>}
-      {ofOthers.map((p, i) => <p key={i} className="notice">{p.message}</p>)}
+      {ofOthers.map((p, i) => (
+        <p key={i} className="notice">
+          {p.message}
+        </p>
+      ))}
       <DataTable label={word('gateways')} headings={headings}>
         {gateways.map(({name, url, leads}) => {
           const problems = cluster.problems.filter(p => p.gateway === name).map(p => p.message)
@@ -102,7 +127,9 @@ function Gateways({catalog: {cluster, gateways, leader}}: {catalog: GatewaysQuer
             <tr key={name}>
               <td>{name}</td>
               <td>{word(leads ? 'leader' : 'follower')}</td>
-              <td><Status tone={healthy ? 'good' : 'wrong'}>{word(healthy ? 'healthy' : 'unhealthy')}</Status></td>
+              <td>
+                <Status tone={healthy ? 'good' : 'wrong'}>{word(healthy ? 'healthy' : 'unhealthy')}</Status>
+              </td>
               <td>{url}</td>
               <td>{problems.join(' ')}</td>
             </tr>
@@ -124,23 +151,30 @@ export function SourceTable(): ReactNode {
           <p>{word('noSources')}</p>
         ) : (
           <DataTable label={word('sources')} headings={headings} numbers={[6]}>
-            {regions.map(({name, sources}) =>
-              sources?.map(s => (
-                <tr key={`${name} ${s.name}`}>
-                  <td>{name}</td>
-                  <td>{s.name}</td>
-                  <td>{s.kind}</td>
-                  <td>
-                    <Status tone={s.error ? 'wrong' : s.lastSuccess ? 'good' : 'unsure'}>
-                      {word(s.error ? 'failing' : s.lastSuccess ? 'healthy' : 'unknown')}
-                    </Status>
-                  </td>
-                  <td><Time at={s.lastSuccess} otherwise={word('never')} /></td>
-                  <td><Time at={s.lastAttempt} otherwise={word('never')} /></td>
-                  <td className="number">{s.items}</td>
-                  <td>{s.error} <SourceProblems source={s} /></td>
-                </tr>
-              )) ?? <SilentRegion key={name} name={name} columns={headings.length} />,
+            {regions.map(
+              ({name, sources}) =>
+                sources?.map(s => (
+                  <tr key={`${name} ${s.name}`}>
+                    <td>{name}</td>
+                    <td>{s.name}</td>
+                    <td>{s.kind}</td>
+                    <td>
+                      <Status tone={s.error ? 'wrong' : s.lastSuccess ? 'good' : 'unsure'}>
+                        {word(s.error ? 'failing' : s.lastSuccess ? 'healthy' : 'unknown')}
+                      </Status>
+                    </td>
+                    <td>
+                      <Time at={s.lastSuccess} otherwise={word('never')} />
+                    </td>
+                    <td>
+                      <Time at={s.lastAttempt} otherwise={word('never')} />
+                    </td>
+                    <td className="number">{s.items}</td>
+                    <td>
+                      {s.error} <SourceProblems source={s} />
+                    </td>
+                  </tr>
+                )) ?? <SilentRegion key={name} name={name} columns={headings.length} />,
             )}
           </DataTable>
         )

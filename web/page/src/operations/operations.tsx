@@ -13,8 +13,16 @@ import {word} from './words'
 const tabs = {
   cluster: <Cluster />,
   sources: <SourceTable />,
-  rejected: <WithRole role="editor"><Rejected /></WithRole>,
-  retract: <WithRole role="editor"><Retract /></WithRole>,
+  rejected: (
+    <WithRole role="editor">
+      <Rejected />
+    </WithRole>
+  ),
+  retract: (
+    <WithRole role="editor">
+      <Retract />
+    </WithRole>
+  ),
   alerts: <Alerts />,
 }
 const names = Object.keys(tabs) as (keyof typeof tabs)[]

@@ -25,7 +25,9 @@ export function Reads(): ReactNode {
   return (
     <>
       <h1>{word('readsQuestion')}</h1>
-      <WithRole role="auditor"><Selection /></WithRole>
+      <WithRole role="auditor">
+        <Selection />
+      </WithRole>
     </>
   )
 }
@@ -33,14 +35,27 @@ export function Reads(): ReactNode {
 function Selection(): ReactNode {
   const {tag, filter: table, user, days} = useView()
   const [now] = useState(Date.now)
-  const selection = {tag: tag || null, user: user || null, of: table ? {name: table} : null, from: new Date(now - days * day).toISOString()}
+  const selection = {
+    tag: tag || null,
+    user: user || null,
+    of: table ? {name: table} : null,
+    from: new Date(now - days * day).toISOString(),
+  }
   const [first, grow] = useLength([tag, table, user, days], 100)
   const enabled = Boolean(tag || table || user)
   const result = useApi(ReadsDocument, {...selection, first}, {enabled})
   const download = ({readers}: ReadsQuery['reads']) => {
     const rows = [
       ['user', 'region', 'namespace', 'table', 'tags', 'reads', 'last_read'],
-      ...readers.map(({dataStore: d, ...r}) => [r.user, d.region ?? '', d.namespace, d.name, r.tags.join(' '), String(r.reads), r.lastRead]),
+      ...readers.map(({dataStore: d, ...r}) => [
+        r.user,
+        d.region ?? '',
+        d.namespace,
+        d.name,
+        r.tags.join(' '),
+        String(r.reads),
+        r.lastRead,
+      ]),
       ...missingFrom(result).map(note => [note.text]),
     ]
     save('reads.csv', new Blob([toCsv(rows)], {type: 'text/csv'}))
@@ -48,16 +63,30 @@ function Selection(): ReactNode {
   return (
     <>
       <div className="controls">
-        <label>{t('tag')} <Input type="search" value={tag} placeholder={t('all')} apply={tag => show({tag})} /></label>
-        <label>{word('table')} <Input type="search" value={table} placeholder={t('all')} apply={filter => show({filter})} /></label>
-        <label>{word('user')} <Input type="search" value={user} placeholder={t('all')} apply={user => show({user})} /></label>
+        <label>
+          {t('tag')} <Input type="search" value={tag} placeholder={t('all')} apply={tag => show({tag})} />
+        </label>
+        <label>
+          {word('table')} <Input type="search" value={table} placeholder={t('all')} apply={filter => show({filter})} />
+        </label>
+        <label>
+          {word('user')} <Input type="search" value={user} placeholder={t('all')} apply={user => show({user})} />
+        </label>
         <label>
           {word('period')}
           <select value={days} onChange={e => show({days: Number(e.target.value)})}>
-            {[...new Set([...periods, days])].map(n => <option key={n} value={n}>{word('lastDays', n)}</option>)}
+            {[...new Set([...periods, days])].map(n => (
+              <option key={n} value={n}>
+                {word('lastDays', n)}
+              </option>
+            ))}
           </select>
         </label>
-        {result.data && <button className="action" onClick={() => download(result.data.reads)}>{t('download')}</button>}
+        {result.data && (
+          <button className="action" onClick={() => download(result.data.reads)}>
+            {t('download')}
+          </button>
+        )}
       </div>
       {enabled ? (
         <Answer result={result}>
@@ -76,39 +105,64 @@ function Selection(): ReactNode {
 }
 
 const Store = ({store}: {store: ReadStoreFragment}): ReactNode => (
-  <Link to={{about: store.id}} title={[store.region, store.namespace].filter(Boolean).join(' · ')}>{store.name}</Link>
+  <Link to={{about: store.id}} title={[store.region, store.namespace].filter(Boolean).join(' · ')}>
+    {store.name}
+  </Link>
 )
 
 function Tables({answer: {from, readers, reads}}: {answer: ReadsQuery['reads']}): ReactNode {
   const title = word('readers', formatTime(from))
-  if (readers.length === 0) return <><h2>{title}</h2><p>{word('noReads')}</p></>
+  if (readers.length === 0)
+    return (
+      <>
+        <h2>{title}</h2>
+        <p>{word('noReads')}</p>
+      </>
+    )
   return (
     <>
       <h2>{title}</h2>
       <Paged list={readers}>
         {shown => (
-          <DataTable label={title} headings={[word('user'), word('table'), t('tag'), word('reads'), word('lastRead')]} numbers={[3]}>
+          <DataTable
+            label={title}
+            headings={[word('user'), word('table'), t('tag'), word('reads'), word('lastRead')]}
+            numbers={[3]}
+          >
             {shown.map((r, i) => (
               <tr key={i}>
                 <td>{r.user || word('unknown')}</td>
-                <td><Store store={r.dataStore} /></td>
+                <td>
+                  <Store store={r.dataStore} />
+                </td>
                 <td>{r.tags.join(', ')}</td>
                 <td className="number">{r.reads}</td>
-                <td><Time at={r.lastRead} /></td>
+                <td>
+                  <Time at={r.lastRead} />
+                </td>
               </tr>
             ))}
           </DataTable>
         )}
       </Paged>
       <h2>{word('eachRead')}</h2>
-      <DataTable label={word('eachRead')} headings={(['time', 'user', 'table', 'columns', 'statement'] as const).map(key => word(key))}>
+      <DataTable
+        label={word('eachRead')}
+        headings={(['time', 'user', 'table', 'columns', 'statement'] as const).map(key => word(key))}
+      >
         {reads.map((r, i) => (
           <tr key={i}>
-            <td><Time at={r.time} /></td>
+            <td>
+              <Time at={r.time} />
+            </td>
             <td>{r.user || word('unknown')}</td>
-            <td><Store store={r.dataStore} /> {r.through && <small>{word('through', r.through)}</small>}</td>
+            <td>
+              <Store store={r.dataStore} /> {r.through && <small>{word('through', r.through)}</small>}
+            </td>
             <td>{[...r.columns, ...(r.allColumnsKnown ? [] : ['…'])].join(', ')}</td>
-            <td><code>{r.statement}</code></td>
+            <td>
+              <code>{r.statement}</code>
+            </td>
           </tr>
         ))}
       </DataTable>

@@ -1,7 +1,12 @@
 // The dead letters of all regions.
 import {useState, type ReactNode} from 'react'
 import {request, useApi} from '../api/client'
-import {DeadLettersDocument, DropDeadLetterDocument, ReplayDeadLetterDocument, type DeadLettersQuery} from '../api/generated'
+import {
+  DeadLettersDocument,
+  DropDeadLetterDocument,
+  ReplayDeadLetterDocument,
+  type DeadLettersQuery,
+} from '../api/generated'
 import {DataTable, Time} from '../datatable'
 import {useChange} from '../health/change'
 import {t} from '../messages'
@@ -26,7 +31,9 @@ export function Rejected(): ReactNode {
             <Paged list={letters}>
               {shown => (
                 <DataTable label={word('rejected')} headings={headings}>
-                  {shown.map(letter => <Letter key={`${letter.region} ${letter.key}`} letter={letter} />)}
+                  {shown.map(letter => (
+                    <Letter key={`${letter.region} ${letter.key}`} letter={letter} />
+                  ))}
                 </DataTable>
               )}
             </Paged>
@@ -45,14 +52,31 @@ function Letter({letter}: {letter: DeadLettersQuery['deadLetters']['letters'][nu
   const drop = () => change.send(() => request(DropDeadLetterDocument, {region, key}))
   return (
     <tr>
-      <td><Time at={at} /> <small>{key}</small></td>
+      <td>
+        <Time at={at} /> <small>{key}</small>
+      </td>
       <td>{region}</td>
       <td>{subject}</td>
-      <td>{reason} {change.error && <p className="problem" role="alert">{change.error.message}</p>}</td>
       <td>
-        <button className="action" disabled={change.pending} onClick={replay}>{word('replay')}</button>
-        <button className="action" onClick={() => setDropping(!dropping)}>{dropping ? t('cancel') : word('drop')}</button>
-        {dropping && <button className="action danger" disabled={change.pending} onClick={drop}>{word('dropForGood')}</button>}
+        {reason}{' '}
+        {change.error && (
+          <p className="problem" role="alert">
+            {change.error.message}
+          </p>
+        )}
+      </td>
+      <td>
+        <button className="action" disabled={change.pending} onClick={replay}>
+          {word('replay')}
+        </button>
+        <button className="action" onClick={() => setDropping(!dropping)}>
+          {dropping ? t('cancel') : word('drop')}
+        </button>
+        {dropping && (
+          <button className="action danger" disabled={change.pending} onClick={drop}>
+            {word('dropForGood')}
+          </button>
+        )}
       </td>
     </tr>
   )

@@ -2,7 +2,12 @@
 import {useMutation} from '@tanstack/react-query'
 import {useState, type FormEvent, type ReactNode} from 'react'
 import {queries, request, useApi} from '../api/client'
-import {RegionNamesDocument, RetractDocument, type RetractMutation, type RetractMutationVariables} from '../api/generated'
+import {
+  RegionNamesDocument,
+  RetractDocument,
+  type RetractMutation,
+  type RetractMutationVariables,
+} from '../api/generated'
 import {DataTable, localInput, Status, Time} from '../datatable'
 import {t} from '../messages'
 import {missingFrom} from '../missing'
@@ -28,7 +33,12 @@ export function Retract(): ReactNode {
     const time = (field: string) => Date.parse(text(field) ?? '') || Date.now()
     // The range ends now at the latest, so that nothing is retracted that arrives after the preview.
     const until = new Date(Math.min(time('until'), Date.now())).toISOString()
-    const selectors = {source: text('source'), token: text('token'), namespace: text('namespace'), region: text('region')}
+    const selectors = {
+      source: text('source'),
+      token: text('token'),
+      namespace: text('namespace'),
+      region: text('region'),
+    }
     mutate({...selectors, since: new Date(time('since')).toISOString(), until, apply: false, why: ''})
   }
   return (
@@ -36,29 +46,45 @@ export function Retract(): ReactNode {
       <p className="quiet">{word('retractIntro')}</p>
       <form onSubmit={preview} onChange={reset}>
         <fieldset className="controls" disabled={isPending}>
-          <label>{word('since')} <input type="datetime-local" name="since" defaultValue={since} required /></label>
-          <label>{word('until')} <input type="datetime-local" name="until" /></label>
+          <label>
+            {word('since')} <input type="datetime-local" name="since" defaultValue={since} required />
+          </label>
+          <label>
+            {word('until')} <input type="datetime-local" name="until" />
+          </label>
           {regions.length > 1 && (
             <label>
               {word('region')}
               <select name="region">
                 <option value="">{t('all')}</option>
-                {regions.map(r => <option key={r.name}>{r.name}</option>)}
+                {regions.map(r => (
+                  <option key={r.name}>{r.name}</option>
+                ))}
               </select>
             </label>
           )}
           {(['source', 'token', 'namespace'] as const).map(name => (
-            <label key={name}>{word(name)} <input name={name} placeholder={t('all')} /></label>
+            <label key={name}>
+              {word(name)} <input name={name} placeholder={t('all')} />
+            </label>
           ))}
           <button className="action">{word('preview')}</button>
         </fieldset>
       </form>
       {isPending && <Loading />}
-      {error && <p className="problem" role="alert">{error.message}</p>}
+      {error && (
+        <p className="problem" role="alert">
+          {error.message}
+        </p>
+      )}
       {data && (
         <Outcome retraction={data.retract}>
           <Notes notes={missingFrom({data, error: null, refetch: reset})} inPlace />
-          <NextStep retraction={data.retract} selection={variables} apply={why => mutate({...variables, apply: true, why})} />
+          <NextStep
+            retraction={data.retract}
+            selection={variables}
+            apply={why => mutate({...variables, apply: true, why})}
+          />
         </Outcome>
       )}
     </>
@@ -80,11 +106,15 @@ function NextStep({retraction: {applied, gaps, reports}, selection, apply}: Step
   if (!selection.source && !selection.token && !selection.namespace) return <p>{word('needsSelector')}</p>
   return (
     <div className="controls">
-      <label>{t('why')} <input value={why} onChange={e => setWhy(e.target.value)} /></label>
+      <label>
+        {t('why')} <input value={why} onChange={e => setWhy(e.target.value)} />
+      </label>
       <label>
         <input type="checkbox" checked={confirmed} onChange={e => setConfirmed(e.target.checked)} /> {word('confirm')}
       </label>
-      <button className="action danger" disabled={!confirmed} onClick={() => apply(why)}>{word('apply', reports)}</button>
+      <button className="action danger" disabled={!confirmed} onClick={() => apply(why)}>
+        {word('apply', reports)}
+      </button>
     </div>
   )
 }
@@ -94,18 +124,30 @@ function Outcome({retraction, children}: {retraction: Retraction; children: Reac
   const unlisted = deleted + changed + added - changes.length
   return (
     <>
-      <h2><span role="status">{word(applied ? 'retracted' : 'previewed', reports)}</span></h2>
+      <h2>
+        <span role="status">{word(applied ? 'retracted' : 'previewed', reports)}</span>
+      </h2>
       <p>{word('effects', deleted, changed, added)}</p>
-      {[...caveats, ...(estimated > 0 ? [word('estimated', estimated)] : [])].map(text => <p key={text} className="notice">{text}</p>)}
+      {[...caveats, ...(estimated > 0 ? [word('estimated', estimated)] : [])].map(text => (
+        <p key={text} className="notice">
+          {text}
+        </p>
+      ))}
       {senders.length > 0 && (
-        <DataTable label={word('senders')} headings={[word('source'), word('client'), word('region'), word('records'), word('time')]} numbers={[3]}>
+        <DataTable
+          label={word('senders')}
+          headings={[word('source'), word('client'), word('region'), word('records'), word('time')]}
+          numbers={[3]}
+        >
           {senders.map((s, i) => (
             <tr key={i}>
               <td>{s.source}</td>
               <td>{s.client}</td>
               <td>{s.region}</td>
               <td className="number">{s.reports}</td>
-              <td><Time at={s.firstArrival} /> – <Time at={s.lastArrival} /></td>
+              <td>
+                <Time at={s.firstArrival} /> – <Time at={s.lastArrival} />
+              </td>
             </tr>
           ))}
         </DataTable>
@@ -114,8 +156,12 @@ function Outcome({retraction, children}: {retraction: Retraction; children: Reac
         <DataTable label={word('changes')} headings={[word('effect'), t('name'), word('region'), word('details')]}>
           {changes.map((c, i) => (
             <tr key={i}>
-              <td><Status tone={c.effect === 'DELETED' ? 'wrong' : 'neutral'}>{word(c.effect)}</Status></td>
-              <td>{c.name} <small>{c.namespace}</small></td>
+              <td>
+                <Status tone={c.effect === 'DELETED' ? 'wrong' : 'neutral'}>{word(c.effect)}</Status>
+              </td>
+              <td>
+                {c.name} <small>{c.namespace}</small>
+              </td>
               <td>{c.region}</td>
               <td>{c.details.join(', ')}</td>
             </tr>

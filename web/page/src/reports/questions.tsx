@@ -7,7 +7,17 @@ import {showOnly} from '../view'
 
 export type ReportInfo = ReportListQuery['reports'][number]
 
-const translated = ['security', 'quality', 'heat', 'cost', 'unused', 'layers', 'drift', 'connections', 'owners'] as const
+const translated = [
+  'security',
+  'quality',
+  'heat',
+  'cost',
+  'unused',
+  'layers',
+  'drift',
+  'connections',
+  'owners',
+] as const
 
 /** Returns the title of a report and the question that it answers. One that the page does not know has the server's title for both. */
 export function wordsOf({name, title}: ReportInfo): {title: string; question: string} {

@@ -43,7 +43,10 @@ export function Reports() {
             {wordsOf(r).title}
           </button>
         ))}
-        <button aria-current={view.report === readsReport} onClick={() => showOnly({report: readsReport, tag: tags.find(name => name === 'pii') ?? tags[0] ?? ''})}>
+        <button
+          aria-current={view.report === readsReport}
+          onClick={() => showOnly({report: readsReport, tag: tags.find(name => name === 'pii') ?? tags[0] ?? ''})}
+        >
           {t('readsTab')}
         </button>
         <button aria-current={showsDoubts} onClick={() => showReport(doubtsReport)}>
@@ -53,8 +56,8 @@ export function Reports() {
       {showsDoubts ? (
         <Doubts />
       ) : view.report === readsReport ? (
-<Reads />
-) : chosen ? (
+        <Reads />
+      ) : chosen ? (
         <ReportView key={chosen.name} info={chosen} />
       ) : (
         <p className="empty">{t('noReport')}</p>
