@@ -28,6 +28,9 @@ func (p *Platform) addNight(ctx context.Context, now time.Time) error {
 		err = p.send(ctx, others)
 	}
 	if err == nil {
+		err = p.addTaggedReads(ctx, now)
+	}
+	if err == nil {
 		err = p.addDeadLetter(ctx, now)
 	}
 	table := catalog.Node{Kind: graph.DataStoreKind, Region: shop.Reports, Namespace: shop.Namespace, Name: shop.CashTable}

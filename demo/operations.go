@@ -22,7 +22,7 @@ import (
 // onCall is the name of the demo's receiver of notifications.
 const onCall = "on-call"
 
-// openReceiver starts a webhook on the loopback interface that accepts and discards messages, until ctx ends.
+// openReceiver starts a stand-in for Slack on the loopback interface, which discards messages until ctx ends.
 func (p *Platform) openReceiver(ctx context.Context) error {
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -30,7 +30,7 @@ func (p *Platform) openReceiver(ctx context.Context) error {
 	}
 	webhook := &http.Server{
 		ReadHeaderTimeout: time.Minute,
-		Handler:           http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { _, _ = io.Copy(io.Discard, r.Body) }),
+		Handler:           http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "ok") }),
 	}
 	context.AfterFunc(ctx, func() { _ = webhook.Close() })
 	p.running.Go(func() {
@@ -38,7 +38,7 @@ func (p *Platform) openReceiver(ctx context.Context) error {
 			p.fail(fmt.Errorf("receiver %s: %w", onCall, err))
 		}
 	})
-	p.receivers = []server.NotifyReceiver{{Name: onCall, Kind: "webhook", URL: "http://" + ln.Addr().String()}}
+	p.receivers = []server.NotifyReceiver{{Name: onCall, Kind: "slack", URL: "http://" + ln.Addr().String()}}
 	return nil
 }
 
@@ -66,6 +66,28 @@ func (p *Platform) addDeadLetter(ctx context.Context, now time.Time) error {
 		Events: make([][]graph.Delta, 1), Undecoded: map[int]ingest.Undecoded{0: message},
 	})
 	return err
+}
+
+// addTaggedReads logs yesterday's queries of a table with personal data.
+func (p *Platform) addTaggedReads(ctx context.Context, now time.Time) error {
+	var messages []map[string]any
+	for i, q := range []struct{ user, statement string }{
+		{"mei", "SELECT user_id, email FROM dim.dim_user WHERE country = 'DE'"},
+		{"jonas", "SELECT country, COUNT(*) FROM dim.dim_user GROUP BY country"},
+		{"mei", "SELECT email FROM dim.dim_user WHERE user_id = 1042"},
+	} {
+		messages = append(messages, map[string]any{"query": map[string]any{
+			"namespace": "hive://metastore.shop.example:9083", "user": q.user, "statement": q.statement,
+			"time": now.AddDate(0, 0, -1).Add(-time.Duration(i) * time.Minute),
+		}})
+	}
+	body, err := json.Marshal(messages)
+	if err != nil {
+		return err
+	}
+	return p.send(ctx, shop.Request{
+		Region: shop.Lake, Path: "/api/v1/lineage/batch?wait=applied", ContentType: "application/json", Body: body,
+	})
 }
 
 // sendAsSource sends a batch of messages as the scan of a connected source.

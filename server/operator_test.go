@@ -53,3 +53,33 @@ func TestOperatorsAndAuditorsAskAllRegions(t *testing.T) {
 	d.await(`{ deadLetters { letters { key } gaps { region } } }`, `[],"gaps":[{"region":"asia"}]`)
 	d.await(`{ reads(tag: "pii") { complete gaps { region } } }`, `false,"gaps":[{"region":"asia"}]`)
 }
+
+func TestTablesWithoutAnOwner(t *testing.T) {
+	t.Parallel()
+	file, tokens := tokensForRoles(t)
+	d, intake := declarerAtGateway(t, file, tokens["admin"])
+	s := namesServer{person: d.person, url: intake["eu"]}
+	s.send(`{"dataStore": {"namespace": "db", "name": "shop.owned", "owners": ["ann"]}}`)
+	s.send(`{"task": {"namespace": "jobs", "id": "copy", "type": "sql", "owner": "bob", "database": {"namespace": "db"},
+		"sql": "insert into shop.written select a from shop.orphan"}}`)
+	d.await(`{ report(name: "owners") { rows { name kind } } }`,
+		`[{"name":"shop.orphan","kind":"no-owner"},{"name":"shop.written","kind":"job-owner"}]`)
+	d.await(`{ report(name: "owners", kinds: ["job-owner"]) { rows { name } } }`, `[{"name":"shop.written"}]`)
+}
+
+func TestOperatorFieldsAreNotCached(t *testing.T) {
+	c := regionConfigForTest(t)
+	var tokens map[string]string
+	c.Tokens, tokens = tokensForRoles(t)
+	s := serveNames(t, c)
+	for query, role := range map[string]string{
+		`{ deadLetters { gaps { region } } }`:  "editor",
+		`{ regionCopies { gaps { region } } }`: "monitor",
+	} {
+		s.token = tokens["admin"]
+		s.want(query, `"gaps":[]`)
+		s.want(query, `"gaps":[]`) // the second answer would be cached
+		s.token = tokens["reader"]
+		s.want(query, "requires the role "+role)
+	}
+}

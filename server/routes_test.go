@@ -232,8 +232,10 @@ func TestRights(t *testing.T) {
 		for _, o := range []object{answer.Data.Schema.QueryType, answer.Data.Schema.MutationType, answer.Data.Schema.SubscriptionType} {
 			for _, f := range o.Fields {
 				fields = append(fields, o.Name+"."+f.Name)
-				// The cache serves answers to everybody who may read. TestReadsAreForAuditors shows that it has none of reads.
-				if right, _ := api.RightOf(o.Name + "." + f.Name); o.Name == "Query" && f.Name != "reads" && right != access.Read {
+				// The cache serves answers to everybody who may read. TestReadsAreForAuditors and
+				// TestOperatorFieldsAreNotCached show that it has none of these fields.
+				uncached := slices.Contains([]string{"reads", "regionCopies", "deadLetters"}, f.Name)
+				if right, _ := api.RightOf(o.Name + "." + f.Name); o.Name == "Query" && !uncached && right != access.Read {
 					t.Errorf("Query.%s needs another right than read", f.Name)
 				}
 			}

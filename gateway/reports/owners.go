@@ -42,26 +42,28 @@ func findUnowned(s *snapshot.Snapshot) *report.Report {
 		if len(s.Owners(n)) > 0 {
 			continue
 		}
-		row := unowned{node: n, outputs: s.OutputCount(n)}
-		for _, job := range s.Writers(n) {
-			row.jobOwners = append(row.jobOwners, s.Owners(job)...)
-		}
-		row.jobOwners = slices.Compact(slices.Sorted(slices.Values(row.jobOwners)))
-		if len(row.jobOwners) == 0 {
+		// The owners of jobs are not named, because a job may be hidden from the reader.
+		row := unowned{node: n, outputs: s.OutputCount(n), kind: &jobOwner}
+		if !slices.ContainsFunc(s.Writers(n), func(job snapshot.Node) bool { return len(s.Owners(job)) > 0 }) {
+			row.kind = &noOwner
 			findings++
 		}
 		rows.list = append(rows.list, row)
 	}
 	ranks := s.NameRanks()
 	slices.SortFunc(rows.list, func(a, b unowned) int {
-		return cmp.Or(cmp.Compare(min(len(a.jobOwners), 1), min(len(b.jobOwners), 1)),
-			cmp.Compare(b.outputs, a.outputs), cmp.Compare(ranks[a.node], ranks[b.node]))
+		if a.kind != b.kind && a.kind.Finding {
+			return -1
+		}
+		if a.kind != b.kind {
+			return 1
+		}
+		return cmp.Or(cmp.Compare(b.outputs, a.outputs), cmp.Compare(ranks[a.node], ranks[b.node]))
 	})
 	const headline = "Without any owner"
 	return &report.Report{
 		Columns: []report.Column{
 			{Key: "type", Title: "Type", Type: report.Text},
-			{Key: "job_owners", Title: "Job owners", Type: report.Text},
 			{Key: "outputs", Title: "Directly downstream", Type: report.Number},
 		},
 		Kinds: []report.Kind{noOwner, jobOwner}, Rows: rows, Headline: headline,
@@ -75,16 +77,9 @@ func findUnowned(s *snapshot.Snapshot) *report.Report {
 
 // An unowned is a data store without an owner.
 type unowned struct {
-	node      snapshot.Node
-	outputs   int
-	jobOwners []string
-}
-
-func (u *unowned) kind() *report.Kind {
-	if len(u.jobOwners) > 0 {
-		return &jobOwner
-	}
-	return &noOwner
+	node    snapshot.Node
+	outputs int
+	kind    *report.Kind
 }
 
 // unownedRows implements report.Rows.
@@ -96,23 +91,16 @@ type unownedRows struct {
 func (r unownedRows) Len() int { return len(r.list) }
 
 func (r unownedRows) Subject(row int) report.Subject {
-	u := &r.list[row]
-	subject := report.About(r.snapshot, u.node, u.kind().Name)
-	subject.Owners = u.jobOwners
-	return subject
+	return report.About(r.snapshot, r.list[row].node, r.list[row].kind.Name)
 }
 
 func (r unownedRows) Cell(row, column int) report.Cell {
-	u := &r.list[row]
-	switch column {
-	case 0:
-		return report.TextCell(strings.ToLower(r.snapshot.Kind(u.node)))
-	case 1:
-		return report.TextCell(strings.Join(u.jobOwners, ", "))
+	if column == 0 {
+		return report.TextCell(strings.ToLower(r.snapshot.Kind(r.list[row].node)))
 	}
-	return report.NumberCell(u.outputs)
+	return report.NumberCell(r.list[row].outputs)
 }
 
 func (r unownedRows) Explain(row int) report.Explanation {
-	return report.Explanation{Reason: r.list[row].kind().Description}
+	return report.Explanation{Reason: r.list[row].kind.Description}
 }

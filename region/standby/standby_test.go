@@ -186,6 +186,9 @@ func TestStandbyCatchesUp(t *testing.T) {
 		t.Fatal(err)
 	}
 	r.send(20, 40)
+	if list := r.source.Standbys(); len(list) != 1 || list[0].Behind < 20 || list[0].LastContact.IsZero() {
+		t.Errorf("the stopped standby is listed as %+v; want it 20 entries behind", list)
+	}
 	if got := r.source.Trimmable(1000); got > 40 {
 		t.Errorf("the log may be trimmed to %d although the standby needs it", got)
 	}

@@ -68,6 +68,8 @@ export interface View {
   /** The kind and the owner of the rows of a report or of an impact, or empty for all. */
   kind: string
   owner: string
+  /** The namespace of the rows of a report, or empty for all. */
+  namespace: string
   /** The report's options, each as name=value. */
   options: string[]
   /** The key of the column that sorts the report, or empty for its own order. */
@@ -106,7 +108,7 @@ export const initial: View = {
   unimportant: false, inactive: false, unseen: false, possible: false, production: false, change: 'DATA', rows: '', newType: '', selectOnly: false, deadline: '',
   columnUp: -1, columnDown: -1, unfolded: [], allLines: false, trail: [], report: '', kind: '', owner: '', options: [], sort: '', descending: false,
   symptom: '', about: '', tab: '', filter: '', line: '', browse: '', folder: [], find: '', tag: '', unhealthy: false, incidents: false,
-  state: '', assignee: '', user: '', days: 7, operations: '',
+  namespace: '', state: '', assignee: '', user: '', days: 7, operations: '',
 }
 
 /** The parts of an address that static files can't show. */

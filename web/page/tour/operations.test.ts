@@ -112,6 +112,8 @@ describe('at a gateway', () => {
     await click('Owners')
     await page.locator('.reports td.finding').first().waitFor()
     await checkBothThemes('owners')
+    await enter('Namespace', 'kafka://kafka.shop.example:9092')
+    await page.getByText('/statements').waitFor({state: 'detached'})
     const [file] = await Promise.all([page.waitForEvent('download'), click('Download CSV')])
     expect(readFileSync(await file.path(), 'utf8')).toContain('no-owner')
   })

@@ -568,15 +568,6 @@ export type NotificationRuleInput = {
   upstream?: boolean;
 };
 
-/** What a message is about. */
-export type NotificationStatus =
-  /** Something was changed, or will be. */
-  | 'CHANGED'
-  /** An incident has started, or now puts a deadline at risk. */
-  | 'FIRING'
-  /** The incident is over. */
-  | 'RESOLVED';
-
 /** What `headwater probe` found out about an edge through a service. */
 export type ProbeVerdict =
   /** The values would have been recognized, but were not found. Requests that the tests do not make may differ. */
@@ -1004,6 +995,7 @@ export type ReportQueryVariables = Exact<{
   options: Array<ReportOptionInput> | ReportOptionInput;
   kinds?: Array<string> | string | null | undefined;
   owner?: string | null | undefined;
+  namespace?: string | null | undefined;
   tag?: string | null | undefined;
   sort?: string | null | undefined;
   descending: boolean;
@@ -1394,16 +1386,16 @@ export type SentAlertsQueryVariables = Exact<{
 }>;
 
 
-export type SentAlertsQuery = { notifications: Array<{ state: NotificationDeliveryState, queuedAt: string, attempts: number, error: string | null, message: { key: string, status: NotificationStatus, time: string, title: string, lines: Array<string>, receiver: string } }>, notificationReceivers: Array<{ name: string, lastError: string | null }> };
+export type SentAlertsQuery = { notifications: Array<{ state: NotificationDeliveryState, queuedAt: string, attempts: number, error: string | null, message: { time: string, title: string, lines: Array<string>, receiver: string } }>, notificationReceivers: Array<{ name: string, lastError: string | null }> };
 
 export type AlertPreviewQueryVariables = Exact<{
   name: string;
 }>;
 
 
-export type AlertPreviewQuery = { notificationDryRun: { totalCount: number, complete: boolean, messages: Array<{ key: string, status: NotificationStatus, time: string, title: string, lines: Array<string>, receiver: string }>, gaps: Array<{ region: string, reason: string }> } };
+export type AlertPreviewQuery = { notificationDryRun: { totalCount: number, complete: boolean, messages: Array<{ time: string, title: string, lines: Array<string>, receiver: string }>, gaps: Array<{ region: string, reason: string }> } };
 
-export type AlertFragment = { key: string, status: NotificationStatus, time: string, title: string, lines: Array<string>, receiver: string };
+export type AlertFragment = { time: string, title: string, lines: Array<string>, receiver: string };
 
 export type ReadsQueryVariables = Exact<{
   user?: string | null | undefined;
@@ -1976,8 +1968,6 @@ export const NeedDetailsFragmentDoc = new TypedDocumentString(`
     `, {"fragmentName":"NeedDetails"}) as unknown as TypedDocumentString<NeedDetailsFragment, unknown>;
 export const AlertFragmentDoc = new TypedDocumentString(`
     fragment Alert on Notification {
-  key
-  status
   time
   title
   lines
@@ -3209,12 +3199,13 @@ export const ReportListDocument = new TypedDocumentString(`
 }
     `) as unknown as TypedDocumentString<ReportListQuery, ReportListQueryVariables>;
 export const ReportDocument = new TypedDocumentString(`
-    query Report($name: String!, $options: [ReportOptionInput!]!, $kinds: [String!], $owner: String, $tag: String, $sort: String, $descending: Boolean!, $first: Int!) {
+    query Report($name: String!, $options: [ReportOptionInput!]!, $kinds: [String!], $owner: String, $namespace: String, $tag: String, $sort: String, $descending: Boolean!, $first: Int!) {
   report(
     name: $name
     options: $options
     kinds: $kinds
     owner: $owner
+    namespace: $namespace
     tag: $tag
     sort: $sort
     descending: $descending
@@ -4345,8 +4336,6 @@ export const SentAlertsDocument = new TypedDocumentString(`
   }
 }
     fragment Alert on Notification {
-  key
-  status
   time
   title
   lines
@@ -4367,8 +4356,6 @@ export const AlertPreviewDocument = new TypedDocumentString(`
   }
 }
     fragment Alert on Notification {
-  key
-  status
   time
   title
   lines

@@ -93,13 +93,14 @@ function ReceiverState({receiver}: {receiver: ReceiversQuery['notificationReceiv
 }
 
 function Message({message: {title, lines}}: {message: AlertFragment}): ReactNode {
+  if (lines.length === 0) return title
   return (
-    <>
-      {title}{' '}
+    <details>
+      <summary>{title}</summary>
       {lines.map((line, i) => (
         <small key={i}>{line}</small>
       ))}
-    </>
+    </details>
   )
 }
 

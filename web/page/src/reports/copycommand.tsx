@@ -5,9 +5,9 @@ import {t} from '../messages'
 import {useView} from '../view'
 
 export function CopyCommand({name}: {name: string}): ReactNode {
-  const {kind, owner, tag, sort, descending, options} = useView()
+  const {kind, owner, namespace, tag, sort, descending, options} = useView()
   const [copied, copy] = useCopy()
-  const flags = {server: serverUrl(), kind, owner, tag, sort: (descending ? '-' : '') + (sort || 'finding')}
+  const flags = {server: serverUrl(), kind, owner, namespace, tag, sort: (descending ? '-' : '') + (sort || 'finding')}
   const words = [
     ...Object.entries(flags).flatMap(([flag, value]) => (value ? `--${flag}=${value}` : [])),
     ...options.map(option => `--set=${option}`),

@@ -39,10 +39,14 @@ export function Filters({options, kinds, children, status}: Props) {
             </select>
           </label>
         )}
-        <label>
-          {t('owner')}
-          <Input type="search" value={view.owner} placeholder={t('all')} apply={owner => show({owner})} />
-        </label>
+        {(['owner', 'namespace'] as const)
+          .filter(field => view[field] || field === (view.report === 'owners' ? 'namespace' : 'owner'))
+          .map(field => (
+            <label key={field}>
+              {t(field === 'owner' ? 'owner' : 'NAMESPACE')}
+              <Input type="search" value={view[field]} placeholder={t('all')} apply={text => show({[field]: text})} />
+            </label>
+          ))}
         {children}
       </div>
       {options.length > 0 && (

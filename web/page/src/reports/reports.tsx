@@ -81,6 +81,7 @@ function ReportView({info}: {info: ReportInfo}) {
     options: parseOptions(view.options),
     kinds: view.kind ? [view.kind] : null,
     owner: view.owner || null,
+    namespace: view.namespace || null,
     tag: view.tag || null,
     sort: view.sort || 'finding',
     descending: view.descending,
@@ -98,7 +99,9 @@ function ReportView({info}: {info: ReportInfo}) {
         <h1>{wordsOf(info).question}</h1>
         <p className="quiet">{info.description}</p>
       </div>
-      {report?.ready && <Summary report={report} name={info.name} isFiltered={Boolean(view.owner || view.tag)} />}
+      {report?.ready && (
+        <Summary report={report} name={info.name} isFiltered={Boolean(view.owner || view.namespace || view.tag)} />
+      )}
       {info.name === 'security' && <Starter />}
       {report?.ready && <Notes notes={notesOf(report, result)} />}
       <Filters
@@ -106,7 +109,7 @@ function ReportView({info}: {info: ReportInfo}) {
         kinds={report?.kinds ?? []}
         status={report?.ready && <Status report={report} busy={result.isPlaceholderData} />}
       >
-        {(view.tag || info.name === 'owners' || report?.columns.some(c => c.key === 'tag')) && <TagFilter />}
+        {(view.tag || report?.columns.some(c => c.key === 'tag')) && <TagFilter />}
         {report?.ready && <Download variables={{...selection, first: mostRows}} notes={notesOf(report, result)} />}
         <CopyCommand name={info.name} />
       </Filters>
