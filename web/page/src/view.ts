@@ -68,6 +68,8 @@ export interface View {
   /** The kind and the owner of the rows of a report or of an impact, or empty for all. */
   kind: string
   owner: string
+  /** The namespace of the rows of a report, or empty for all. */
+  namespace: string
   /** The report's options, each as name=value. */
   options: string[]
   /** The key of the column that sorts the report, or empty for its own order. */
@@ -90,6 +92,15 @@ export interface View {
   unhealthy: boolean
   /** Whether the incidents are shown instead of all else. */
   incidents: boolean
+  /** The state and the assignee of the incidents that are shown, or empty for all that are not resolved. */
+  state: string
+  assignee: string
+  /** The database user whose reads are shown. */
+  user: string
+  /** How many days of reads or of resolved incidents are shown. */
+  days: number
+  /** The tab of the Operations view that is shown instead of all else. */
+  operations: string
 }
 
 export const initial: View = {
@@ -97,6 +108,7 @@ export const initial: View = {
   unimportant: false, inactive: false, unseen: false, possible: false, production: false, change: 'DATA', rows: '', newType: '', selectOnly: false, deadline: '',
   columnUp: -1, columnDown: -1, unfolded: [], allLines: false, trail: [], report: '', kind: '', owner: '', options: [], sort: '', descending: false,
   symptom: '', about: '', tab: '', filter: '', line: '', browse: '', folder: [], find: '', tag: '', unhealthy: false, incidents: false,
+  namespace: '', state: '', assignee: '', user: '', days: 7, operations: '',
 }
 
 /** The parts of an address that static files can't show. */
@@ -175,6 +187,9 @@ export const firstReport = '*'
 
 /** The Doubts view is listed among the reports, under this name. */
 export const doubtsReport = 'doubts'
+
+/** So are the reads of tagged data. */
+export const readsReport = 'reads'
 
 /** Shows something new, and keeps nothing of the present view. */
 export const showOnly = (view: Partial<View>, replace = false) => show({...initial, ...view}, replace)
