@@ -4970,8 +4970,8 @@ func (v *ReadsAnswerReadsRead) GetStatement() string { return v.Statement }
 
 // ReadsResponse is returned by Reads on success.
 type ReadsResponse struct {
-	// Returns who has read tagged data stores. Requires the `auditor` role. Set `user`, `of` or both. A read is recorded if
-	// the data store, or one of its columns, had an audited tag when the query log arrived.
+	// Returns who has read tagged data stores. Requires the `auditor` role. Set at least one of `user`, `of` and `tag`. A read
+	// is recorded if the data store, or one of its columns, had an audited tag when the query log arrived.
 	Answer ReadsAnswer `json:"answer"`
 }
 

@@ -1,0 +1,4117 @@
+const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./runchart-BhbUYAc8.js","./datatable-C1iiunvO.js","./datatable-DLgffHCI.css","./words-CzTGUb_-.js","./runchart-BD6x3-rT.css","./code-BcusbSE_.js","./dist-BAjmeqmM.js","./platform-64D7o2hF.js","./picture-D1LX_tRY.js","./deadlines-BMwY705P.js","./canvas-ZyWYp0Ml.js","./arrow-up-BtJgEbTV.js","./questions-B94eyaLb.js","./lineage-BnCpbKYR.js","./effects-Bl5wuk_P.js","./toolbar-CORYiwcf.js","./export-K76WADw1.js","./lineage-D84EziDP.css","./affected-Bcwa1dDj.js","./download-NJ6S7ke_.js","./reports-C2qtO3Ix.js","./table-DVrncBtM.js","./incidents-D8DS76f3.js","./roles-D6dDAA7m.js","./operations-CQtnqx-5.js","./words-B2OKJBOK.js"])))=>i.map(i=>d[i]);
+var e=Object.create,t=Object.defineProperty,n=Object.getOwnPropertyDescriptor,r=Object.getOwnPropertyNames,i=Object.getPrototypeOf,a=Object.prototype.hasOwnProperty,o=(e,t)=>()=>(t||(e((t={exports:{}}).exports,t,t.exports),e=null),t.exports),s=(e,n)=>{let r=Object.setPrototypeOf({},null);for(var i in e)t(r,i,{get:e[i],enumerable:!0});return n&1||t(r,Symbol.toStringTag,{value:`Module`}),n&2?r:Object.preventExtensions(r)},c=(e,i,o,s)=>{if(i&&typeof i==`object`||typeof i==`function`)for(let c of r(i))!a.call(e,c)&&c!==o&&(s=n(i,c),t(e,c,{get:s&&s.get&&!s.configurable?s.get:()=>i[c],enumerable:!s||s.enumerable}));return e},l=(n,r,o)=>(o=n==null?{}:e(i(n)),c(r||!n||!n.__esModule||!a.call(n,`default`)?t(o,`default`,{value:n,enumerable:!0}):o,n));(function(){let e=document.createElement(`link`).relList;if(e&&e.supports&&e.supports(`modulepreload`))return;for(let e of document.querySelectorAll(`link[rel="modulepreload"]`))t(e);new MutationObserver(e=>{for(let n of e)if(n.type===`childList`)for(let e of n.addedNodes)e.tagName===`LINK`&&e.rel===`modulepreload`&&t(e)}).observe(document,{childList:!0,subtree:!0});function t(e){var t;if(e.ep)return;e.ep=!0;let n=(t={},e.integrity&&(t.integrity=e.integrity),e.referrerPolicy&&(t.referrerPolicy=e.referrerPolicy),t.credentials=e.crossOrigin===`use-credentials`?`include`:e.crossOrigin===`anonymous`?`omit`:`same-origin`,t);fetch(e.href,n)}})();var u=o((e=>{var t=Symbol.for(`react.transitional.element`),n=Symbol.for(`react.portal`),r=Symbol.for(`react.fragment`),i=Symbol.for(`react.strict_mode`),a=Symbol.for(`react.profiler`),o=Symbol.for(`react.consumer`),s=Symbol.for(`react.context`),c=Symbol.for(`react.forward_ref`),l=Symbol.for(`react.suspense`),u=Symbol.for(`react.memo`),d=Symbol.for(`react.lazy`),f=Symbol.for(`react.activity`),p=Symbol.for(`react.view_transition`),m=Symbol.iterator,h={isMounted:function(){return!1},enqueueForceUpdate:function(){},enqueueReplaceState:function(){},enqueueSetState:function(){}},g=Object.assign,_={};function v(e,t,n){this.props=e,this.context=t,this.refs=_,this.updater=n||h}v.prototype.isReactComponent={},v.prototype.setState=function(e,t){if(typeof e!=`object`&&typeof e!=`function`&&e!=null)throw Error(`takes an object of state variables to update or a function which returns an object of state variables.`);this.updater.enqueueSetState(this,e,t,`setState`)},v.prototype.forceUpdate=function(e){this.updater.enqueueForceUpdate(this,e,`forceUpdate`)};function y(){}y.prototype=v.prototype;function b(e,t,n){this.props=e,this.context=t,this.refs=_,this.updater=n||h}var x=b.prototype=new y;x.constructor=b,g(x,v.prototype),x.isPureReactComponent=!0;var S=Array.isArray;function C(){}var w={H:null,A:null,T:null,S:null},ee=Object.prototype.hasOwnProperty;function te(e,n,r){var i=r.ref;return{$$typeof:t,type:e,key:n,ref:i===void 0?null:i,props:r}}function T(e){return typeof e==`object`&&!!e&&e.$$typeof===t}var ne=/\/+/g;function E(e,t){return typeof e==`object`&&e&&e.key!=null?function(e){var t={"=":`=0`,":":`=2`};return`$`+e.replace(/[=:]/g,function(e){return t[e]})}(``+e.key):t.toString(36)}function re(e){switch(e.status){case`fulfilled`:return e.value;case`rejected`:throw e.reason;default:switch(typeof e.status==`string`?e.then(C,C):(e.status=`pending`,e.then(function(t){e.status===`pending`&&(e.status=`fulfilled`,e.value=t)},function(t){e.status===`pending`&&(e.status=`rejected`,e.reason=t)})),e.status){case`fulfilled`:return e.value;case`rejected`:throw e.reason}}throw e}function ie(e,r,i,a,o){var s=typeof e;(s===`undefined`||s===`boolean`)&&(e=null);var c=!1;if(e===null)c=!0;else switch(s){case`bigint`:case`string`:case`number`:c=!0;break;case`object`:switch(e.$$typeof){case t:case n:c=!0;break;case d:return c=e._init,ie(c(e._payload),r,i,a,o)}}if(c)return o=o(e),c=a===``?`.`+E(e,0):a,S(o)?(i=``,c!=null&&(i=c.replace(ne,`$&/`)+`/`),ie(o,r,i,``,function(e){return e})):o!=null&&(T(o)&&(o=function(e,t){return te(e.type,t,e.props)}(o,i+(o.key==null||e&&e.key===o.key?``:(``+o.key).replace(ne,`$&/`)+`/`)+c)),r.push(o)),1;c=0;var l=a===``?`.`:a+`:`;if(S(e))for(var u=0;u<e.length;u++)a=e[u],s=l+E(a,u),c+=ie(a,r,i,s,o);else if(typeof(u=function(e){return typeof e!=`object`||!e?null:typeof(e=m&&e[m]||e[`@@iterator`])==`function`?e:null}(e))==`function`)for(e=u.call(e),u=0;!(a=e.next()).done;)a=a.value,s=l+E(a,u++),c+=ie(a,r,i,s,o);else if(s===`object`){if(typeof e.then==`function`)return ie(re(e),r,i,a,o);throw r=String(e),Error(`Objects are not valid as a React child (found: `+(r===`[object Object]`?`object with keys {`+Object.keys(e).join(`, `)+`}`:r)+`). If you meant to render a collection of children, use an array instead.`)}return c}function ae(e,t,n){if(e==null)return e;var r=[],i=0;return ie(e,r,``,``,function(e){return t.call(n,e,i++)}),r}function D(e){if(e._status===-1){var t=(0,e._result)();t.then(function(n){(e._status===0||e._status===-1)&&(e._status=1,e._result=n,t.status===void 0&&(t.status=`fulfilled`,t.value=n))},function(n){(e._status===0||e._status===-1)&&(e._status=2,e._result=n,t.status===void 0&&(t.status=`rejected`,t.reason=n))}),e._status===-1&&(e._status=0,e._result=t)}if(e._status===1)return e._result.default;throw e._result}var oe=typeof reportError==`function`?reportError:function(e){if(typeof window==`object`&&typeof window.ErrorEvent==`function`){var t=new window.ErrorEvent(`error`,{bubbles:!0,cancelable:!0,message:typeof e==`object`&&e&&typeof e.message==`string`?String(e.message):String(e),error:e});if(!window.dispatchEvent(t))return}else if(typeof process==`object`&&typeof process.emit==`function`){process.emit(`uncaughtException`,e);return}console.error(e)};function se(e){var t=w.T,n={};n.types=t===null?null:t.types,w.T=n;try{var r=e(),i=w.S;i!==null&&i(n,r),typeof r==`object`&&r&&typeof r.then==`function`&&r.then(C,oe)}catch(e){oe(e)}finally{t!==null&&n.types!==null&&(t.types=n.types),w.T=t}}function ce(e){var t=w.T;if(t!==null){var n=t.types;n===null?t.types=[e]:n.indexOf(e)===-1&&n.push(e)}else se(ce.bind(null,e))}var le={map:ae,forEach:function(e,t,n){ae(e,function(){t.apply(this,arguments)},n)},count:function(e){var t=0;return ae(e,function(){t++}),t},toArray:function(e){return ae(e,function(e){return e})||[]},only:function(e){if(!T(e))throw Error(`React.Children.only expected to receive a single React element child.`);return e}};e.Activity=f,e.Children=le,e.Component=v,e.Fragment=r,e.Profiler=a,e.PureComponent=b,e.StrictMode=i,e.Suspense=l,e.ViewTransition=p,e.__CLIENT_INTERNALS_DO_NOT_USE_OR_WARN_USERS_THEY_CANNOT_UPGRADE=w,e.__COMPILER_RUNTIME={__proto__:null,c:function(e){return w.H.useMemoCache(e)}},e.addTransitionType=ce,e.cache=function(e){return function(){return e.apply(null,arguments)}},e.cacheSignal=function(){return null},e.cloneElement=function(e,t,n){if(e==null)throw Error(`The argument must be a React element, but you passed `+e+`.`);var r=g({},e.props),i=e.key;if(t!=null)for(a in t.key!==void 0&&(i=``+t.key),t)!ee.call(t,a)||a===`key`||a===`__self`||a===`__source`||a===`ref`&&t.ref===void 0||(r[a]=t[a]);var a=arguments.length-2;if(a===1)r.children=n;else if(1<a){for(var o=Array(a),s=0;s<a;s++)o[s]=arguments[s+2];r.children=o}return te(e.type,i,r)},e.createContext=function(e){return e={$$typeof:s,_currentValue:e,_currentValue2:e,_threadCount:0,Provider:null,Consumer:null},e.Provider=e,e.Consumer={$$typeof:o,_context:e},e},e.createElement=function(e,t,n){var r,i={},a=null;if(t!=null)for(r in t.key!==void 0&&(a=``+t.key),t)ee.call(t,r)&&r!==`key`&&r!==`__self`&&r!==`__source`&&(i[r]=t[r]);var o=arguments.length-2;if(o===1)i.children=n;else if(1<o){for(var s=Array(o),c=0;c<o;c++)s[c]=arguments[c+2];i.children=s}if(e&&e.defaultProps)for(r in o=e.defaultProps)i[r]===void 0&&(i[r]=o[r]);return te(e,a,i)},e.createRef=function(){return{current:null}},e.forwardRef=function(e){return{$$typeof:c,render:e}},e.isValidElement=T,e.lazy=function(e){return{$$typeof:d,_payload:{_status:-1,_result:e},_init:D}},e.memo=function(e,t){return{$$typeof:u,type:e,compare:t===void 0?null:t}},e.startTransition=se,e.unstable_useCacheRefresh=function(){return w.H.useCacheRefresh()},e.use=function(e){return w.H.use(e)},e.useActionState=function(e,t,n){return w.H.useActionState(e,t,n)},e.useCallback=function(e,t){return w.H.useCallback(e,t)},e.useContext=function(e){return w.H.useContext(e)},e.useDebugValue=function(){},e.useDeferredValue=function(e,t){return w.H.useDeferredValue(e,t)},e.useEffect=function(e,t){return w.H.useEffect(e,t)},e.useEffectEvent=function(e){return w.H.useEffectEvent(e)},e.useId=function(){return w.H.useId()},e.useImperativeHandle=function(e,t,n){return w.H.useImperativeHandle(e,t,n)},e.useInsertionEffect=function(e,t){return w.H.useInsertionEffect(e,t)},e.useLayoutEffect=function(e,t){return w.H.useLayoutEffect(e,t)},e.useMemo=function(e,t){return w.H.useMemo(e,t)},e.useOptimistic=function(e,t){return w.H.useOptimistic(e,t)},e.useReducer=function(e,t,n){return w.H.useReducer(e,t,n)},e.useRef=function(e){return w.H.useRef(e)},e.useState=function(e){return w.H.useState(e)},e.useSyncExternalStore=function(e,t,n){return w.H.useSyncExternalStore(e,t,n)},e.useTransition=function(){return w.H.useTransition()},e.version=`19.3.1`})),d=o(((e,t)=>{t.exports=u()})),f=l(d(),1),p=l(d()),m=f.createContext(!1),h=()=>f.useContext(m);m.Provider;var g=o((e=>{var t=Symbol.for(`react.transitional.element`);function n(e,n,r){var i=null;if(r!==void 0&&(i=``+r),n.key!==void 0&&(i=``+n.key),`key`in n)for(var a in r={},n)a!==`key`&&(r[a]=n[a]);else r=n;return n=r.ref,{$$typeof:t,type:e,key:i,ref:n===void 0?null:n,props:r}}e.Fragment=Symbol.for(`react.fragment`),e.jsx=n,e.jsxs=n})),_=o(((e,t)=>{t.exports=g()})),v=_(),y=f.createContext(void 0),b=e=>{let t=f.useContext(y);if(e)return e;if(!t)throw Error(`No QueryClient set, use QueryClientProvider to set one`);return t},x=({client:e,children:t})=>(f.useEffect(()=>(e.mount(),()=>{e.unmount()}),[e]),v.jsx(y.Provider,{value:e,children:t})),S=f.createContext(function(){let e=!1;return{clearReset:()=>{e=!1},reset:()=>{e=!0},isReset:()=>e}}()),C=()=>f.useContext(S),w=class{constructor(){this.listeners=new Set,this.subscribe=this.subscribe.bind(this)}subscribe(e){return this.listeners.add(e),this.onSubscribe(),()=>{this.listeners.delete(e),this.onUnsubscribe()}}hasListeners(){return this.listeners.size>0}onSubscribe(){}onUnsubscribe(){}},ee=new class extends w{#e;#t;#n;constructor(){super(),this.#n=e=>{if(typeof window<`u`&&window.addEventListener){let t=()=>e();return window.addEventListener(`visibilitychange`,t,!1),()=>{window.removeEventListener(`visibilitychange`,t)}}}}onSubscribe(){this.#t||this.setEventListener(this.#n)}onUnsubscribe(){this.hasListeners()||(this.#t?.(),this.#t=void 0)}setEventListener(e){this.#n=e,this.#t?.(),this.#t=e(e=>{typeof e==`boolean`?this.setFocused(e):this.onFocus()})}setFocused(e){this.#e!==e&&(this.#e=e,this.onFocus())}onFocus(){let e=this.isFocused();this.listeners.forEach(t=>{t(e)})}isFocused(){return typeof this.#e==`boolean`?this.#e:globalThis.document?.visibilityState!==`hidden`}},te={setTimeout:(e,t)=>setTimeout(e,t),clearTimeout:e=>clearTimeout(e),setInterval:(e,t)=>setInterval(e,t),clearInterval:e=>clearInterval(e)},T=new class{#e=te;setTimeoutProvider(e){this.#e=e}setTimeout(e,t){return this.#e.setTimeout(e,t)}clearTimeout(e){this.#e.clearTimeout(e)}setInterval(e,t){return this.#e.setInterval(e,t)}clearInterval(e){this.#e.clearInterval(e)}},ne=typeof window>`u`||`Deno`in globalThis;function E(){}function re(e,t){return typeof e==`function`?e(t):e}function ie(e){return typeof e==`number`&&e>=0&&e!==1/0}function ae(e,t){return Math.max(e+(t||0)-Date.now(),0)}function D(e,t){return typeof e==`function`?e(t):e}function oe(e,t){let{type:n=`all`,exact:r,fetchStatus:i,predicate:a,queryKey:o,stale:s}=e;if(o){if(r){if(t.queryHash!==ce(o,t.options))return!1}else if(!ue(t.queryKey,o))return!1}if(n!==`all`){let e=t.isActive();if(n===`active`&&!e||n===`inactive`&&e)return!1}return!(typeof s==`boolean`&&t.isStale()!==s||i&&i!==t.state.fetchStatus||a&&!a(t))}function se(e,t){let{exact:n,status:r,predicate:i,mutationKey:a}=e;if(a){if(!t.options.mutationKey)return!1;if(n){if(le(t.options.mutationKey)!==le(a))return!1}else if(!ue(t.options.mutationKey,a))return!1}return!(r&&t.state.status!==r||i&&!i(t))}function ce(e,t){return(t?.queryKeyHashFn||le)(e)}function le(e){return JSON.stringify(e,(e,t)=>he(t)?Object.keys(t).sort().reduce((e,n)=>(e[n]=t[n],e),{}):t)}function ue(e,t){if(e===t)return!0;if(typeof e!=typeof t)return!1;if(e&&t&&typeof e==`object`&&typeof t==`object`){if(Array.isArray(e)!==Array.isArray(t))return!1;if(Array.isArray(e)&&Array.isArray(t)){if(t.length>e.length)return!1;for(let n=0;n<t.length;n++)if(!ue(e[n],t[n]))return!1;return!0}let n=Object.keys(t);for(let r of n)if(!ue(e[r],t[r]))return!1;return!0}return!1}var de=Object.prototype.hasOwnProperty;function fe(e,t,n=0){if(e===t)return e;if(n>500)return t;let r=me(e)&&me(t);if(!r&&!(he(e)&&he(t)))return t;let i=(r?e:Object.keys(e)).length,a=r?t:Object.keys(t),o=a.length,s=r?Array(o):{},c=0;for(let l=0;l<o;l++){let o=r?l:a[l],u=e[o],d=t[o];if(u===d){s[o]=u,(r?l<i:de.call(e,o))&&c++;continue}if(u===null||d===null||typeof u!=`object`||typeof d!=`object`){s[o]=d;continue}let f=fe(u,d,n+1);s[o]=f,f===u&&c++}return i===o&&c===i?e:s}function pe(e,t){if(!t||Object.keys(e).length!==Object.keys(t).length)return!1;for(let n of Object.keys(e))if(!de.call(t,n)||e[n]!==t[n])return!1;return!0}function me(e){return Array.isArray(e)&&e.length===Object.keys(e).length}function he(e){if(!ge(e))return!1;let t=Object.getPrototypeOf(e),n=t?.constructor;if(n===void 0)return!0;if(typeof n!=`function`)return!1;let r=n.prototype;return!(!ge(r)||!r.hasOwnProperty(`isPrototypeOf`)||t!==Object.prototype)}function ge(e){return Object.prototype.toString.call(e)===`[object Object]`}function _e(e,t,n){return typeof n.structuralSharing==`function`?n.structuralSharing(e,t):n.structuralSharing===!1?t:fe(e,t)}function ve(e){return e}function ye(e,t,n,r){let i=r?[t,...e]:[...e,t];return n&&i.length>n?r?i.slice(0,n):i.slice(-n):i}var O=Symbol();function k(e,t){return!e.queryFn&&t?.initialPromise?()=>t.initialPromise:!e.queryFn||e.queryFn===O?()=>Promise.reject(Error(`Missing queryFn: '${e.queryHash}'`)):e.queryFn}function be(e,t){return typeof e==`function`?e(...t):!!e}var xe=Symbol();function Se(e,t,n,r){let i=!1,a;return Object.defineProperties(e,{[xe]:{value:r},signal:{enumerable:!0,get:()=>(a??=t(),i||(i=!0,a.aborted?n():a.addEventListener(`abort`,n,{once:!0})),a)}}),e}var Ce=()=>ne,we=()=>Ce();function Te(e){return{onFetch:(t,n)=>{let r=t.options,i=t.fetchOptions?.meta?.fetchMore?.direction,a=t.state.data?.pages||[],o=t.state.data?.pageParams||[],s={pages:[],pageParams:[]},c=0,l=async()=>{let n=!1,l=t,u=e=>{Se(e,()=>t.signal,()=>n=!0,l[xe])},d=k(t.options,t.fetchOptions),f=async(e,r,i)=>{if(n)return Promise.reject(t.signal.reason);if(r==null&&e.pages.length)return Promise.resolve(e);let a=(()=>{let e={client:t.client,queryKey:t.queryKey,pageParam:r,direction:i?`backward`:`forward`,meta:t.options.meta};return u(e),e})(),o=await d(a),{maxPages:s}=t.options;return{pages:ye(e.pages,o,s,i),pageParams:ye(e.pageParams,r,s,i)}};if(i&&a.length){let e=i===`backward`,t=e?et:Ee,n={pages:a,pageParams:o};s=await f(n,t(r,n),e)}else{let t=e??a.length;do{let e=c===0?o[0]===void 0?r.initialPageParam:o[0]:Ee(r,s);if(c>0&&e==null)break;s=await f(s,e),c++}while(c<t)}return s};t.fetchFn=t.options.persister?()=>t.options.persister?.(l,{client:t.client,queryKey:t.queryKey,meta:t.options.meta,signal:t.signal},n):l}}}function Ee(e,{pages:t,pageParams:n}){let r=t.length-1;return t.length>0?e.getNextPageParam(t[r],t,n[r],n):void 0}function et(e,{pages:t,pageParams:n}){return t.length>0?e.getPreviousPageParam?.(t[0],t,n[0],n):void 0}var tt=function(e){setTimeout(e,0)},nt=function(){let e=[],t=0,n=e=>{e()},r=e=>{e()},i=tt,a=r=>{t?e.push(r):i(()=>{n(r)})},o=()=>{let t=e;e=[],t.length&&i(()=>{r(()=>{t.forEach(e=>{n(e)})})})};return{batch:e=>{let n;t++;try{n=e()}finally{--t||o()}return n},batchCalls:e=>(...t)=>{a(()=>{e(...t)})},schedule:a,setNotifyFunction:e=>{n=e},setBatchNotifyFunction:e=>{r=e},setScheduler:e=>{i=e}}}(),rt=class{#e;destroy(){this.clearGcTimeout()}scheduleGc(){this.clearGcTimeout(),ie(this.gcTime)&&(this.#e=T.setTimeout(()=>{this.optionalRemove()},this.gcTime))}updateGcTime(e){this.gcTime=Math.max(this.gcTime||0,e??(we()?1/0:3e5))}clearGcTimeout(){this.#e!==void 0&&(T.clearTimeout(this.#e),this.#e=void 0)}},it=new class extends w{#e=!0;#t;#n;constructor(){super(),this.#n=e=>{if(typeof window<`u`&&window.addEventListener){let t=()=>e(!0),n=()=>e(!1);return window.addEventListener(`online`,t,!1),window.addEventListener(`offline`,n,!1),()=>{window.removeEventListener(`online`,t),window.removeEventListener(`offline`,n)}}}}onSubscribe(){this.#t||this.setEventListener(this.#n)}onUnsubscribe(){this.hasListeners()||(this.#t?.(),this.#t=void 0)}setEventListener(e){this.#n=e,this.#t?.(),this.#t=e(this.setOnline.bind(this))}setOnline(e){this.#e!==e&&(this.#e=e,this.listeners.forEach(t=>{t(e)}))}isOnline(){return this.#e}};function at(e){return Math.min(1e3*2**e,3e4)}function ot(e){return(e??`online`)!==`online`||it.isOnline()}var st=class extends Error{constructor(e){super(`CancelledError`),this.revert=e?.revert,this.silent=e?.silent}};function ct(e){let t=!1,n=0,r,i=`pending`,a,o,s=new Promise((e,t)=>{a=e,o=t});s.catch(E);let c=()=>i!==`pending`,l=t=>{if(!c()){let n=new st(t);h(n),e.onCancel?.(n)}},u=()=>{t=!0},d=()=>{t=!1},f=()=>ee.isFocused()&&(e.networkMode===`always`||it.isOnline())&&e.canRun(),p=()=>ot(e.networkMode)&&e.canRun(),m=e=>{c()||(r?.(),i=`resolved`,a(e))},h=e=>{c()||(r?.(),i=`rejected`,o(e))},g=t=>new Promise(n=>{r=e=>{(c()||t())&&n(e)},e.onPause?.()}).then(()=>{r=void 0,c()||e.onContinue?.()}),_=()=>{if(c())return;let r,i=n===0?e.initialPromise:void 0;try{r=i??e.fn()}catch(e){r=Promise.reject(e)}Promise.resolve(r).then(m).catch(r=>{if(c())return;let i=e.retry??(we()?0:3),a=e.retryDelay??at,o=typeof a==`function`?a(n,r):a,s=i===!0||typeof i==`number`&&n<i||typeof i==`function`&&i(n,r);t||!s?h(r):(n++,e.onFail?.(n,r),function(e){return new Promise(t=>{T.setTimeout(t,e)})}(o).then(()=>c()||f()?void 0:g(f)).then(()=>{t?h(r):_()}))})};return{promise:s,status:()=>i,cancel:l,continue:()=>(r?.(),s),cancelRetry:u,continueRetry:d,canStart:p,start:()=>(p()?_():g(p).then(_),s)}}var lt=class extends rt{#e;#t;#n;#r;#i;#a;#o;#s;#c;constructor(e){super(),this.#c=!1,this.#s=e.defaultOptions,this.setOptions(e.options),this.observers=[],this.#i=e.client,this.#r=this.#i.getQueryCache(),this.queryKey=e.queryKey,this.queryHash=e.queryHash,this.#t=ft(this.options),this.state=e.state??this.#t,this.scheduleGc()}get meta(){return this.options.meta}get queryType(){return this.#e}get promise(){return this.#a?.promise}setOptions(e){if(this.options={...this.#s,...e},e?._type&&(this.#e=e._type),this.updateGcTime(this.options.gcTime),this.state&&this.state.data===void 0){let e=ft(this.options);e.data!==void 0&&(this.setState(dt(e.data,e.dataUpdatedAt)),this.#t=e)}}optionalRemove(){!this.observers.length&&this.state.fetchStatus===`idle`&&this.#r.remove(this)}setData(e,t){let n=_e(this.state.data,e,this.options);return this.#u({data:n,type:`success`,dataUpdatedAt:t?.updatedAt,manual:t?.manual}),n}setState(e){this.#u({type:`setState`,state:e})}cancel(e){let t=this.#a?.promise;return this.#a?.cancel(e),t?t.then(E).catch(E):Promise.resolve()}destroy(){this.cancel({silent:!0}),super.destroy()}get resetState(){return this.#t}reset(){this.destroy(),this.setState(this.resetState)}isActive(){return this.observers.some(e=>D(e.options.enabled,this)!==!1)}isDisabled(){return this.getObserversCount()>0?!this.isActive():this.options.queryFn===O||!this.isFetched()}isFetched(){return this.state.dataUpdateCount+this.state.errorUpdateCount>0}isStatic(){return this.state.data!==void 0&&this.getObserversCount()>0&&this.observers.some(e=>D(e.options.staleTime,this)===`static`)}isStale(){return this.getObserversCount()>0?this.observers.some(e=>e.getCurrentResult().isStale):this.state.data===void 0||this.state.isInvalidated}isStaleByTime(e=0){return this.state.data===void 0?!0:e===`static`?!1:this.state.isInvalidated?!0:!ae(this.state.dataUpdatedAt,e)}onFocus(){this.observers.find(e=>e.shouldFetchOnWindowFocus())?.refetch({cancelRefetch:!1}),this.#a?.continue()}onOnline(){this.observers.find(e=>e.shouldFetchOnReconnect())?.refetch({cancelRefetch:!1}),this.#a?.continue()}addObserver(e){this.observers.includes(e)||(this.observers.push(e),this.clearGcTimeout(),this.#r.notify({type:`observerAdded`,query:this,observer:e}))}removeObserver(e){let t=this.observers.indexOf(e);t!==-1&&(this.observers.splice(t,1),this.observers.length||(this.#a&&(this.#c||this.state.fetchStatus===`paused`&&this.state.status===`pending`?this.#a.cancel({revert:!0}):this.#a.cancelRetry()),this.#l()),this.#r.notify({type:`observerRemoved`,query:this,observer:e}))}getObserversCount(){return this.observers.length}invalidate(){this.state.isInvalidated||this.#u({type:`invalidate`})}async fetch(e,t){if(this.state.fetchStatus!==`idle`&&this.#a?.status()!==`rejected`){if(this.state.data!==void 0&&t?.cancelRefetch)this.cancel({silent:!0});else if(this.#a&&this.#o)return this.#a.continueRetry(),this.#o}if(e&&this.setOptions(e),!this.options.queryFn){let e=this.observers.find(e=>e.options.queryFn);e&&this.setOptions(e.options)}let n=new AbortController,r=e=>{Object.defineProperties(e,{[xe]:{value:n.signal,enumerable:!0},signal:{enumerable:!0,get:()=>(this.#c=!0,n.signal)}})},i=()=>{let e=k(this.options,t),n=(()=>{let e={client:this.#i,queryKey:this.queryKey,meta:this.meta};return r(e),e})();return this.#c=!1,this.options.persister?this.options.persister(e,n,this):e(n)},a=(()=>{let e={fetchOptions:t,options:this.options,queryKey:this.queryKey,client:this.#i,state:this.state,fetchFn:i};return r(e),e})();(this.#e===`infinite`?Te(this.options.pages):this.options.behavior)?.onFetch(a,this),this.#n=this.state,(this.state.fetchStatus===`idle`||this.state.fetchMeta!==a.fetchOptions?.meta)&&this.#u({type:`fetch`,meta:a.fetchOptions?.meta});let o=this.#a=ct({initialPromise:t?.initialPromise,fn:a.fetchFn,onCancel:e=>{e instanceof st&&e.revert&&this.setState({...this.#n,fetchStatus:`idle`}),n.abort()},onFail:(e,t)=>{this.#u({type:`failed`,failureCount:e,error:t})},onPause:()=>{this.#u({type:`pause`})},onContinue:()=>{this.#u({type:`continue`})},retry:a.options.retry,retryDelay:a.options.retryDelay,networkMode:a.options.networkMode,canRun:()=>!0}),s=(async()=>{try{let e=await o.promise;if(e===void 0)throw Error(`${this.queryHash} data is undefined`);return this.setData(e),this.#r.config.onSuccess?.(e,this),this.#r.config.onSettled?.(e,this.state.error,this),e}catch(e){if(e instanceof st){if(e.silent){if(this.#a!==o&&this.#o)return this.#o;throw e}if(e.revert){if(this.state.data===void 0)throw e;return this.state.data}}throw this.#u({type:`error`,error:e}),this.#r.config.onError?.(e,this),this.#r.config.onSettled?.(this.state.data,e,this),e}finally{this.#a===o&&(this.#a=void 0,this.#o=void 0),this.#l()}})();return this.#o=s,o.start(),s}#l(){this.#r.get(this.queryHash)===this&&this.scheduleGc()}#u(e){let t=t=>{switch(e.type){case`failed`:return{...t,fetchFailureCount:e.failureCount,fetchFailureReason:e.error};case`pause`:return{...t,fetchStatus:`paused`};case`continue`:return{...t,fetchStatus:`fetching`};case`fetch`:return{...t,...ut(t.data,this.options),fetchMeta:e.meta??null};case`success`:{let n={...t,...dt(e.data,e.dataUpdatedAt),dataUpdateCount:t.dataUpdateCount+1,...!e.manual&&{fetchStatus:`idle`,fetchFailureCount:0,fetchFailureReason:null}};return this.#n=e.manual?n:void 0,n}case`error`:{let n=e.error;return{...t,error:n,errorUpdateCount:t.errorUpdateCount+1,errorUpdatedAt:Date.now(),fetchFailureCount:t.fetchFailureCount+1,fetchFailureReason:n,fetchStatus:`idle`,status:`error`,isInvalidated:!0}}case`invalidate`:return{...t,isInvalidated:!0};case`setState`:return{...t,...e.state}}};this.state=t(this.state),nt.batch(()=>{this.observers.slice().forEach(e=>{e.onQueryUpdate()}),this.#r.notify({query:this,type:`updated`,action:e})})}};function ut(e,t){return{fetchFailureCount:0,fetchFailureReason:null,fetchStatus:ot(t.networkMode)?`fetching`:`paused`,...e===void 0&&{error:null,status:`pending`}}}function dt(e,t){return{data:e,dataUpdatedAt:t??Date.now(),error:null,isInvalidated:!1,status:`success`}}function ft(e){let t=typeof e.initialData==`function`?e.initialData():e.initialData,n=t!==void 0,r=n?typeof e.initialDataUpdatedAt==`function`?e.initialDataUpdatedAt():e.initialDataUpdatedAt:0;return{data:t,dataUpdateCount:0,dataUpdatedAt:n?r??Date.now():0,error:null,errorUpdateCount:0,errorUpdatedAt:0,fetchFailureCount:0,fetchFailureReason:null,fetchMeta:null,isInvalidated:!1,status:n?`success`:`pending`,fetchStatus:`idle`}}var pt=class extends w{#e;#t=void 0;#n=void 0;#r=void 0;#i;#a;#o;#s;#c;#l;#u;#d;#f;#p=new Set;constructor(e,t){super(),this.options=t,this.#e=e,this.#a=null,this.bindMethods(),this.setOptions(t)}bindMethods(){this.refetch=this.refetch.bind(this)}onSubscribe(){this.listeners.size===1&&(this.#t.addObserver(this),mt(this.#t,this.options)?this.#m():this.updateResult(),this.#y())}onUnsubscribe(){this.hasListeners()||this.destroy()}shouldFetchOnReconnect(){return ht(this.#t,this.options,this.options.refetchOnReconnect)}shouldFetchOnWindowFocus(){return ht(this.#t,this.options,this.options.refetchOnWindowFocus)}destroy(){this.listeners=new Set,this.#b(),this.#x(),this.#t.removeObserver(this)}setOptions(e){let t=this.options,n=this.#t;if(this.options=this.#e.defaultQueryOptions(e),this.options.enabled!==void 0&&typeof this.options.enabled!=`boolean`&&typeof this.options.enabled!=`function`&&typeof D(this.options.enabled,this.#t)!=`boolean`)throw Error(`Expected enabled to be a boolean or a callback that returns a boolean`);this.#S(),this.#t.setOptions(this.options),t._defaulted&&!pe(this.options,t)&&this.#e.getQueryCache().notify({type:`observerOptionsUpdated`,query:this.#t,observer:this});let r=this.hasListeners();r&&gt(this.#t,n,this.options,t)&&this.#m(),this.updateResult(),r&&(this.#t!==n||D(this.options.enabled,this.#t)!==D(t.enabled,this.#t)||D(this.options.staleTime,this.#t)!==D(t.staleTime,this.#t))&&this.#g();let i=this.#_();r&&(this.#t!==n||D(this.options.enabled,this.#t)!==D(t.enabled,this.#t)||i!==this.#f)&&this.#v(i)}getOptimisticResult(e){let t=this.#e.getQueryCache().build(this.#e,e),n=this.createResult(t,e);return pe(this.getCurrentResult(),n)||(this.#r=n,this.#i=e),n}getCurrentResult(){return this.#r}trackResult(e,t){return new Proxy(e,{get:(e,n)=>(this.trackProp(n),t?.(n),Reflect.get(e,n))})}trackProp(e){this.#p.add(e)}getCurrentQuery(){return this.#t}refetch({...e}={}){return this.fetch({...e})}fetchOptimistic(e){let t=this.#e.defaultQueryOptions(e),n=this.#e.getQueryCache().build(this.#e,t),r=()=>{},i,a=new Promise(e=>{i=e,r=this.#e.getQueryCache().subscribe(i=>{i.type===`updated`&&i.query.queryHash===n.queryHash&&n.state.data!==void 0&&(r(),e(this.createResult(n,t)))})});return Promise.race([n.fetch(t).then(()=>{let e=this.createResult(n,t);return i?.(e),e}).finally(()=>{r()}),a])}fetch(e){return this.#m({...e,cancelRefetch:e.cancelRefetch??!0}).then(()=>(this.updateResult(),this.#r))}#m(e){this.#S();let t=this.#t.fetch(this.options,e);return e?.throwOnError||(t=t.catch(E)),t}#h(e){return!we()&&D(this.options.enabled,this.#t)!==!1&&ie(e)}#g(){this.#b();let e=D(this.options.staleTime,this.#t);if(this.#r.isStale||!this.#h(e))return;let t=ae(this.#r.dataUpdatedAt,e)+1;this.#u=T.setTimeout(()=>{this.#r.isStale||this.updateResult()},t)}#_(){return D(this.options.refetchInterval,this.#t)??!1}#v(e){this.#x(),this.#f=e,this.#f!==0&&this.#h(this.#f)&&(this.#d=T.setInterval(()=>{(this.options.refetchIntervalInBackground||ee.isFocused())&&this.#m()},this.#f))}#y(){this.#g(),this.#v(this.#_())}#b(){this.#u!==void 0&&(T.clearTimeout(this.#u),this.#u=void 0)}#x(){this.#d!==void 0&&(T.clearInterval(this.#d),this.#d=void 0)}createResult(e,t){let n=this.#t,r=this.options,i=this.#r,a=this.#i,o=e===n?this.#n:e.state,{state:s}=e,c={...s},l=!1,u;if(t._optimisticResults){let i=this.hasListeners(),a=!i&&mt(e,t),o=i&&gt(e,n,t,r);(a||o)&&(c={...c,...ut(s.data,e.options)}),t._optimisticResults===`isRestoring`&&(c.fetchStatus=`idle`)}let{error:d,errorUpdatedAt:f,status:p}=c;u=c.data;let m=!1;if(t.placeholderData!==void 0&&u===void 0&&p===`pending`){let e,n=i?.isPlaceholderData&&t.placeholderData===a?.placeholderData;n?(e=i.data,m=!0):e=typeof t.placeholderData==`function`?t.placeholderData(this.#l?.state.data,this.#l):t.placeholderData,(n||e!==void 0)&&(p=`success`,u=_e(t.select&&!m?this.#s:i?.data,e,t),l=!0)}if(t.select&&u!==void 0&&!m){if(u===this.#s&&t.select===this.#o)u=this.#c;else try{this.#o=t.select,this.#s=u,u=t.select(u),u=_e(i?.data,u,t),this.#c=u,this.#a=null}catch(e){this.#a=e}}else u===void 0&&(this.#s=void 0,this.#a=null);this.#a&&(d=this.#a,u=this.#c,f=i?.error===d?i.errorUpdatedAt:Date.now(),p=`error`,l=!1);let h=c.fetchStatus===`fetching`,g=p===`pending`,_=p===`error`,v=g&&h,y=u!==void 0;return{status:p,fetchStatus:c.fetchStatus,isPending:g,isSuccess:p===`success`,isError:_,isInitialLoading:v,isLoading:v,data:u,dataUpdatedAt:c.dataUpdatedAt,error:d,errorUpdatedAt:f,failureCount:c.fetchFailureCount,failureReason:c.fetchFailureReason,errorUpdateCount:c.errorUpdateCount,isFetched:e.isFetched(),isFetchedAfterMount:c.dataUpdateCount>o.dataUpdateCount||c.errorUpdateCount>o.errorUpdateCount,isFetching:h,isRefetching:h&&!g,isLoadingError:_&&!y,isPaused:c.fetchStatus===`paused`,isPlaceholderData:l,isRefetchError:_&&y,isStale:_t(e,t),refetch:this.refetch,isEnabled:D(t.enabled,e)!==!1}}updateResult(){let e=this.#r,t=this.createResult(this.#t,this.options);if(this.#i=this.options,this.#t.state.data!==void 0&&(this.#l=this.#t),pe(t,e))return;this.#r=t;let n=(()=>{if(!e)return!0;let{notifyOnChangeProps:t}=this.options,n=typeof t==`function`?t():t;if(n===`all`||!n&&!this.#p.size||this.options.throwOnError&&this.#r.error!==e.error)return!0;for(let t of n??this.#p)if(this.#r[t]!==e[t])return!0;return!1})();nt.batch(()=>{n&&this.listeners.forEach(e=>{e(this.#r)}),this.#e.getQueryCache().notify({query:this.#t,type:`observerResultsUpdated`})})}#S(){let e=this.#e.getQueryCache().build(this.#e,this.options);if(e===this.#t)return;let t=this.#t;this.#t=e,this.#n=e.state,this.hasListeners()&&(t?.removeObserver(this),e.addObserver(this))}onQueryUpdate(){this.updateResult(),this.hasListeners()&&this.#y()}};function mt(e,t){return function(e,t){return D(t.enabled,e)!==!1&&e.state.data===void 0&&(e.state.status!==`error`||D(t.retryOnMount,e)!==!1)}(e,t)||e.state.data!==void 0&&ht(e,t,t.refetchOnMount)}function ht(e,t,n){if(D(t.enabled,e)!==!1&&D(t.staleTime,e)!==`static`){let r=D(n,e);return r===`always`||r!==!1&&_t(e,t)}return!1}function gt(e,t,n,r){return(e!==t||D(r.enabled,e)===!1)&&(!n.suspense||e.state.status!==`error`)&&_t(e,n)}function _t(e,t){return D(t.enabled,e)!==!1&&e.isStaleByTime(D(t.staleTime,e))}var vt=class extends rt{#e;#t;#n;#r;constructor(e){super(),this.#e=e.client,this.mutationId=e.mutationId,this.#n=e.mutationCache,this.#t=[],this.state=e.state||yt(),this.setOptions(e.options),this.scheduleGc()}setOptions(e){this.options=e,this.updateGcTime(this.options.gcTime)}get meta(){return this.options.meta}addObserver(e){this.#t.includes(e)||(this.#t.push(e),this.clearGcTimeout(),this.#n.notify({type:`observerAdded`,mutation:this,observer:e}))}removeObserver(e){this.#t=this.#t.filter(t=>t!==e),this.#n.has(this)&&this.scheduleGc(),this.#n.notify({type:`observerRemoved`,mutation:this,observer:e})}optionalRemove(){this.#t.length||(this.state.status===`pending`?this.scheduleGc():this.#n.remove(this))}continue(){return this.#r?.continue()??(this.state.status===`pending`?this.execute(this.state.variables):Promise.resolve())}async execute(e){let t=()=>{this.#i({type:`continue`})},n={client:this.#e,meta:this.options.meta,mutationKey:this.options.mutationKey},r=this.#r=ct({fn:()=>this.options.mutationFn?this.options.mutationFn(e,n):Promise.reject(Error(`No mutationFn found`)),onFail:(e,t)=>{this.#i({type:`failed`,failureCount:e,error:t})},onPause:()=>{this.#i({type:`pause`})},onContinue:t,retry:this.options.retry??0,retryDelay:this.options.retryDelay,networkMode:this.options.networkMode,canRun:()=>this.#n.canRun(this)}),i=this.state.status===`pending`,a=!r.canStart();try{if(i)t();else{this.#i({type:`pending`,variables:e,isPaused:a}),this.#n.config.onMutate&&await this.#n.config.onMutate(e,this,n);let t=await this.options.onMutate?.(e,n);t!==this.state.context&&this.#i({type:`pending`,context:t,variables:e,isPaused:a})}this.state.isPaused&&r.canStart()&&t();let o=await r.start();return await this.#n.config.onSuccess?.(o,e,this.state.context,this,n),await this.options.onSuccess?.(o,e,this.state.context,n),await this.#n.config.onSettled?.(o,null,this.state.variables,this.state.context,this,n),await this.options.onSettled?.(o,null,e,this.state.context,n),this.#i({type:`success`,data:o}),o}catch(t){try{await this.#n.config.onError?.(t,e,this.state.context,this,n)}catch(e){Promise.reject(e)}try{await this.options.onError?.(t,e,this.state.context,n)}catch(e){Promise.reject(e)}try{await this.#n.config.onSettled?.(void 0,t,this.state.variables,this.state.context,this,n)}catch(e){Promise.reject(e)}try{await this.options.onSettled?.(void 0,t,e,this.state.context,n)}catch(e){Promise.reject(e)}throw this.#i({type:`error`,error:t}),t}finally{this.#r===r&&(this.#r=void 0),this.#n.runNext(this)}}#i(e){let t=t=>{switch(e.type){case`failed`:return{...t,failureCount:e.failureCount,failureReason:e.error};case`pause`:return{...t,isPaused:!0};case`continue`:return{...t,isPaused:!1};case`pending`:return{...t,context:e.context,data:void 0,failureCount:0,failureReason:null,error:null,isPaused:e.isPaused,status:`pending`,variables:e.variables,submittedAt:Date.now()};case`success`:return{...t,data:e.data,failureCount:0,failureReason:null,error:null,status:`success`,isPaused:!1};case`error`:return{...t,data:void 0,error:e.error,failureCount:t.failureCount+1,failureReason:e.error,isPaused:!1,status:`error`}}};this.state=t(this.state),nt.batch(()=>{this.#t.forEach(t=>{t.onMutationUpdate(e)}),this.#n.notify({mutation:this,type:`updated`,action:e})})}};function yt(){return{context:void 0,data:void 0,error:null,failureCount:0,failureReason:null,isPaused:!1,status:`idle`,variables:void 0,submittedAt:0}}var bt=class extends w{#e;#t;#n;constructor(e={}){super(),this.config=e,this.#e=new Set,this.#t=new Map,this.#n=0}build(e,t,n){let r=new vt({client:e,mutationCache:this,mutationId:++this.#n,options:e.defaultMutationOptions(t),state:n});return this.add(r),r}add(e){this.#e.add(e);let t=xt(e);if(typeof t==`string`){let n=this.#t.get(t);n?n.push(e):this.#t.set(t,[e])}this.notify({type:`added`,mutation:e})}remove(e){if(this.#e.delete(e)){e.destroy();let t=xt(e);if(typeof t==`string`){let n=this.#t.get(t);if(n){if(n.length>1){let t=n.indexOf(e);t!==-1&&n.splice(t,1)}else n[0]===e&&this.#t.delete(t)}}}this.notify({type:`removed`,mutation:e})}has(e){return this.#e.has(e)}canRun(e){let t=xt(e);if(typeof t==`string`){let n=this.#t.get(t)?.find(e=>e.state.status===`pending`);return!n||n===e}return!0}runNext(e){let t=xt(e);return typeof t==`string`?(this.#t.get(t)?.find(t=>t!==e&&t.state.isPaused))?.continue()??Promise.resolve():Promise.resolve()}clear(){nt.batch(()=>{let e=this.getAll();this.#e.clear(),this.#t.clear(),e.forEach(e=>e.destroy()),e.forEach(e=>{this.notify({type:`removed`,mutation:e})})})}getAll(){return Array.from(this.#e)}find(e){let t={exact:!0,...e};return this.getAll().find(e=>se(t,e))}findAll(e={}){return this.getAll().filter(t=>se(e,t))}notify(e){nt.batch(()=>{this.listeners.forEach(t=>{t(e)})})}resumePausedMutations(){let e=this.getAll().filter(e=>e.state.isPaused);return nt.batch(()=>Promise.all(e.map(e=>e.continue().catch(E))))}};function xt(e){return e.options.scope?.id}var St=class extends w{#e;#t=void 0;#n;#r;constructor(e,t){super(),this.#e=e,this.setOptions(t),this.bindMethods(),this.#i()}bindMethods(){this.mutate=this.mutate.bind(this),this.reset=this.reset.bind(this)}setOptions(e){let t=this.options;this.options=this.#e.defaultMutationOptions(e),t&&!pe(this.options,t)&&this.#e.getMutationCache().notify({type:`observerOptionsUpdated`,mutation:this.#n,observer:this}),t?.mutationKey&&this.options.mutationKey&&le(t.mutationKey)!==le(this.options.mutationKey)?this.reset():this.#n?.state.status===`pending`&&this.#n.setOptions(this.options)}onSubscribe(){this.listeners.size===1&&this.#n&&(this.#n.addObserver(this),this.#i())}onUnsubscribe(){this.hasListeners()||this.#n?.removeObserver(this)}onMutationUpdate(e){this.#i(),this.#a(e)}getCurrentResult(){return this.#t}reset(){this.#n?.removeObserver(this),this.#n=void 0,this.#i(),this.#a()}mutate(e,t){return this.#r=t,this.#n?.removeObserver(this),this.#n=this.#e.getMutationCache().build(this.#e,this.options),this.#n.addObserver(this),this.#n.execute(e)}#i(){let e=this.#n?.state??yt();this.#t={...e,isPending:e.status===`pending`,isSuccess:e.status===`success`,isError:e.status===`error`,isIdle:e.status===`idle`,mutate:this.mutate,reset:this.reset}}#a(e){nt.batch(()=>{let t=this.#r;if(t&&this.hasListeners()){let n=this.#t.variables,r=this.#t.context,i={client:this.#e,meta:this.options.meta,mutationKey:this.options.mutationKey};if(e?.type===`success`){try{t.onSuccess?.(e.data,n,r,i)}catch(e){Promise.reject(e)}try{t.onSettled?.(e.data,null,n,r,i)}catch(e){Promise.reject(e)}}else if(e?.type===`error`){try{t.onError?.(e.error,n,r,i)}catch(e){Promise.reject(e)}try{t.onSettled?.(void 0,e.error,n,r,i)}catch(e){Promise.reject(e)}}}this.listeners.forEach(e=>{e(this.#t)})})}};function Ct(e,t){let n=new Set(t);return e.filter(e=>!n.has(e))}var wt=class extends w{#e;#t;#n;#r;#i;#a;#o;#s;#c;#l=[];constructor(e,t,n){super(),this.#e=e,this.#r=n,this.#n=[],this.#i=[],this.#t=[],this.setQueries(t)}onSubscribe(){this.listeners.size===1&&this.#i.forEach(e=>this.#m(e))}onUnsubscribe(){this.listeners.size||this.destroy()}destroy(){this.listeners=new Set,this.#i.forEach(e=>{e.destroy()})}setQueries(e,t){this.#n=e,this.#r=t,nt.batch(()=>{let e=this.#i,t=this.#p(this.#n);t.forEach(e=>e.observer.setOptions(e.defaultedQueryOptions));let n=t.map(e=>e.observer),r=n.map(e=>e.getCurrentResult()),i=e.length!==n.length,a=n.some((t,n)=>t!==e[n]),o=i||a,s=o?!0:r.some((e,t)=>{let n=this.#t[t];return!n||!pe(e,n)});(o||s)&&(o&&(this.#l=t,this.#i=n),this.#t=r,this.hasListeners()&&(o&&(Ct(e,n).forEach(e=>{e.destroy()}),Ct(n,e).forEach(e=>this.#m(e))),this.#g()))})}getCurrentResult(){return this.#t}getQueries(){return this.#i.map(e=>e.getCurrentQuery())}getObservers(){return this.#i}getOptimisticResult(e,t){let n=this.#p(e),r=n.map(e=>e.observer.getOptimisticResult(e.defaultedQueryOptions));n.length===this.#i.length&&n.some((e,t)=>e.observer.getCurrentResult()!==this.#t[t])&&n.every((e,t)=>e.observer===this.#i[t])&&(this.#t=n.map(e=>e.observer.getCurrentResult()));let i=n.map(e=>e.defaultedQueryOptions.queryHash);return[r,e=>this.#d(e??r,t,i),()=>this.#u(r,n)]}#u(e,t){let n=new Set;return t.map((r,i)=>{let a=e[i];return r.defaultedQueryOptions.notifyOnChangeProps?a:r.observer.trackResult(a,e=>{n.has(e)||(n.add(e),t.forEach(t=>{t.observer.trackProp(e)}))})})}#d(e,t,n){if(t){let r=this.#c,i=n!==void 0&&r!==void 0&&(r.length!==n.length||n.some((e,t)=>e!==r[t]));return(this.#t!==this.#s||i||t!==this.#o)&&(this.#o=t,this.#s=this.#t,n!==void 0&&(this.#c=n),this.#a=fe(this.#a,t(e))),this.#a}return e}#f(){return!this.#r?.combine||this.#i.some((e,t)=>{let n=this.#t[t];return e.options.suspense&&n?.data===void 0||!!n?.isError&&!n.isFetching&&be(e.options.throwOnError,[n.error,e.getCurrentQuery()])})}#p(e){let t=new Map;this.#i.forEach(e=>{let n=e.options.queryHash;if(!n)return;let r=t.get(n);r?r.push(e):t.set(n,[e])});let n=[];return e.forEach(e=>{let r=this.#e.defaultQueryOptions(e),i=t.get(r.queryHash)?.shift()??new pt(this.#e,r);n.push({defaultedQueryOptions:r,observer:i})}),n}#m(e){e.subscribe(t=>{this.#h(e,t)})}#h(e,t){let n=this.#i.indexOf(e);n!==-1&&(this.#t=this.#t.slice(),this.#t[n]=t,this.#g())}#g(){if(this.hasListeners()){let e=this.#f(),t=this.#a,n=e?t:this.#d(this.#u(this.#t,this.#l),this.#r?.combine,this.#l.map(e=>e.defaultedQueryOptions.queryHash));(e||t!==n)&&nt.batch(()=>{this.listeners.forEach(e=>{e(this.#t)})})}}},Tt=class extends w{#e;constructor(e={}){super(),this.config=e,this.#e=new Map}build(e,t,n){let r=t.queryKey,i=t.queryHash??ce(r,t),a=this.get(i);return a||(a=new lt({client:e,queryKey:r,queryHash:i,options:e.defaultQueryOptions(t),state:n,defaultOptions:e.getQueryDefaults(r)}),this.add(a)),a}add(e){this.#e.has(e.queryHash)||(this.#e.set(e.queryHash,e),this.notify({type:`added`,query:e}))}remove(e){this.#e.get(e.queryHash)===e&&(e.destroy(),this.#e.delete(e.queryHash),this.notify({type:`removed`,query:e}))}clear(){nt.batch(()=>{this.getAll().forEach(e=>{this.remove(e)})})}get(e){return this.#e.get(e)}getAll(){return[...this.#e.values()]}find(e){let t={exact:!0,...e};return this.getAll().find(e=>oe(t,e))}findAll(e={}){let t=this.getAll();return Object.keys(e).length>0?t.filter(t=>oe(e,t)):t}notify(e){nt.batch(()=>{this.listeners.forEach(t=>{t(e)})})}onFocus(){nt.batch(()=>{this.getAll().forEach(e=>{e.onFocus()})})}onOnline(){nt.batch(()=>{this.getAll().forEach(e=>{e.onOnline()})})}},Et=class{#e;#t;#n;#r;#i;#a;#o;#s;constructor(e={}){this.#e=e.queryCache||new Tt,this.#t=e.mutationCache||new bt,this.#n=e.defaultOptions||{},this.#r=new Map,this.#i=new Map,this.#a=0}mount(){this.#a++,this.#a===1&&(this.#o=ee.subscribe(async e=>{e&&(await this.resumePausedMutations(),this.#e.onFocus())}),this.#s=it.subscribe(async e=>{e&&(await this.resumePausedMutations(),this.#e.onOnline())}))}unmount(){this.#a--,this.#a===0&&(this.#o?.(),this.#o=void 0,this.#s?.(),this.#s=void 0)}isFetching(e){return this.#e.findAll({...e,fetchStatus:`fetching`}).length}isMutating(e){return this.#t.findAll({...e,status:`pending`}).length}getQueryData(e){let t=this.defaultQueryOptions({queryKey:e});return this.#e.get(t.queryHash)?.state.data}ensureQueryData(e){let t=this.defaultQueryOptions(e),n=this.#e.build(this,t),r=n.state.data;return r===void 0?this.fetchQuery(e):(e.revalidateIfStale&&n.isStaleByTime(D(t.staleTime,n))&&this.prefetchQuery(t),Promise.resolve(r))}getQueriesData(e){return this.#e.findAll(e).map(({queryKey:e,state:t})=>[e,t.data])}setQueryData(e,t,n){let r=this.defaultQueryOptions({queryKey:e}),i=re(t,this.#e.get(r.queryHash)?.state.data);if(i!==void 0)return this.#e.build(this,r).setData(i,{...n,manual:!0})}setQueriesData(e,t,n){return nt.batch(()=>this.#e.findAll(e).map(({queryKey:e})=>[e,this.setQueryData(e,t,n)]))}getQueryState(e){let t=this.defaultQueryOptions({queryKey:e});return this.#e.get(t.queryHash)?.state}removeQueries(e){let t=this.#e;nt.batch(()=>{t.findAll(e).forEach(e=>{t.remove(e)})})}resetQueries(e,t){let n=this.#e;return nt.batch(()=>{let r=n.findAll(e),i=new Set(r);return r.forEach(e=>{e.reset()}),this.refetchQueries({type:`active`,predicate:e=>i.has(e)},t)})}cancelQueries(e,t={}){let n={revert:!0,...t},r=nt.batch(()=>this.#e.findAll(e).map(e=>e.cancel(n)));return Promise.all(r).then(E).catch(E)}invalidateQueries(e,t={}){return nt.batch(()=>(this.#e.findAll(e).forEach(e=>{e.invalidate()}),e?.refetchType===`none`?Promise.resolve():this.refetchQueries({...e,type:e?.refetchType??e?.type??`active`},t)))}refetchQueries(e,t={}){let n={...t,cancelRefetch:t.cancelRefetch??!0},r=nt.batch(()=>this.#e.findAll(e).filter(e=>!e.isDisabled()&&!e.isStatic()).map(e=>{let t=e.fetch(void 0,n),r=e.state.fetchStatus===`paused`;return(!n.throwOnError||r)&&(t=t.catch(E)),r?Promise.resolve():t}));return Promise.all(r).then(E)}async query(e){let t=this.defaultQueryOptions(e);t.retry===void 0&&(t.retry=!1);let n=this.#e.build(this,t),r=n.isStaleByTime(D(t.staleTime,n))?await n.fetch(t):n.state.data,i=t.select;return i?i(r):r}fetchQuery(e){let t=this.defaultQueryOptions(e);t.retry===void 0&&(t.retry=!1);let n=this.#e.build(this,t);return n.isStaleByTime(D(t.staleTime,n))?n.fetch(t):Promise.resolve(n.state.data)}prefetchQuery(e){return this.fetchQuery(e).then(E).catch(E)}infiniteQuery(e){return e._type=`infinite`,this.query(e)}fetchInfiniteQuery(e){return e._type=`infinite`,this.fetchQuery(e)}prefetchInfiniteQuery(e){return this.fetchInfiniteQuery(e).then(E).catch(E)}ensureInfiniteQueryData(e){return e._type=`infinite`,this.ensureQueryData(e)}resumePausedMutations(){return it.isOnline()?this.#t.resumePausedMutations():Promise.resolve()}getQueryCache(){return this.#e}getMutationCache(){return this.#t}getDefaultOptions(){return this.#n}setDefaultOptions(e){this.#n=e}setQueryDefaults(e,t){this.#r.set(le(e),{queryKey:e,defaultOptions:t})}getQueryDefaults(e){let t=[...this.#r.values()],n={};return t.forEach(t=>{ue(e,t.queryKey)&&Object.assign(n,t.defaultOptions)}),n}setMutationDefaults(e,t){this.#i.set(le(e),{mutationKey:e,defaultOptions:t})}getMutationDefaults(e){let t=[...this.#i.values()],n={};return t.forEach(t=>{ue(e,t.mutationKey)&&Object.assign(n,t.defaultOptions)}),n}defaultQueryOptions(e){if(e._defaulted)return e;let t={...this.#n.queries,...this.getQueryDefaults(e.queryKey),...e,_defaulted:!0};return t.queryHash||=ce(t.queryKey,t),t.refetchOnReconnect===void 0&&(t.refetchOnReconnect=t.networkMode!==`always`),t.throwOnError===void 0&&(t.throwOnError=!!t.suspense),!t.networkMode&&t.persister&&(t.networkMode=`offlineFirst`),t.queryFn===O&&(t.enabled=!1),t}defaultMutationOptions(e){return e?._defaulted?e:{...this.#n.mutations,...e?.mutationKey&&this.getMutationDefaults(e.mutationKey),...e,_defaulted:!0}}clear(){this.#e.clear(),this.#t.clear()}},en=(e,t,n)=>{let r=n?.state.status===`error`&&typeof e.throwOnError==`function`?be(e.throwOnError,[n.state.error,n]):e.throwOnError;(e.suspense||r)&&(t.isReset()||(e.retryOnMount=!1))},tn=e=>{f.useEffect(()=>{e.clearReset()},[e])},nn=({result:e,errorResetBoundary:t,throwOnError:n,query:r,suspense:i})=>e.isError&&!t.isReset()&&!e.isFetching&&r&&(i&&e.data===void 0||be(n,[e.error,r])),rn=e=>{if(e.suspense){let t=1e3,n=e=>e===`static`?e:Math.max(e??t,t),r=e.staleTime;e.staleTime=typeof r==`function`?(...e)=>n(r(...e)):n(r),typeof e.gcTime==`number`&&(e.gcTime=Math.max(e.gcTime,t))}},an=(e,t)=>e?.suspense&&t.isPending,on=(e,t,n)=>t.fetchOptimistic(e).catch(()=>{n.clearReset()});function sn({queries:e,...t},n){let r=b(n),i=h(),a=C(),o=t.subscribed!==!1,s=f.useMemo(()=>e.map(e=>{let t=r.defaultQueryOptions(e);return t._optimisticResults=i?`isRestoring`:o?`optimistic`:void 0,t}),[e,r,i,o]);s.forEach(e=>{rn(e);let t=r.getQueryCache().get(e.queryHash);en(e,a,t)}),tn(a);let[c]=f.useState(()=>new wt(r,s,t)),[l,u,d]=c.getOptimisticResult(s,t.combine);f.useEffect(()=>{c.setQueries(s,t)},[s,t,c]);let p=!i&&o;f.useSyncExternalStore(f.useCallback(e=>p?c.subscribe(nt.batchCalls(e)):E,[c,p]),()=>c.getCurrentResult(),()=>c.getCurrentResult());let m=l.some((e,t)=>an(s[t],e))?l.flatMap((e,t)=>{let n=s[t];return n&&an(n,e)?on(n,new pt(r,n),a):[]}):[];if(m.length>0)throw Promise.all(m);let g=l.find((e,t)=>{let n=s[t];return n&&nn({result:e,errorResetBoundary:a,throwOnError:n.throwOnError,query:r.getQueryCache().get(n.queryHash),suspense:n.suspense})});if(g)throw g.error;return u(d())}function cn(e,t,n){let r=h(),i=C(),a=b(n),o=a.defaultQueryOptions(e),s=a.getQueryCache().get(o.queryHash),c=e.subscribed!==!1;o._optimisticResults=r?`isRestoring`:c?`optimistic`:void 0,rn(o),en(o,i,s),tn(i);let[l]=f.useState(()=>new t(a,o)),u=l.getOptimisticResult(o);f.useEffect(()=>{l.setOptions(o)},[o,l]);let d=!r&&c;if(f.useSyncExternalStore(f.useCallback(e=>{let t=d?l.subscribe(nt.batchCalls(e)):E;return l.updateResult(),t},[l,d]),()=>l.getCurrentResult(),()=>l.getCurrentResult()),an(o,u))throw on(o,l,i);if(nn({result:u,errorResetBoundary:i,throwOnError:o.throwOnError,query:s,suspense:o.suspense}))throw u.error;return o.notifyOnChangeProps?u:l.trackResult(u)}function ln(e,t){return cn(e,pt,t)}function un(e,t){let n=b(t),[r]=f.useState(()=>new St(n,e));f.useEffect(()=>{r.setOptions(e)},[r,e]);let i=f.useSyncExternalStore(f.useCallback(e=>r.subscribe(nt.batchCalls(e)),[r]),()=>r.getCurrentResult(),()=>r.getCurrentResult()),a=f.useCallback((...e)=>{r.mutate(e[0],e[1]).catch(E)},[r]);if(i.error&&be(r.options.throwOnError,[i.error]))throw i.error;return{...i,mutate:a,mutateAsync:i.mutate}}var dn=e=>(e.match(/\d+[xX]\d+|[A-Z]?[a-z]+|[A-Z]|\d+/g)??[]).join(`-`).toLowerCase();function fn(e,t,n=[]){if(t==null)throw Error(`[lucide]: iconNode is required when icon name is used`);return{name:dn(e),size:24,node:t,...n.length>0?{aliases:n}:{}}}var pn=e=>{let t=``,n=!1;for(let r of e)r===`-`||r===`_`||r<=` `?n=t.length>0:(t.length===0?t+=r.toLowerCase():t+=n?r.toUpperCase():r,n=!1);return t},mn=e=>{let t=pn(e);return t.charAt(0).toUpperCase()+t.slice(1)},hn=(...e)=>{let t=new Set;for(let n of e)if(typeof n==`string`)for(let e of n.split(/\s+/))e&&t.add(e);return[...t].join(` `)},gn={xmlns:`http://www.w3.org/2000/svg`,width:24,height:24,viewBox:`0 0 24 24`,fill:`none`,stroke:`currentColor`,"stroke-width":2,"stroke-linecap":`round`,"stroke-linejoin":`round`};function _n(e){return e!=null}function vn(e,t={}){let n=t.attributeNames??{},r=e=>n[e]??e,i=e.size??e.width??gn.width,a=e.size??e.height??gn.height,o=e.aliases?.filter(e=>typeof e==`string`&&e.trim()!==``).map(e=>`lucide-${e}`)??[],s=[...e.name?[`lucide-${e.name}`]:[],...o],c=t.className?.split(` `).filter(Boolean)??[],l=t.includeDefaultClasses===!1?hn(...c):hn(`lucide`,...s,...c),u=t.strokeWidth??gn[`stroke-width`];if(t.absoluteStrokeWidth){let n=Number(u)*Number(e.size??e.width??gn.width)/Number(t.size??t.width??gn.width);Number.isFinite(n)&&(u=n)}return[`svg`,{...Object.entries(gn).reduce((e,[t,n])=>(e[r(t)]=n,e),{}),...`color`in t&&t.color&&{[r(`stroke`)]:t.color},...`size`in t&&_n(t.size)&&{[r(`width`)]:t.size,[r(`height`)]:t.size},...`width`in t&&_n(t.width)&&{[r(`width`)]:t.width},...`height`in t&&_n(t.height)&&{[r(`height`)]:t.height},[r(`stroke-width`)]:u,...l&&{[r(`class`)]:l},[r(`viewBox`)]:`0 0 ${i} ${a}`,...t.hasA11yProp===!1?{[r(`aria-hidden`)]:`true`}:{},...`attributes`in t&&t.attributes},e.node.map(e=>{let[n,i,a]=e,o=t.nonScalingStroke?{[r(`vector-effect`)]:`non-scaling-stroke`,...i}:i;return a?[n,o,a]:[n,o]})]}function yn(e,t={}){return vn(e,{...t,attributeNames:{...t.attributeNames,class:`className`,"stroke-width":`strokeWidth`,"stroke-linecap":`strokeLinecap`,"stroke-linejoin":`strokeLinejoin`,"vector-effect":`vectorEffect`}})}var bn=e=>{if(typeof e!=`object`||!e)return!1;for(let t in e)if(Object.prototype.hasOwnProperty.call(e,t)&&(t.startsWith(`aria-`)||t===`role`||t===`title`)&&e[t]!=null)return!0;return!1},xn=f.createContext({}),Sn=()=>f.useContext(xn),Cn=f.forwardRef(({color:e,size:t,width:n,height:r,strokeWidth:i,absoluteStrokeWidth:a,nonScalingStroke:o,className:s=``,children:c,iconNode:l=[],icon:u={node:l,aliases:[],size:24},...d},p)=>{let{size:m=24,strokeWidth:h=2,absoluteStrokeWidth:g=!1,nonScalingStroke:_=!1,color:v=`currentColor`,className:y=``}=Sn()??{},b=bn(d),[x,S,C=[]]=yn(u,{color:e??v,width:n??t??m,height:r??t??m,strokeWidth:i??h,absoluteStrokeWidth:a??g,nonScalingStroke:o??_,className:hn(y,s),hasA11yProp:b,attributes:d});return f.createElement(x,{ref:p,...S},[...C.map(([e,t])=>f.createElement(e,t)),...Array.isArray(c)?c:[c]])});function A(e,t=[],n=[]){let r=typeof e==`string`?fn(e,t,n):e,i=f.forwardRef(({className:e,...t},n)=>f.createElement(Cn,{ref:n,icon:r,className:e,...t}));return r.name&&(i.displayName=mn(r.name)),i}var wn={name:`alarm-clock`,size:24,node:[[`circle`,{cx:`12`,cy:`13`,r:`8`,key:`3y4lt7`}],[`path`,{d:`M12 9v4l2 2`,key:`1c63tq`}],[`path`,{d:`M5 3 2 6`,key:`18tl5t`}],[`path`,{d:`m22 6-3-3`,key:`1opdir`}],[`path`,{d:`M6.38 18.7 4 21`,key:`17xu3x`}],[`path`,{d:`M17.64 18.67 20 21`,key:`kv2oe2`}]]};wn.node;var Tn=A(wn),En={name:`app-window`,size:24,node:[[`rect`,{x:`2`,y:`4`,width:`20`,height:`16`,rx:`2`,key:`izxlao`}],[`path`,{d:`M14 4v4`,key:`o72zus`}],[`path`,{d:`M18 4v4`,key:`3b56o8`}],[`path`,{d:`M2 8h20`,key:`d11cs7`}]]};En.node;var er=A(En),tr={name:`boxes`,size:24,node:[[`path`,{d:`M2.97 12.92A2 2 0 0 0 2 14.63v3.24a2 2 0 0 0 .97 1.71l3 1.8a2 2 0 0 0 2.06 0L12 19v-5.5l-5-3z`,key:`1qlbk4`}],[`path`,{d:`m7 16.5-4.74-2.85`,key:`1o9zyk`}],[`path`,{d:`m7 16.5 5-3`,key:`va8pkn`}],[`path`,{d:`M7 16.5v5.17`,key:`jnp8gn`}],[`path`,{d:`M12 13.5V19l3.97 2.38a2 2 0 0 0 2.06 0l3-1.8a2 2 0 0 0 .97-1.71v-3.24a2 2 0 0 0-.97-1.71L17 10.5z`,key:`5rf302`}],[`path`,{d:`m17 16.5-5-3`,key:`8arw3v`}],[`path`,{d:`m17 16.5 4.74-2.85`,key:`8rfmw`}],[`path`,{d:`M17 16.5v5.17`,key:`k6z78m`}],[`path`,{d:`M7.97 4.42A2 2 0 0 0 7 6.13v4.37l5 3 5-3V6.13a2 2 0 0 0-.97-1.71l-3-1.8a2 2 0 0 0-2.06 0z`,key:`l0qva1`}],[`path`,{d:`M12 8 7.26 5.15`,key:`1vbdud`}],[`path`,{d:`m12 8 4.74-2.85`,key:`3rx089`}],[`path`,{d:`M12 13.5V8`,key:`1io7kd`}]]};tr.node;var nr=A(tr),rr={name:`braces`,size:24,node:[[`path`,{d:`M8 3H7a2 2 0 0 0-2 2v5a2 2 0 0 1-2 2 2 2 0 0 1 2 2v5c0 1.1.9 2 2 2h1`,key:`ezmyqa`}],[`path`,{d:`M16 21h1a2 2 0 0 0 2-2v-5c0-1.1.9-2 2-2a2 2 0 0 1-2-2V5a2 2 0 0 0-2-2h-1`,key:`e1hn23`}]],aliases:[`curly-braces`]};rr.node;var ir=A(rr),ar={name:`chart-column`,size:24,node:[[`path`,{d:`M3 3v16a2 2 0 0 0 2 2h16`,key:`c24i48`}],[`path`,{d:`M18 17V9`,key:`2bz60n`}],[`path`,{d:`M13 17V5`,key:`1frdt8`}],[`path`,{d:`M8 17v-3`,key:`17ska0`}]],aliases:[`bar-chart-3`]};ar.node;var or=A(ar),sr={name:`check`,size:24,node:[[`path`,{d:`M20 6 9 17l-5-5`,key:`1gmf2c`}]]};sr.node;var cr=A(sr),lr={name:`chevron-down`,size:24,node:[[`path`,{d:`m6 9 6 6 6-6`,key:`qrunsl`}]]};lr.node;var ur=A(lr),dr={name:`chevron-right`,size:24,node:[[`path`,{d:`m9 18 6-6-6-6`,key:`mthhwq`}]]};dr.node;var fr=A(dr),pr={name:`circle-exclamation-point`,size:24,node:[[`circle`,{cx:`12`,cy:`12`,r:`10`,key:`1mglay`}],[`line`,{x1:`12`,x2:`12`,y1:`8`,y2:`12`,key:`1pkeuh`}],[`line`,{x1:`12`,x2:`12.01`,y1:`16`,y2:`16`,key:`4dfq90`}]],aliases:[`alert-circle`,`circle-alert`]};pr.node;var mr=A(pr),hr={name:`circle-user-round`,size:24,node:[[`path`,{d:`M17.925 20.056a6 6 0 0 0-11.851.001`,key:`z69sun`}],[`circle`,{cx:`12`,cy:`11`,r:`4`,key:`1gt34v`}],[`circle`,{cx:`12`,cy:`12`,r:`10`,key:`1mglay`}]],aliases:[`user-circle-2`]};hr.node;var gr=A(hr),_r={name:`clipboard-list`,size:24,node:[[`rect`,{width:`8`,height:`4`,x:`8`,y:`2`,rx:`1`,ry:`1`,key:`tgr4d6`}],[`path`,{d:`M16 4h2a2 2 0 0 1 2 2v14a2 2 0 0 1-2 2H6a2 2 0 0 1-2-2V6a2 2 0 0 1 2-2h2`,key:`116196`}],[`path`,{d:`M12 11h4`,key:`1jrz19`}],[`path`,{d:`M12 16h4`,key:`n85exb`}],[`path`,{d:`M8 11h.01`,key:`1dfujw`}],[`path`,{d:`M8 16h.01`,key:`18s6g9`}]]};_r.node;var vr=A(_r),yr={name:`columns-2`,size:24,node:[[`rect`,{width:`18`,height:`18`,x:`3`,y:`3`,rx:`2`,key:`afitv7`}],[`path`,{d:`M12 3v18`,key:`108xh3`}]],aliases:[`columns`]};yr.node;var br=A(yr),xr={name:`copy`,size:24,node:[[`rect`,{width:`14`,height:`14`,x:`8`,y:`8`,rx:`2`,ry:`2`,key:`17jyea`}],[`path`,{d:`M4 16c-1.1 0-2-.9-2-2V4c0-1.1.9-2 2-2h10c1.1 0 2 .9 2 2`,key:`zix9uf`}]]};xr.node;var Sr=A(xr),Cr={name:`database`,size:24,node:[[`ellipse`,{cx:`12`,cy:`5`,rx:`9`,ry:`3`,key:`msslwz`}],[`path`,{d:`M3 5v14a9 3 0 0 0 18 0V5`,key:`aqi0yr`}],[`path`,{d:`M3 12a9 3 0 0 0 18 0`,key:`115u2b`}]]};Cr.node;var j=A(Cr),wr={name:`ellipsis`,size:24,node:[[`circle`,{cx:`12`,cy:`12`,r:`1`,key:`41hilf`}],[`circle`,{cx:`19`,cy:`12`,r:`1`,key:`1wjl8i`}],[`circle`,{cx:`5`,cy:`12`,r:`1`,key:`1pcz8c`}]],aliases:[`more-horizontal`]};wr.node;var Tr=A(wr),Er={name:`external-link`,size:24,node:[[`path`,{d:`M15 3h6v6`,key:`1q9fwt`}],[`path`,{d:`M10 14 21 3`,key:`gplh6r`}],[`path`,{d:`M18 13v6a2 2 0 0 1-2 2H5a2 2 0 0 1-2-2V8a2 2 0 0 1 2-2h6`,key:`a6xqqp`}]]};Er.node;var ei=A(Er),ti={name:`file`,size:24,node:[[`path`,{d:`M6 22a2 2 0 0 1-2-2V4a2 2 0 0 1 2-2h8a2.4 2.4 0 0 1 1.704.706l3.588 3.588A2.4 2.4 0 0 1 20 8v12a2 2 0 0 1-2 2z`,key:`1oefj6`}],[`path`,{d:`M14 2v5a1 1 0 0 0 1 1h5`,key:`wfsgrz`}]]};ti.node;var ni=A(ti),ri={name:`flag`,size:24,node:[[`path`,{d:`M4 22V4a1 1 0 0 1 .4-.8A6 6 0 0 1 8 2c3 0 5 2 7.333 2q2 0 3.067-.8A1 1 0 0 1 20 4v10a1 1 0 0 1-.4.8A6 6 0 0 1 16 16c-3 0-5-2-8-2a6 6 0 0 0-4 1.528`,key:`1jaruq`}]]};ri.node;var ii=A(ri),ai={name:`folder-tree`,size:24,node:[[`path`,{d:`M20 10a1 1 0 0 0 1-1V6a1 1 0 0 0-1-1h-2.5a1 1 0 0 1-.8-.4l-.9-1.2A1 1 0 0 0 15 3h-2a1 1 0 0 0-1 1v5a1 1 0 0 0 1 1Z`,key:`hod4my`}],[`path`,{d:`M20 21a1 1 0 0 0 1-1v-3a1 1 0 0 0-1-1h-2.9a1 1 0 0 1-.88-.55l-.42-.85a1 1 0 0 0-.92-.6H13a1 1 0 0 0-1 1v5a1 1 0 0 0 1 1Z`,key:`w4yl2u`}],[`path`,{d:`M3 5a2 2 0 0 0 2 2h3`,key:`f2jnh7`}],[`path`,{d:`M3 3v13a2 2 0 0 0 2 2h3`,key:`k8epm1`}]]};ai.node;var oi=A(ai),si={name:`folder-sync`,size:24,node:[[`path`,{d:`M9 20H4a2 2 0 0 1-2-2V5a2 2 0 0 1 2-2h3.9a2 2 0 0 1 1.69.9l.81 1.2a2 2 0 0 0 1.67.9H20a2 2 0 0 1 2 2v.5`,key:`1dkoa9`}],[`path`,{d:`M12 10v4h4`,key:`1czhmt`}],[`path`,{d:`m12 14 1.535-1.605a5 5 0 0 1 8 1.5`,key:`lvuxfi`}],[`path`,{d:`M22 22v-4h-4`,key:`1ewp4q`}],[`path`,{d:`m22 18-1.535 1.605a5 5 0 0 1-8-1.5`,key:`14ync0`}]]};si.node;var ci=A(si),li={name:`folder`,size:24,node:[[`path`,{d:`M20 20a2 2 0 0 0 2-2V8a2 2 0 0 0-2-2h-7.9a2 2 0 0 1-1.69-.9L9.6 3.9A2 2 0 0 0 7.93 3H4a2 2 0 0 0-2 2v13a2 2 0 0 0 2 2Z`,key:`1kt360`}]]};li.node;var ui=A(li),di={name:`keyboard`,size:24,node:[[`path`,{d:`M10 8h.01`,key:`1r9ogq`}],[`path`,{d:`M12 12h.01`,key:`1mp3jc`}],[`path`,{d:`M14 8h.01`,key:`1primd`}],[`path`,{d:`M16 12h.01`,key:`1l6xoz`}],[`path`,{d:`M18 8h.01`,key:`emo2bl`}],[`path`,{d:`M6 8h.01`,key:`x9i8wu`}],[`path`,{d:`M7 16h10`,key:`wp8him`}],[`path`,{d:`M8 12h.01`,key:`czm47f`}],[`rect`,{width:`20`,height:`16`,x:`2`,y:`4`,rx:`2`,key:`18n3k1`}]]};di.node;var fi=A(di),pi={name:`layers`,size:24,node:[[`path`,{d:`M12.83 2.18a2 2 0 0 0-1.66 0L2.6 6.08a1 1 0 0 0 0 1.83l8.58 3.91a2 2 0 0 0 1.66 0l8.58-3.9a1 1 0 0 0 0-1.83z`,key:`zw3jo`}],[`path`,{d:`M2 12a1 1 0 0 0 .58.91l8.6 3.91a2 2 0 0 0 1.65 0l8.58-3.9A1 1 0 0 0 22 12`,key:`1wduqc`}],[`path`,{d:`M2 17a1 1 0 0 0 .58.91l8.6 3.91a2 2 0 0 0 1.65 0l8.58-3.9A1 1 0 0 0 22 17`,key:`kqbvx6`}]],aliases:[`layers-3`]};pi.node;var mi=A(pi),hi={name:`layout-dashboard`,size:24,node:[[`rect`,{width:`7`,height:`9`,x:`3`,y:`3`,rx:`1`,key:`10lvy0`}],[`rect`,{width:`7`,height:`5`,x:`14`,y:`3`,rx:`1`,key:`16une8`}],[`rect`,{width:`7`,height:`9`,x:`14`,y:`12`,rx:`1`,key:`1hutg5`}],[`rect`,{width:`7`,height:`5`,x:`3`,y:`16`,rx:`1`,key:`ldoo1y`}]]};hi.node;var gi=A(hi),_i={name:`loader-circle`,size:24,node:[[`path`,{d:`M21 12a9 9 0 1 1-6.219-8.56`,key:`13zald`}]],aliases:[`loader-2`]};_i.node;var vi=A(_i),yi={name:`lock`,size:24,node:[[`rect`,{width:`18`,height:`11`,x:`3`,y:`11`,rx:`2`,ry:`2`,key:`1w4ew1`}],[`path`,{d:`M7 11V7a5 5 0 0 1 10 0v4`,key:`fwvmzm`}]]};yi.node;var bi=A(yi),xi={name:`megaphone`,size:24,node:[[`path`,{d:`M11 6a13 13 0 0 0 8.4-2.8A1 1 0 0 1 21 4v12a1 1 0 0 1-1.6.8A13 13 0 0 0 11 14H5a2 2 0 0 1-2-2V8a2 2 0 0 1 2-2z`,key:`q8bfy3`}],[`path`,{d:`M6 14a12 12 0 0 0 2.4 7.2 2 2 0 0 0 3.2-2.4A8 8 0 0 1 10 14`,key:`1853fq`}],[`path`,{d:`M8 6v8`,key:`15ugcq`}]]};xi.node;var Si=A(xi),Ci={name:`octagon-exclamation-point`,size:24,node:[[`path`,{d:`M12 16h.01`,key:`1drbdi`}],[`path`,{d:`M12 8v4`,key:`1got3b`}],[`path`,{d:`M15.312 2a2 2 0 0 1 1.414.586l4.688 4.688A2 2 0 0 1 22 8.688v6.624a2 2 0 0 1-.586 1.414l-4.688 4.688a2 2 0 0 1-1.414.586H8.688a2 2 0 0 1-1.414-.586l-4.688-4.688A2 2 0 0 1 2 15.312V8.688a2 2 0 0 1 .586-1.414l4.688-4.688A2 2 0 0 1 8.688 2z`,key:`1fd625`}]],aliases:[`alert-octagon`,`octagon-alert`]};Ci.node;var wi=A(Ci),Ti={name:`pencil`,size:24,node:[[`path`,{d:`M21.174 6.812a1 1 0 0 0-3.986-3.987L3.842 16.174a2 2 0 0 0-.5.83l-1.321 4.352a.5.5 0 0 0 .623.622l4.353-1.32a2 2 0 0 0 .83-.497z`,key:`1a8usu`}],[`path`,{d:`m15 5 4 4`,key:`1mk7zo`}]]};Ti.node;var Ei=A(Ti),ea={name:`pin`,size:24,node:[[`path`,{d:`M12 17v5`,key:`bb1du9`}],[`path`,{d:`M9 10.76a2 2 0 0 1-1.11 1.79l-1.78.9A2 2 0 0 0 5 15.24V16a1 1 0 0 0 1 1h12a1 1 0 0 0 1-1v-.76a2 2 0 0 0-1.11-1.79l-1.78-.9A2 2 0 0 1 15 10.76V7a1 1 0 0 1 1-1 2 2 0 0 0 0-4H8a2 2 0 0 0 0 4 1 1 0 0 1 1 1z`,key:`1nkz8b`}]]};ea.node;var ta=A(ea),na={name:`radio-tower`,size:24,node:[[`path`,{d:`M4.9 16.1C1 12.2 1 5.8 4.9 1.9`,key:`s0qx1y`}],[`path`,{d:`M7.8 4.7a6.14 6.14 0 0 0-.8 7.5`,key:`1idnkw`}],[`circle`,{cx:`12`,cy:`9`,r:`2`,key:`1092wv`}],[`path`,{d:`M16.2 4.8c2 2 2.26 5.11.8 7.47`,key:`ojru2q`}],[`path`,{d:`M19.1 1.9a9.96 9.96 0 0 1 0 14.1`,key:`rhi7fg`}],[`path`,{d:`M9.5 18h5`,key:`mfy3pd`}],[`path`,{d:`m8 22 4-11 4 11`,key:`25yftu`}]]};na.node;var ra=A(na),ia={name:`search`,size:24,node:[[`path`,{d:`m21 21-4.34-4.34`,key:`14j7rj`}],[`circle`,{cx:`11`,cy:`11`,r:`8`,key:`4ej97u`}]]};ia.node;var aa=A(ia),oa={name:`server-cog`,size:24,node:[[`path`,{d:`m10.852 14.772-.383.923`,key:`11vil6`}],[`path`,{d:`M13.148 14.772a3 3 0 1 0-2.296-5.544l-.383-.923`,key:`1v3clb`}],[`path`,{d:`m13.148 9.228.383-.923`,key:`t2zzyc`}],[`path`,{d:`m13.53 15.696-.382-.924a3 3 0 1 1-2.296-5.544`,key:`1bxfiv`}],[`path`,{d:`m14.772 10.852.923-.383`,key:`k9m8cz`}],[`path`,{d:`m14.772 13.148.923.383`,key:`1xvhww`}],[`path`,{d:`M4.5 10H4a2 2 0 0 1-2-2V4a2 2 0 0 1 2-2h16a2 2 0 0 1 2 2v4a2 2 0 0 1-2 2h-.5`,key:`tn8das`}],[`path`,{d:`M4.5 14H4a2 2 0 0 0-2 2v4a2 2 0 0 0 2 2h16a2 2 0 0 0 2-2v-4a2 2 0 0 0-2-2h-.5`,key:`1g2pve`}],[`path`,{d:`M6 18h.01`,key:`uhywen`}],[`path`,{d:`M6 6h.01`,key:`1utrut`}],[`path`,{d:`m9.228 10.852-.923-.383`,key:`1wtb30`}],[`path`,{d:`m9.228 13.148-.923.383`,key:`1a830x`}]]};oa.node;var sa=A(oa),ca={name:`settings`,size:24,node:[[`path`,{d:`M9.671 4.136a2.34 2.34 0 0 1 4.659 0 2.34 2.34 0 0 0 3.319 1.915 2.34 2.34 0 0 1 2.33 4.033 2.34 2.34 0 0 0 0 3.831 2.34 2.34 0 0 1-2.33 4.033 2.34 2.34 0 0 0-3.319 1.915 2.34 2.34 0 0 1-4.659 0 2.34 2.34 0 0 0-3.32-1.915 2.34 2.34 0 0 1-2.33-4.033 2.34 2.34 0 0 0 0-3.831A2.34 2.34 0 0 1 6.35 6.051a2.34 2.34 0 0 0 3.319-1.915`,key:`1i5ecw`}],[`circle`,{cx:`12`,cy:`12`,r:`3`,key:`1v7zrd`}]]};ca.node;var la=A(ca),ua={name:`sigma`,size:24,node:[[`path`,{d:`M18 7V5a1 1 0 0 0-1-1H6.5a.5.5 0 0 0-.4.8l4.5 6a2 2 0 0 1 0 2.4l-4.5 6a.5.5 0 0 0 .4.8H17a1 1 0 0 0 1-1v-2`,key:`wuwx1p`}]]};ua.node;var da=A(ua),fa={name:`siren`,size:24,node:[[`path`,{d:`M7 18v-6a5 5 0 1 1 10 0v6`,key:`pcx96s`}],[`path`,{d:`M5 21a1 1 0 0 0 1 1h12a1 1 0 0 0 1-1v-1a2 2 0 0 0-2-2H7a2 2 0 0 0-2 2z`,key:`1b4s83`}],[`path`,{d:`M21 12h1`,key:`jtio3y`}],[`path`,{d:`M18.5 4.5 18 5`,key:`g5sp9y`}],[`path`,{d:`M2 12h1`,key:`1uaihz`}],[`path`,{d:`M12 2v1`,key:`11qlp1`}],[`path`,{d:`m4.929 4.929.707.707`,key:`1i51kw`}],[`path`,{d:`M12 12v6`,key:`3ahymv`}]]};fa.node;var pa=A(fa),ma={name:`sun-moon`,size:24,node:[[`path`,{d:`M12 2v2`,key:`tus03m`}],[`path`,{d:`M14.837 16.385a6 6 0 1 1-7.223-7.222c.624-.147.97.66.715 1.248a4 4 0 0 0 5.26 5.259c.589-.255 1.396.09 1.248.715`,key:`xlf6rm`}],[`path`,{d:`M16 12a4 4 0 0 0-4-4`,key:`6vsxu`}],[`path`,{d:`m19 5-1.256 1.256`,key:`1yg6a6`}],[`path`,{d:`M20 12h2`,key:`1q8mjw`}]]};ma.node;var ha=A(ma),ga={name:`table-2`,size:24,node:[[`path`,{d:`M3 9h18`,key:`1pudct`}],[`path`,{d:`M9 3v18`,key:`fh3hqa`}],[`rect`,{x:`3`,y:`3`,width:`18`,height:`18`,rx:`2`,key:`h1oib`}]]};ga.node;var _a=A(ga),va={name:`tag`,size:24,node:[[`path`,{d:`M12.586 2.586A2 2 0 0 0 11.172 2H4a2 2 0 0 0-2 2v7.172a2 2 0 0 0 .586 1.414l8.704 8.704a2.426 2.426 0 0 0 3.42 0l6.58-6.58a2.426 2.426 0 0 0 0-3.42z`,key:`vktsd0`}],[`circle`,{cx:`7.5`,cy:`7.5`,r:`.5`,fill:`currentColor`,key:`kqv944`}]]};va.node;var ya=A(va),ba={name:`triangle-exclamation-point`,size:24,node:[[`path`,{d:`m21.73 18-8-14a2 2 0 0 0-3.48 0l-8 14A2 2 0 0 0 4 21h16a2 2 0 0 0 1.73-3`,key:`wmoenq`}],[`path`,{d:`M12 9v4`,key:`juzpu7`}],[`path`,{d:`M12 17h.01`,key:`p32p05`}]],aliases:[`alert-triangle`,`triangle-alert`]};ba.node;var xa=A(ba),Sa={name:`view`,size:24,node:[[`path`,{d:`M21 17v2a2 2 0 0 1-2 2H5a2 2 0 0 1-2-2v-2`,key:`mrq65r`}],[`path`,{d:`M21 7V5a2 2 0 0 0-2-2H5a2 2 0 0 0-2 2v2`,key:`be3xqs`}],[`circle`,{cx:`12`,cy:`12`,r:`1`,key:`41hilf`}],[`path`,{d:`M18.944 12.33a1 1 0 0 0 0-.66 7.5 7.5 0 0 0-13.888 0 1 1 0 0 0 0 .66 7.5 7.5 0 0 0 13.888 0`,key:`11ak4c`}]]};Sa.node;var Ca=A(Sa),wa={name:`warehouse`,size:24,node:[[`path`,{d:`M18 21V10a1 1 0 0 0-1-1H7a1 1 0 0 0-1 1v11`,key:`pb2vm6`}],[`path`,{d:`M22 19a2 2 0 0 1-2 2H4a2 2 0 0 1-2-2V8a2 2 0 0 1 1.132-1.803l7.95-3.974a2 2 0 0 1 1.837 0l7.948 3.974A2 2 0 0 1 22 8z`,key:`doq5xv`}],[`path`,{d:`M6 13h12`,key:`yf64js`}],[`path`,{d:`M6 17h12`,key:`1jwigz`}]]};wa.node;var Ta=A(wa),Ea={name:`workflow`,size:24,node:[[`rect`,{width:`8`,height:`8`,x:`3`,y:`3`,rx:`2`,key:`by2w9f`}],[`path`,{d:`M7 11v4a2 2 0 0 0 2 2h4`,key:`xkn7yn`}],[`rect`,{width:`8`,height:`8`,x:`13`,y:`13`,rx:`2`,key:`1cgmvn`}]]};Ea.node;var eo=A(Ea),to={name:`zap`,size:24,node:[[`path`,{d:`M15.914 4a1.5 1.5 0 0 0-2.474-1.561l-9 9A1.5 1.5 0 0 0 5.5 14h4.002a.5.5 0 0 1 .471.666L8.086 20a1.5 1.5 0 0 0 2.475 1.56l9-9A1.5 1.5 0 0 0 18.5 10h-3.997a.5.5 0 0 1-.472-.667z`,key:`1ozidm`}]]};to.node;var no=A(to),ro=o((e=>{function t(e,t){var n=e.length;for(e.push(t);0<n;){var r=n-1>>>1,a=e[r];if(0<i(a,t))e[r]=t,e[n]=a,n=r;else break}}function n(e){return e.length===0?null:e[0]}function r(e){if(e.length===0)return null;var t=e[0],n=e.pop();if(n!==t){e[0]=n;for(var r=0,a=e.length,o=a>>>1;r<o;){var s=2*(r+1)-1,c=e[s],l=s+1,u=e[l];if(0>i(c,n))l<a&&0>i(u,c)?(e[r]=u,e[l]=n,r=l):(e[r]=c,e[s]=n,r=s);else if(l<a&&0>i(u,n))e[r]=u,e[l]=n,r=l;else break}}return t}function i(e,t){var n=e.sortIndex-t.sortIndex;return n===0?e.id-t.id:n}if(e.unstable_now=void 0,typeof performance==`object`&&typeof performance.now==`function`){var a=performance;e.unstable_now=function(){return a.now()}}else{var o=Date,s=o.now();e.unstable_now=function(){return o.now()-s}}var c=[],l=[],u=1,d=null,f=3,p=!1,m=!1,h=!1,g=!1,_=typeof setTimeout==`function`?setTimeout:null,v=typeof clearTimeout==`function`?clearTimeout:null,y=typeof setImmediate<`u`?setImmediate:null;function b(e){for(var i=n(l);i!==null;){if(i.callback===null)r(l);else if(i.startTime<=e)r(l),i.sortIndex=i.expirationTime,t(c,i);else break;i=n(l)}}function x(e){if(h=!1,b(e),!m){if(n(c)!==null)m=!0,S||(S=!0,ne());else{var t=n(l);t!==null&&ie(x,t.startTime-e)}}}var S=!1,C=-1,w=5,ee=-1;function te(){return g?!0:!(e.unstable_now()-ee<w)}function T(){if(g=!1,S){var t=e.unstable_now();ee=t;var i=!0;try{e:{m=!1,h&&(h=!1,v(C),C=-1),p=!0;var a=f;try{t:{for(b(t),d=n(c);d!==null&&!(d.expirationTime>t&&te());){var o=d.callback;if(typeof o==`function`){d.callback=null,f=d.priorityLevel;var s=o(d.expirationTime<=t);if(t=e.unstable_now(),typeof s==`function`){d.callback=s,b(t),i=!0;break t}d===n(c)&&r(c),b(t)}else r(c);d=n(c)}if(d!==null)i=!0;else{var u=n(l);u!==null&&ie(x,u.startTime-t),i=!1}}break e}finally{d=null,f=a,p=!1}i=void 0}}finally{i?ne():S=!1}}}var ne;if(typeof y==`function`)ne=function(){y(T)};else if(typeof MessageChannel<`u`){var E=new MessageChannel,re=E.port2;E.port1.onmessage=T,ne=function(){re.postMessage(null)}}else ne=function(){_(T,0)};function ie(t,n){C=_(function(){t(e.unstable_now())},n)}e.unstable_IdlePriority=5,e.unstable_ImmediatePriority=1,e.unstable_LowPriority=4,e.unstable_NormalPriority=3,e.unstable_Profiling=null,e.unstable_UserBlockingPriority=2,e.unstable_cancelCallback=function(e){e.callback=null},e.unstable_forceFrameRate=function(e){0>e||125<e?console.error(`forceFrameRate takes a positive int between 0 and 125, forcing frame rates higher than 125 fps is not supported`):w=0<e?Math.floor(1e3/e):5},e.unstable_getCurrentPriorityLevel=function(){return f},e.unstable_next=function(e){switch(f){case 1:case 2:case 3:var t=3;break;default:t=f}var n=f;f=t;try{return e()}finally{f=n}},e.unstable_requestPaint=function(){g=!0},e.unstable_runWithPriority=function(e,t){switch(e){case 1:case 2:case 3:case 4:case 5:break;default:e=3}var n=f;f=e;try{return t()}finally{f=n}},e.unstable_scheduleCallback=function(r,i,a){var o=e.unstable_now();switch(typeof a==`object`&&a?(a=a.delay,a=typeof a==`number`&&0<a?o+a:o):a=o,r){case 1:var s=-1;break;case 2:s=250;break;case 5:s=0x3fffffff;break;case 4:s=1e4;break;default:s=5e3}return s=a+s,r={id:u++,callback:i,priorityLevel:r,startTime:a,expirationTime:s,sortIndex:-1},a>o?(r.sortIndex=a,t(l,r),n(c)===null&&r===n(l)&&(h?(v(C),C=-1):h=!0,ie(x,a-o))):(r.sortIndex=s,t(c,r),m||p||(m=!0,S||(S=!0,ne()))),r},e.unstable_shouldYield=te,e.unstable_wrapCallback=function(e){var t=f;return function(){var n=f;f=t;try{return e.apply(this,arguments)}finally{f=n}}}})),io=o(((e,t)=>{t.exports=ro()})),ao=o((e=>{var t=d();function n(e){var t=`https://react.dev/errors/`+e;if(1<arguments.length){t+=`?args[]=`+encodeURIComponent(arguments[1]);for(var n=2;n<arguments.length;n++)t+=`&args[]=`+encodeURIComponent(arguments[n])}return`Minified React error #`+e+`; visit `+t+` for the full message or use the non-minified dev environment for full errors and additional helpful warnings.`}function r(){}var i={d:{f:r,r:function(){throw Error(n(522))},D:r,C:r,L:r,m:r,X:r,S:r,M:r},p:0,findDOMNode:null},a=Symbol.for(`react.portal`),o=Symbol.for(`react.recoverable`),s=Symbol.for(`react.optimistic_key`),c=t.__CLIENT_INTERNALS_DO_NOT_USE_OR_WARN_USERS_THEY_CANNOT_UPGRADE;function l(e,t){if(e===`font`)return``;if(typeof t==`string`)return t===`use-credentials`?t:``}e.__DOM_INTERNALS_DO_NOT_USE_OR_WARN_USERS_THEY_CANNOT_UPGRADE=i,e.browser=function(e){return{$$typeof:o,_reason:e}},e.createPortal=function(e,t){var r=2<arguments.length&&arguments[2]!==void 0?arguments[2]:null;if(!t||t.nodeType!==1&&t.nodeType!==9&&t.nodeType!==11)throw Error(n(299));return function(e,t,n){var r=3<arguments.length&&arguments[3]!==void 0?arguments[3]:null;return{$$typeof:a,key:r==null?null:r===s?s:``+r,children:e,containerInfo:t,implementation:n}}(e,t,null,r)},e.flushSync=function(e){var t=c.T,n=i.p;try{if(c.T=null,i.p=2,e)return e()}finally{c.T=t,i.p=n,i.d.f()}},e.preconnect=function(e,t){typeof e==`string`&&(t?(t=t.crossOrigin,t=typeof t==`string`?t===`use-credentials`?t:``:void 0):t=null,i.d.C(e,t))},e.prefetchDNS=function(e){typeof e==`string`&&i.d.D(e)},e.preinit=function(e,t){if(typeof e==`string`&&t&&typeof t.as==`string`){var n=t.as,r=l(n,t.crossOrigin),a=typeof t.integrity==`string`?t.integrity:void 0,o=typeof t.fetchPriority==`string`?t.fetchPriority:void 0;n===`style`?i.d.S(e,typeof t.precedence==`string`?t.precedence:void 0,{crossOrigin:r,integrity:a,fetchPriority:o}):n===`script`&&i.d.X(e,{crossOrigin:r,integrity:a,fetchPriority:o,nonce:typeof t.nonce==`string`?t.nonce:void 0})}},e.preinitModule=function(e,t){if(typeof e==`string`){if(typeof t==`object`&&t){if(t.as==null||t.as===`script`){var n=l(t.as,t.crossOrigin);i.d.M(e,{crossOrigin:n,integrity:typeof t.integrity==`string`?t.integrity:void 0,nonce:typeof t.nonce==`string`?t.nonce:void 0,fetchPriority:typeof t.fetchPriority==`string`?t.fetchPriority:void 0})}}else t??i.d.M(e)}},e.preload=function(e,t){if(typeof e==`string`&&typeof t==`object`&&t&&typeof t.as==`string`){var n=t.as,r=l(n,t.crossOrigin);i.d.L(e,n,{crossOrigin:r,integrity:typeof t.integrity==`string`?t.integrity:void 0,nonce:typeof t.nonce==`string`?t.nonce:void 0,type:typeof t.type==`string`?t.type:void 0,fetchPriority:typeof t.fetchPriority==`string`?t.fetchPriority:void 0,referrerPolicy:typeof t.referrerPolicy==`string`?t.referrerPolicy:void 0,imageSrcSet:typeof t.imageSrcSet==`string`?t.imageSrcSet:void 0,imageSizes:typeof t.imageSizes==`string`?t.imageSizes:void 0,media:typeof t.media==`string`?t.media:void 0})}},e.preloadModule=function(e,t){if(typeof e==`string`){if(t){var n=l(t.as,t.crossOrigin);i.d.m(e,{as:typeof t.as==`string`&&t.as!==`script`?t.as:void 0,crossOrigin:n,integrity:typeof t.integrity==`string`?t.integrity:void 0,nonce:typeof t.nonce==`string`?t.nonce:void 0,fetchPriority:typeof t.fetchPriority==`string`?t.fetchPriority:void 0})}else i.d.m(e)}},e.requestFormReset=function(e){i.d.r(e)},e.unstable_batchedUpdates=function(e,t){return e(t)},e.useFormState=function(e,t,n){return c.H.useFormState(e,t,n)},e.useFormStatus=function(){return c.H.useHostTransitionStatus()},e.version=`19.3.1`})),oo=o(((e,t)=>{function n(){if(typeof __REACT_DEVTOOLS_GLOBAL_HOOK__<`u`&&typeof __REACT_DEVTOOLS_GLOBAL_HOOK__.checkDCE==`function`)try{__REACT_DEVTOOLS_GLOBAL_HOOK__.checkDCE(n)}catch(e){console.error(e)}}n(),t.exports=ao()})),so=o((e=>{var t=io(),n=d(),r=oo();function i(e){var t=`https://react.dev/errors/`+e;if(1<arguments.length){t+=`?args[]=`+encodeURIComponent(arguments[1]);for(var n=2;n<arguments.length;n++)t+=`&args[]=`+encodeURIComponent(arguments[n])}return`Minified React error #`+e+`; visit `+t+` for the full message or use the non-minified dev environment for full errors and additional helpful warnings.`}function a(e){for(var t=e,n=t;n&&!n.alternate;)(t=n).flags&4098&&(e=t.return),n=t.return;for(;t.return;)t=t.return;return t.tag===3?e:null}function o(e){if(e.tag===13){var t=e.memoizedState;if(t===null&&(e=e.alternate)!==null&&(t=e.memoizedState),t!==null)return t.dehydrated}return null}function s(e){if(e.tag===31){var t=e.memoizedState;if(t===null&&(e=e.alternate)!==null&&(t=e.memoizedState),t!==null)return t.dehydrated}return null}function c(e){if(a(e)!==e)throw Error(i(188))}function l(e){var t=e.alternate;if(!t){if((t=a(e))===null)throw Error(i(188));return t===e?e:null}for(var n=e,r=t;;){var o=n.return;if(o===null)break;var s=o.alternate;if(s===null){if((r=o.return)!==null){n=r;continue}break}if(o.child===s.child){for(s=o.child;s;){if(s===n)return c(o),e;if(s===r)return c(o),t;s=s.sibling}throw Error(i(188))}if(n.return!==r.return)n=o,r=s;else{for(var l=!1,u=o.child;u;){if(u===n){l=!0,n=o,r=s;break}if(u===r){l=!0,r=o,n=s;break}u=u.sibling}if(!l){for(u=s.child;u;){if(u===n){l=!0,n=s,r=o;break}if(u===r){l=!0,r=s,n=o;break}u=u.sibling}if(!l)throw Error(i(189))}}if(n.alternate!==r)throw Error(i(190))}if(n.tag!==3)throw Error(i(188));return n.stateNode.current===n?e:t}function u(e){var t=e.tag;if(t===5||t===26||t===27||t===6)return e;for(e=e.child;e!==null;){if((t=u(e))!==null)return t;e=e.sibling}return null}function f(e,t,n,r,i,a){for(;e!==null;){if((e.tag===5||e.tag===27||e.tag===6)&&n(e,r,i,a)||(e.tag!==22||e.memoizedState===null)&&(t||e.tag!==5&&e.tag!==27)&&f(e.child,t,n,r,i,a))return!0;e=e.sibling}return!1}function p(e){for(e=e.return;e!==null;){if(e.tag===3||e.tag===5||e.tag===27)return e;e=e.return}return null}function m(e){var t=!1;for(e=e.return;e!==null&&(e.tag===4&&(t=!0),e.tag!==3&&e.tag!==5&&e.tag!==27);)e=e.return;return t}function h(e){var t=[null,null],n=p(e);return n===null||g(t,e,n.child,{foundSelf:!1}),t}function g(e,t,n,r){for(;n!==null;){if(n===t)r.foundSelf=!0;else if(n.tag===5||n.tag===27||n.tag===6){if(r.foundSelf)return e[1]=n,!0;e[0]=n}else if((n.tag!==22||n.memoizedState===null)&&g(e,t,n.child,r))return!0;n=n.sibling}return!1}function _(e){switch(e.tag){case 5:case 27:case 6:return e.stateNode;case 3:return e.stateNode.containerInfo;default:throw Error(i(559))}}var v=null,y=null;function b(e,t,n){return e===n||e===t&&(v=e,!0)}function x(e,t,n){return e===n?(y=e,!1):e===t&&(y!==null&&(v=e),!0)}function S(e){if(e===null)return null;do e=e===null?null:e.return;while(e&&e.tag!==5&&e.tag!==27&&e.tag!==3);return e||null}function C(e,t,n){for(var r=0,i=e;i;i=n(i))r++;i=0;for(var a=t;a;a=n(a))i++;for(;0<r-i;)e=n(e),r--;for(;0<i-r;)t=n(t),i--;for(;r--;){if(e===t||t!==null&&e===t.alternate)return e;e=n(e),t=n(t)}return null}var w=Object.assign,ee=Symbol.for(`react.element`),te=Symbol.for(`react.transitional.element`),T=Symbol.for(`react.portal`),ne=Symbol.for(`react.fragment`),E=Symbol.for(`react.strict_mode`),re=Symbol.for(`react.profiler`),ie=Symbol.for(`react.consumer`),ae=Symbol.for(`react.context`),D=Symbol.for(`react.forward_ref`),oe=Symbol.for(`react.suspense`),se=Symbol.for(`react.suspense_list`),ce=Symbol.for(`react.memo`),le=Symbol.for(`react.lazy`),ue=Symbol.for(`react.activity`),de=Symbol.for(`react.legacy_hidden`),fe=Symbol.for(`react.memo_cache_sentinel`),pe=Symbol.for(`react.view_transition`),me=Symbol.for(`react.recoverable`),he=Symbol.iterator;function ge(e){return typeof e!=`object`||!e?null:typeof(e=he&&e[he]||e[`@@iterator`])==`function`?e:null}var _e=Symbol.for(`react.client.reference`);function ve(e){if(e==null)return null;if(typeof e==`function`)return e.$$typeof===_e?null:e.displayName||e.name||null;if(typeof e==`string`)return e;switch(e){case ne:return`Fragment`;case re:return`Profiler`;case E:return`StrictMode`;case oe:return`Suspense`;case se:return`SuspenseList`;case ue:return`Activity`;case pe:return`ViewTransition`}if(typeof e==`object`)switch(e.$$typeof){case T:return`Portal`;case ae:return e.displayName||`Context`;case ie:return(e._context.displayName||`Context`)+`.Consumer`;case D:var t=e.render;return e=e.displayName,e||=(e=t.displayName||t.name||``)===``?`ForwardRef`:`ForwardRef(`+e+`)`;case ce:return(t=e.displayName||null)===null?ve(e.type)||`Memo`:t;case le:t=e._payload,e=e._init;try{return ve(e(t))}catch{}}return null}var ye=Array.isArray,O=n.__CLIENT_INTERNALS_DO_NOT_USE_OR_WARN_USERS_THEY_CANNOT_UPGRADE,k=r.__DOM_INTERNALS_DO_NOT_USE_OR_WARN_USERS_THEY_CANNOT_UPGRADE,be={pending:!1,data:null,method:null,action:null},xe=[],Se=-1;function Ce(e){return{current:e}}function we(e){0>Se||(e.current=xe[Se],xe[Se]=null,Se--)}function Te(e,t){Se++,xe[Se]=e.current,e.current=t}var Ee=Ce(null),et=Ce(null),tt=Ce(null),nt=Ce(null);function rt(e,t){switch(Te(tt,t),Te(et,e),Te(Ee,null),t.nodeType){case 9:case 11:e=(e=t.documentElement)&&(e=e.namespaceURI)?ib(e):0;break;default:if(e=t.tagName,t=t.namespaceURI)t=ib(t),e=ab(t,e);else switch(e){case`svg`:e=1;break;case`math`:e=2;break;default:e=0}}we(Ee),Te(Ee,e)}function it(){we(Ee),we(et),we(tt)}function at(e){var t=e.memoizedState;t!==null&&(_5._currentValue=t.memoizedState,Te(nt,e)),t=Ee.current;var n=ab(t,e.type);t!==n&&(Te(et,e),Te(Ee,n))}function ot(e){et.current===e&&(we(Ee),we(et)),nt.current===e&&(we(nt),_5._currentValue=be)}var st,ct;function lt(e){if(st===void 0)try{throw Error()}catch(e){var t=e.stack.trim().match(/\n( *(at )?)/);st=t&&t[1]||``,ct=-1<e.stack.indexOf(`
+    at`)?` (<anonymous>)`:-1<e.stack.indexOf(`@`)?`@unknown:0:0`:``}return`
+`+st+e+ct}var ut=!1;function dt(e,t){if(!e||ut)return``;ut=!0;var n=Error.prepareStackTrace;Error.prepareStackTrace=void 0;try{var r={DetermineComponentFrameRoot:function(){try{if(t){var n=function(){throw Error()};if(Object.defineProperty(n.prototype,"props",{set:function(){throw Error()}}),typeof Reflect==`object`&&Reflect.construct){try{Reflect.construct(n,[])}catch(e){var r=e}Reflect.construct(e,[],n)}else{try{n.call()}catch(e){r=e}n=!1;try{var i=Object.getOwnPropertyDescriptor(e.prototype,`props`);Object.defineProperty(e.prototype,"props",{configurable:!0,set:function(){throw Error()}}),n=!0,new e}finally{n&&(i===void 0?delete e.prototype.props:Object.defineProperty(e.prototype,"props",i))}}}else{try{throw Error()}catch(e){r=e}(n=e())&&typeof n.catch==`function`&&n.catch(function(){})}}catch(e){if(e&&r&&typeof e.stack==`string`)return[e.stack,r.stack]}return[null,null]}};r.DetermineComponentFrameRoot.displayName=`DetermineComponentFrameRoot`;var i=Object.getOwnPropertyDescriptor(r.DetermineComponentFrameRoot,`name`);i&&i.configurable&&Object.defineProperty(r.DetermineComponentFrameRoot,"name",{value:`DetermineComponentFrameRoot`});var a=r.DetermineComponentFrameRoot(),o=a[0],s=a[1];if(o&&s){var c=o.split(`
+`),l=s.split(`
+`);for(i=r=0;r<c.length&&!c[r].includes(`DetermineComponentFrameRoot`);)r++;for(;i<l.length&&!l[i].includes(`DetermineComponentFrameRoot`);)i++;if(r===c.length||i===l.length)for(r=c.length-1,i=l.length-1;1<=r&&0<=i&&c[r]!==l[i];)i--;for(;1<=r&&0<=i;r--,i--)if(c[r]!==l[i]){if(r!==1||i!==1)do if(r--,i--,0>i||c[r]!==l[i]){var u=`
+`+c[r].replace(` at new `,` at `);return e.displayName&&u.includes(`<anonymous>`)&&(u=u.replace(`<anonymous>`,e.displayName)),u}while(1<=r&&0<=i);break}}}finally{ut=!1,Error.prepareStackTrace=n}return(n=e?e.displayName||e.name:``)?lt(n):``}function ft(e,t){switch(e.tag){case 26:case 27:case 5:return lt(e.type);case 16:return lt(`Lazy`);case 13:return e.child!==t&&t!==null?lt(`Suspense Fallback`):lt(`Suspense`);case 19:return lt(`SuspenseList`);case 0:case 15:return dt(e.type,!1);case 11:return dt(e.type.render,!1);case 1:return dt(e.type,!0);case 31:return lt(`Activity`);case 30:return lt(`ViewTransition`);default:return``}}function pt(e){try{var t=``,n=null;do t+=ft(e,n),n=e,e=e.return;while(e);return t}catch(e){return`
+Error generating stack: `+e.message+`
+`+e.stack}}var mt=Object.prototype.hasOwnProperty,ht=t.unstable_scheduleCallback,gt=t.unstable_cancelCallback,_t=t.unstable_shouldYield,vt=t.unstable_requestPaint,yt=t.unstable_now,bt=t.unstable_getCurrentPriorityLevel,xt=t.unstable_ImmediatePriority,St=t.unstable_UserBlockingPriority,Ct=t.unstable_NormalPriority,wt=t.unstable_LowPriority,Tt=t.unstable_IdlePriority,Et=t.log,en=t.unstable_setDisableYieldValue,tn=null,nn=null;function rn(e){if(typeof Et==`function`&&en(e),nn&&typeof nn.setStrictMode==`function`)try{nn.setStrictMode(tn,e)}catch{}}var an=Math.clz32?Math.clz32:function(e){return(e>>>=0)==0?32:31-(on(e)/sn|0)|0},on=Math.log,sn=Math.LN2,cn=256,ln=262144,un=4194304;function dn(e){var t=e&42;if(t!==0)return t;switch(e&-e){case 1:return 1;case 2:return 2;case 4:return 4;case 8:return 8;case 16:return 16;case 32:return 32;case 64:return 64;case 128:return 128;case 256:case 512:case 1024:case 2048:case 4096:case 8192:case 16384:case 32768:case 65536:case 131072:return e&-e;case 262144:case 524288:case 1048576:case 2097152:return e&3932160;case 4194304:case 8388608:case 16777216:case 33554432:return e&62914560;case 67108864:return 67108864;case 0x8000000:return 0x8000000;case 268435456:return 268435456;case 536870912:return 536870912;case 0x40000000:return 0;default:return e}}function fn(e,t,n){var r=e.pendingLanes;if(r===0)return 0;var i=0,a=e.suspendedLanes,o=e.pingedLanes;e=e.warmLanes;var s=r&0x7ffffff;return s===0?(s=r&~a)===0?o===0?n||(n=r&~e)!==0&&(i=dn(n)):i=dn(o):i=dn(s):(r=s&~a)===0?(o&=s)===0?n||(n=s&~e)!==0&&(i=dn(n)):i=dn(o):i=dn(r),i===0?0:t!==0&&t!==i&&(t&a)===0&&(a=i&-i,n=t&-t,a>=n||a===32&&n&4194048)?t:i}function pn(e,t){return(e.pendingLanes&~(e.suspendedLanes&~e.pingedLanes)&t)===0}function mn(e,t){t&8&&(t|=t&32);var n=e.entangledLanes;if(n!==0)for(e=e.entanglements,n&=t;0<n;){var r=31-an(n),i=1<<r;t|=e[r],n&=~i}return t}function hn(e,t){switch(e){case 1:case 2:case 4:case 8:case 64:return t+250;case 16:case 32:case 128:case 256:case 512:case 1024:case 2048:case 4096:case 8192:case 16384:case 32768:case 65536:case 131072:case 262144:case 524288:case 1048576:case 2097152:return t+5e3;default:return-1}}function gn(){var e=un;return!((un<<=1)&62914560)&&(un=4194304),e}function _n(e){for(var t=[],n=0;31>n;n++)t.push(e);return t}function vn(e,t){e.pendingLanes|=t,t!==268435456&&(e.suspendedLanes=0,e.pingedLanes=0,e.warmLanes=0)}function yn(e,t,n,r,i,a){var o=e.pendingLanes;e.pendingLanes=n,e.suspendedLanes=0,e.pingedLanes=0,e.warmLanes=0,e.expiredLanes&=n,e.entangledLanes&=n,e.errorRecoveryDisabledLanes&=n,e.shellSuspendCounter=0;var s=e.entanglements,c=e.expirationTimes,l=e.hiddenUpdates;for(n=o&~n;0<n;){var u=31-an(n),d=1<<u;s[u]=0,c[u]=-1;var f=l[u];if(f!==null)for(l[u]=null,u=0;u<f.length;u++){var p=f[u];p!==null&&(p.lane&=-536870913)}n&=~d}r!==0&&bn(e,r,0),a!==0&&i===0&&e.tag!==0&&(e.suspendedLanes|=a&~(o&~t))}function bn(e,t,n){e.pendingLanes|=t,e.suspendedLanes&=~t;var r=31-an(t);e.entangledLanes|=t,e.entanglements[r]=e.entanglements[r]|0x40000000|n&261930}function xn(e,t){var n=e.entangledLanes|=t;for(e=e.entanglements;n;){var r=31-an(n),i=1<<r;i&t|e[r]&t&&(e[r]|=t),n&=~i}}function Sn(e,t){var n=t&-t;return((n=n&42?1:Cn(n))&(e.suspendedLanes|t))===0?n:0}function Cn(e){switch(e){case 2:e=1;break;case 8:e=4;break;case 32:e=16;break;case 256:case 512:case 1024:case 2048:case 4096:case 8192:case 16384:case 32768:case 65536:case 131072:case 262144:case 524288:case 1048576:case 2097152:case 4194304:case 8388608:case 16777216:case 33554432:e=128;break;case 268435456:e=0x8000000;break;default:e=0}return e}function A(e){return e&=-e,2<e?8<e?e&0x7ffffff?32:268435456:8:2}function wn(){var e=k.p;return e===0?(e=window.event)===void 0?32:a7(e.type):e}function Tn(e,t){var n=k.p;try{return k.p=e,t()}finally{k.p=n}}var En=Math.random().toString(36).slice(2),er=`__reactFiber$`+En,tr=`__reactProps$`+En,nr=`__reactContainer$`+En,rr=`__reactEvents$`+En,ir=`__reactListeners$`+En,ar=`__reactHandles$`+En,or=`__reactResources$`+En,sr=`__reactMarker$`+En,cr=`__reactLoad$`+En;function lr(e){delete e[er],delete e[tr],delete e[ir],delete e[ar]}function ur(e){var t;if(t=e[er])return t;for(var n=e.parentNode;n;){if(t=n[nr]||n[er]){if(n=t.alternate,t.child!==null||n!==null&&n.child!==null)for(e=ax(e);e!==null;){if(n=e[er])return n;e=ax(e)}return t}e=n,n=e.parentNode}return null}function dr(e){if(e=e[er]||e[nr]){var t=e.tag;if(t===5||t===6||t===13||t===31||t===26||t===27||t===3)return e}return null}function fr(e){var t=e.tag;if(t===5||t===26||t===27||t===6)return e.stateNode;throw Error(i(33))}function pr(e){var t=e[or];return t||=e[or]={hoistableStyles:new Map,hoistableScripts:new Map}}function mr(e){e[sr]=!0}function hr(e){e[cr]=void 0}var gr=new Set,_r={};function vr(e,t){yr(e,t),yr(e+`Capture`,t)}function yr(e,t){for(_r[e]=t,e=0;e<t.length;e++)gr.add(t[e])}var br=RegExp(`^[:A-Z_a-z\\u00C0-\\u00D6\\u00D8-\\u00F6\\u00F8-\\u02FF\\u0370-\\u037D\\u037F-\\u1FFF\\u200C-\\u200D\\u2070-\\u218F\\u2C00-\\u2FEF\\u3001-\\uD7FF\\uF900-\\uFDCF\\uFDF0-\\uFFFD][:A-Z_a-z\\u00C0-\\u00D6\\u00D8-\\u00F6\\u00F8-\\u02FF\\u0370-\\u037D\\u037F-\\u1FFF\\u200C-\\u200D\\u2070-\\u218F\\u2C00-\\u2FEF\\u3001-\\uD7FF\\uF900-\\uFDCF\\uFDF0-\\uFFFD\\-.0-9\\u00B7\\u0300-\\u036F\\u203F-\\u2040]*$`),xr={},Sr={};function Cr(e){return mt.call(Sr,e)?!0:mt.call(xr,e)?!1:br.test(e)?Sr[e]=!0:(xr[e]=!0,!1)}var j=!1;function wr(){var e=j;return j=!1,e}function Tr(e,t,n){if(Cr(t)){if(n===null)e.removeAttribute(t);else{switch(typeof n){case`undefined`:case`function`:case`symbol`:e.removeAttribute(t);return;case`boolean`:var r=t.toLowerCase().slice(0,5);if(r!==`data-`&&r!==`aria-`){e.removeAttribute(t);return}}e.setAttribute(t,n)}}}function Er(e,t,n){if(n===null)e.removeAttribute(t);else{switch(typeof n){case`undefined`:case`function`:case`symbol`:case`boolean`:e.removeAttribute(t);return}e.setAttribute(t,n)}}function ei(e,t,n,r){if(r===null)e.removeAttribute(n);else{switch(typeof r){case`undefined`:case`function`:case`symbol`:case`boolean`:e.removeAttribute(n);return}e.setAttributeNS(t,n,r)}}function ti(e){switch(typeof e){case`bigint`:case`boolean`:case`number`:case`string`:case`undefined`:case`object`:return e;default:return``}}function ni(e){var t=e.type;return(e=e.nodeName)&&e.toLowerCase()===`input`&&(t===`checkbox`||t===`radio`)}function ri(e,t,n){var r=Object.getOwnPropertyDescriptor(e.constructor.prototype,t);if(!e.hasOwnProperty(t)&&r!==void 0&&typeof r.get==`function`&&typeof r.set==`function`){var i=r.get,a=r.set;return Object.defineProperty(e,t,{configurable:!0,get:function(){return i.call(this)},set:function(e){n=``+e,a.call(this,e)}}),Object.defineProperty(e,t,{enumerable:r.enumerable}),{getValue:function(){return n},setValue:function(e){n=``+e},stopTracking:function(){e._valueTracker=null,delete e[t]}}}}function ii(e){if(!e._valueTracker){var t=ni(e)?`checked`:`value`;e._valueTracker=ri(e,t,``+e[t])}}function ai(e){if(!e)return!1;var t=e._valueTracker;if(!t)return!0;var n=t.getValue(),r=``;return e&&(r=ni(e)?e.checked?`true`:`false`:e.value),(e=r)!==n&&(t.setValue(e),!0)}var oi=/[\n"\\]/g;function si(e){return e.replace(oi,function(e){return`\\`+e.charCodeAt(0).toString(16)+` `})}function ci(e,t,n,r,i,a,o,s){e.name=``,o!=null&&typeof o!=`function`&&typeof o!=`symbol`&&typeof o!=`boolean`?e.type=o:e.removeAttribute(`type`),t==null?o!==`submit`&&o!==`reset`||e.removeAttribute(`value`):o===`number`?(t===0&&e.value===``||e.value!=t)&&(e.value=``+ti(t)):e.value!==``+ti(t)&&(e.value=``+ti(t)),t==null?n==null?r!=null&&e.removeAttribute(`value`):ui(e,ti(n)):o===`number`&&e.value==t?ui(e,ti(e.value)):ui(e,ti(t)),i==null&&a!=null&&(e.defaultChecked=!!a),i!=null&&(e.checked=i&&typeof i!=`function`&&typeof i!=`symbol`),s!=null&&typeof s!=`function`&&typeof s!=`symbol`&&typeof s!=`boolean`?e.name=``+ti(s):e.removeAttribute(`name`)}function li(e,t,n,r,i,a,o,s){if(a!=null&&typeof a!=`function`&&typeof a!=`symbol`&&typeof a!=`boolean`&&(e.type=a),t!=null||n!=null){if(!(a!==`submit`&&a!==`reset`||t!=null)){ii(e);return}n=n==null?``:``+ti(n),t=t==null?n:``+ti(t),s||t===e.value||(e.value=t),e.defaultValue=t}r??=i,r=typeof r!=`function`&&typeof r!=`symbol`&&!!r,e.checked=s?e.checked:!!r,e.defaultChecked=!!r,o!=null&&typeof o!=`function`&&typeof o!=`symbol`&&typeof o!=`boolean`&&(e.name=o),ii(e)}function ui(e,t){e.defaultValue!==``+t&&(e.defaultValue=``+t)}function di(e,t,n,r){if(e=e.options,t){t={};for(var i=0;i<n.length;i++)t[`$`+n[i]]=!0;for(n=0;n<e.length;n++)i=t.hasOwnProperty(`$`+e[n].value),e[n].selected!==i&&(e[n].selected=i),i&&r&&(e[n].defaultSelected=!0)}else{for(n=``+ti(n),t=null,i=0;i<e.length;i++){if(e[i].value===n){e[i].selected=!0,r&&(e[i].defaultSelected=!0);return}t!==null||e[i].disabled||(t=e[i])}t!==null&&(t.selected=!0)}}function fi(e,t,n){t!=null&&((t=``+ti(t))!==e.value&&(e.value=t),n==null)?e.defaultValue!==t&&(e.defaultValue=t):e.defaultValue=n==null?``:``+ti(n)}function pi(e,t,n,r){if(t==null){if(r!=null){if(n!=null)throw Error(i(92));if(ye(r)){if(1<r.length)throw Error(i(93));r=r[0]}n=r}t=n??=``}n=ti(t),e.defaultValue=n,(r=e.textContent)===n&&r!==``&&r!==null&&(e.value=r),ii(e)}function mi(e,t){if(t){var n=e.firstChild;if(n&&n===e.lastChild&&n.nodeType===3){n.nodeValue=t;return}}e.textContent=t}var hi=new Set(`animationIterationCount aspectRatio borderImageOutset borderImageSlice borderImageWidth boxFlex boxFlexGroup boxOrdinalGroup columnCount columns flex flexGrow flexPositive flexShrink flexNegative flexOrder gridArea gridRow gridRowEnd gridRowSpan gridRowStart gridColumn gridColumnEnd gridColumnSpan gridColumnStart fontWeight lineClamp lineHeight opacity order orphans scale tabSize widows zIndex zoom fillOpacity floodOpacity stopOpacity strokeDasharray strokeDashoffset strokeMiterlimit strokeOpacity strokeWidth MozAnimationIterationCount MozBoxFlex MozBoxFlexGroup MozLineClamp msAnimationIterationCount msFlex msZoom msFlexGrow msFlexNegative msFlexOrder msFlexPositive msFlexShrink msGridColumn msGridColumnSpan msGridRow msGridRowSpan WebkitAnimationIterationCount WebkitBoxFlex WebKitBoxFlexGroup WebkitBoxOrdinalGroup WebkitColumnCount WebkitColumns WebkitFlex WebkitFlexGrow WebkitFlexPositive WebkitFlexShrink WebkitLineClamp`.split(` `));function gi(e,t,n){var r=t.indexOf(`--`)===0;n==null||typeof n==`boolean`||n===``?r?e.setProperty(t,``):t===`float`?e.cssFloat=``:e[t]=``:r?e.setProperty(t,n):typeof n!=`number`||n===0||hi.has(t)?t===`float`?e.cssFloat=n:e[t]=(``+n).trim():e[t]=n+`px`}function _i(e,t,n){if(t!=null&&typeof t!=`object`)throw Error(i(62));if(e=e.style,n!=null){for(var r in n)!n.hasOwnProperty(r)||t!=null&&t.hasOwnProperty(r)||(r.indexOf(`--`)===0?e.setProperty(r,``):r===`float`?e.cssFloat=``:e[r]=``,j=!0);for(var a in t)r=t[a],t.hasOwnProperty(a)&&n[a]!==r&&(gi(e,a,r),j=!0)}else for(var o in t)t.hasOwnProperty(o)&&gi(e,o,t[o])}function vi(e){if(e.indexOf(`-`)===-1)return!1;switch(e){case`annotation-xml`:case`color-profile`:case`font-face`:case`font-face-src`:case`font-face-uri`:case`font-face-format`:case`font-face-name`:case`missing-glyph`:return!1;default:return!0}}var yi=new Map([[`acceptCharset`,`accept-charset`],[`htmlFor`,`for`],[`httpEquiv`,`http-equiv`],[`crossOrigin`,`crossorigin`],[`accentHeight`,`accent-height`],[`alignmentBaseline`,`alignment-baseline`],[`arabicForm`,`arabic-form`],[`baselineShift`,`baseline-shift`],[`capHeight`,`cap-height`],[`clipPath`,`clip-path`],[`clipRule`,`clip-rule`],[`colorInterpolation`,`color-interpolation`],[`colorInterpolationFilters`,`color-interpolation-filters`],[`colorProfile`,`color-profile`],[`colorRendering`,`color-rendering`],[`dominantBaseline`,`dominant-baseline`],[`enableBackground`,`enable-background`],[`fillOpacity`,`fill-opacity`],[`fillRule`,`fill-rule`],[`floodColor`,`flood-color`],[`floodOpacity`,`flood-opacity`],[`fontFamily`,`font-family`],[`fontSize`,`font-size`],[`fontSizeAdjust`,`font-size-adjust`],[`fontStretch`,`font-stretch`],[`fontStyle`,`font-style`],[`fontVariant`,`font-variant`],[`fontWeight`,`font-weight`],[`glyphName`,`glyph-name`],[`glyphOrientationHorizontal`,`glyph-orientation-horizontal`],[`glyphOrientationVertical`,`glyph-orientation-vertical`],[`horizAdvX`,`horiz-adv-x`],[`horizOriginX`,`horiz-origin-x`],[`imageRendering`,`image-rendering`],[`letterSpacing`,`letter-spacing`],[`lightingColor`,`lighting-color`],[`markerEnd`,`marker-end`],[`markerMid`,`marker-mid`],[`markerStart`,`marker-start`],[`maskType`,`mask-type`],[`overlinePosition`,`overline-position`],[`overlineThickness`,`overline-thickness`],[`paintOrder`,`paint-order`],[`panose-1`,`panose-1`],[`pointerEvents`,`pointer-events`],[`renderingIntent`,`rendering-intent`],[`shapeRendering`,`shape-rendering`],[`stopColor`,`stop-color`],[`stopOpacity`,`stop-opacity`],[`strikethroughPosition`,`strikethrough-position`],[`strikethroughThickness`,`strikethrough-thickness`],[`strokeDasharray`,`stroke-dasharray`],[`strokeDashoffset`,`stroke-dashoffset`],[`strokeLinecap`,`stroke-linecap`],[`strokeLinejoin`,`stroke-linejoin`],[`strokeMiterlimit`,`stroke-miterlimit`],[`strokeOpacity`,`stroke-opacity`],[`strokeWidth`,`stroke-width`],[`textAnchor`,`text-anchor`],[`textDecoration`,`text-decoration`],[`textRendering`,`text-rendering`],[`transformOrigin`,`transform-origin`],[`underlinePosition`,`underline-position`],[`underlineThickness`,`underline-thickness`],[`unicodeBidi`,`unicode-bidi`],[`unicodeRange`,`unicode-range`],[`unitsPerEm`,`units-per-em`],[`vAlphabetic`,`v-alphabetic`],[`vHanging`,`v-hanging`],[`vIdeographic`,`v-ideographic`],[`vMathematical`,`v-mathematical`],[`vectorEffect`,`vector-effect`],[`vertAdvY`,`vert-adv-y`],[`vertOriginX`,`vert-origin-x`],[`vertOriginY`,`vert-origin-y`],[`wordSpacing`,`word-spacing`],[`writingMode`,`writing-mode`],[`xmlnsXlink`,`xmlns:xlink`],[`xHeight`,`x-height`]]),bi=/^[\u0000-\u001F ]*j[\r\n\t]*a[\r\n\t]*v[\r\n\t]*a[\r\n\t]*s[\r\n\t]*c[\r\n\t]*r[\r\n\t]*i[\r\n\t]*p[\r\n\t]*t[\r\n\t]*:/i;function xi(e){return bi.test(``+e)?`javascript:throw new Error('React has blocked a javascript: URL as a security precaution.')`:e}function Si(){}var Ci=null;function wi(e){return(e=e.target||e.srcElement||window).correspondingUseElement&&(e=e.correspondingUseElement),e.nodeType===3?e.parentNode:e}var Ti=null,Ei=null;function ea(e){var t=dr(e);if(t&&(e=t.stateNode)){var n=e[tr]||null;switch(e=t.stateNode,t.type){case`input`:if(ci(e,n.value,n.defaultValue,n.defaultValue,n.checked,n.defaultChecked,n.type,n.name),t=n.name,n.type===`radio`&&t!=null){for(n=e;n.parentNode;)n=n.parentNode;for(n=n.querySelectorAll(`input[name="`+si(``+t)+`"][type="radio"]`),t=0;t<n.length;t++){var r=n[t];if(r!==e&&r.form===e.form){var a=r[tr]||null;if(!a)throw Error(i(90));ci(r,a.value,a.defaultValue,a.defaultValue,a.checked,a.defaultChecked,a.type,a.name)}}for(t=0;t<n.length;t++)(r=n[t]).form===e.form&&ai(r)}break;case`textarea`:fi(e,n.value,n.defaultValue);break;case`select`:(t=n.value)!=null&&di(e,!!n.multiple,t,!1)}}}var ta=!1;function na(e,t,n){if(ta)return e(t,n);ta=!0;try{return e(t)}finally{if(ta=!1,(Ti!==null||Ei!==null)&&(l4(),Ti&&(t=Ti,e=Ei,Ei=Ti=null,ea(t),e)))for(t=0;t<e.length;t++)ea(e[t])}}function ra(e,t){var n=e.stateNode;if(n===null)return null;var r=n[tr]||null;if(r===null)return null;switch(n=r[t],t){case`onClick`:case`onClickCapture`:case`onDoubleClick`:case`onDoubleClickCapture`:case`onMouseDown`:case`onMouseDownCapture`:case`onMouseMove`:case`onMouseMoveCapture`:case`onMouseUp`:case`onMouseUpCapture`:case`onMouseEnter`:(r=!r.disabled)||(e=e.type,r=e!==`button`&&e!==`input`&&e!==`select`&&e!==`textarea`),e=!r;break;default:e=!1}if(e)return null;if(n&&typeof n!=`function`)throw Error(i(231,t,typeof n));return n}var ia=typeof window<`u`&&window.document!==void 0&&window.document.createElement!==void 0,aa=!1;if(ia)try{var oa={};Object.defineProperty(oa,"passive",{get:function(){aa=!0}}),window.addEventListener(`test`,oa,oa),window.removeEventListener(`test`,oa,oa)}catch{aa=!1}var sa=null,ca=null,la=null;function ua(){if(la)return la;var e,t=ca,n=t.length,r,i=`value`in sa?sa.value:sa.textContent,a=i.length;for(e=0;e<n&&t[e]===i[e];e++);var o=n-e;for(r=1;r<=o&&t[n-r]===i[a-r];r++);return la=i.slice(e,1<r?1-r:void 0)}function da(e){var t=e.keyCode;return`charCode`in e?(e=e.charCode)===0&&t===13&&(e=13):e=t,e===10&&(e=13),32<=e||e===13?e:0}function fa(){return!0}function pa(){return!1}function ma(e){function t(t,n,r,i,a){for(var o in this._reactName=t,this._targetInst=r,this.type=n,this.nativeEvent=i,this.target=a,this.currentTarget=null,e)e.hasOwnProperty(o)&&(t=e[o],this[o]=t?t(i):i[o]);return this.isDefaultPrevented=(i.defaultPrevented==null?!1===i.returnValue:i.defaultPrevented)?fa:pa,this.isPropagationStopped=pa,this}return w(t.prototype,{preventDefault:function(){this.defaultPrevented=!0;var e=this.nativeEvent;e&&(e.preventDefault?e.preventDefault():typeof e.returnValue!=`unknown`&&(e.returnValue=!1),this.isDefaultPrevented=fa)},stopPropagation:function(){var e=this.nativeEvent;e&&(e.stopPropagation?e.stopPropagation():typeof e.cancelBubble!=`unknown`&&(e.cancelBubble=!0),this.isPropagationStopped=fa)},persist:function(){},isPersistent:fa}),t}var ha={eventPhase:0,bubbles:0,cancelable:0,timeStamp:function(e){return e.timeStamp||Date.now()},defaultPrevented:0,isTrusted:0},ga=ma(ha),_a=w({},ha,{view:0,detail:0}),va=ma(_a),ya,ba,xa,Sa=w({},_a,{screenX:0,screenY:0,clientX:0,clientY:0,pageX:0,pageY:0,ctrlKey:0,shiftKey:0,altKey:0,metaKey:0,getModifierState:co,button:0,buttons:0,relatedTarget:function(e){return e.relatedTarget===void 0?e.fromElement===e.srcElement?e.toElement:e.fromElement:e.relatedTarget},movementX:function(e){return`movementX`in e?e.movementX:(e!==xa&&(xa&&e.type===`mousemove`?(ya=e.screenX-xa.screenX,ba=e.screenY-xa.screenY):ba=ya=0,xa=e),ya)},movementY:function(e){return`movementY`in e?e.movementY:ba}}),Ca=ma(Sa),wa=ma(w({},Sa,{dataTransfer:0})),Ta=ma(w({},_a,{relatedTarget:0})),Ea=ma(w({},ha,{animationName:0,elapsedTime:0,pseudoElement:0})),eo=ma(w({},ha,{clipboardData:function(e){return`clipboardData`in e?e.clipboardData:window.clipboardData}})),to=ma(w({},ha,{data:0})),no={Esc:`Escape`,Spacebar:` `,Left:`ArrowLeft`,Up:`ArrowUp`,Right:`ArrowRight`,Down:`ArrowDown`,Del:`Delete`,Win:`OS`,Menu:`ContextMenu`,Apps:`ContextMenu`,Scroll:`ScrollLock`,MozPrintableKey:`Unidentified`},ro={8:`Backspace`,9:`Tab`,12:`Clear`,13:`Enter`,16:`Shift`,17:`Control`,18:`Alt`,19:`Pause`,20:`CapsLock`,27:`Escape`,32:` `,33:`PageUp`,34:`PageDown`,35:`End`,36:`Home`,37:`ArrowLeft`,38:`ArrowUp`,39:`ArrowRight`,40:`ArrowDown`,45:`Insert`,46:`Delete`,112:`F1`,113:`F2`,114:`F3`,115:`F4`,116:`F5`,117:`F6`,118:`F7`,119:`F8`,120:`F9`,121:`F10`,122:`F11`,123:`F12`,144:`NumLock`,145:`ScrollLock`,224:`Meta`},ao={Alt:`altKey`,Control:`ctrlKey`,Meta:`metaKey`,Shift:`shiftKey`};function so(e){var t=this.nativeEvent;return t.getModifierState?t.getModifierState(e):(e=ao[e])?!!t[e]:!1}function co(){return so}var lo=ma(w({},_a,{key:function(e){if(e.key){var t=no[e.key]||e.key;if(t!==`Unidentified`)return t}return e.type===`keypress`?(e=da(e))===13?`Enter`:String.fromCharCode(e):e.type===`keydown`||e.type===`keyup`?ro[e.keyCode]||`Unidentified`:``},code:0,location:0,ctrlKey:0,shiftKey:0,altKey:0,metaKey:0,repeat:0,locale:0,getModifierState:co,charCode:function(e){return e.type===`keypress`?da(e):0},keyCode:function(e){return e.type===`keydown`||e.type===`keyup`?e.keyCode:0},which:function(e){return e.type===`keypress`?da(e):e.type===`keydown`||e.type===`keyup`?e.keyCode:0}})),uo=ma(w({},Sa,{pointerId:0,width:0,height:0,pressure:0,tangentialPressure:0,tiltX:0,tiltY:0,twist:0,pointerType:0,isPrimary:0})),fo=ma(w({},ha,{submitter:0})),po=ma(w({},_a,{touches:0,targetTouches:0,changedTouches:0,altKey:0,metaKey:0,ctrlKey:0,shiftKey:0,getModifierState:co})),mo=ma(w({},ha,{propertyName:0,elapsedTime:0,pseudoElement:0})),ho=ma(w({},Sa,{deltaX:function(e){return`deltaX`in e?e.deltaX:`wheelDeltaX`in e?-e.wheelDeltaX:0},deltaY:function(e){return`deltaY`in e?e.deltaY:`wheelDeltaY`in e?-e.wheelDeltaY:`wheelDelta`in e?-e.wheelDelta:0},deltaZ:0,deltaMode:0})),go=ma(w({},ha,{newState:0,oldState:0,source:0})),M=[9,13,27,32],_o=ia&&`CompositionEvent`in window,vo=null;ia&&`documentMode`in document&&(vo=document.documentMode);var yo=ia&&`TextEvent`in window&&!vo,bo=ia&&(!_o||vo&&8<vo&&11>=vo),xo=` `,So=!1;function Co(e,t){switch(e){case`keyup`:return M.indexOf(t.keyCode)!==-1;case`keydown`:return t.keyCode!==229;case`keypress`:case`mousedown`:case`focusout`:return!0;default:return!1}}function wo(e){return typeof(e=e.detail)==`object`&&`data`in e?e.data:null}var To=!1;function Eo(e,t){switch(e){case`compositionend`:return wo(t);case`keypress`:return t.which===32?(So=!0,xo):null;case`textInput`:return(e=t.data)===xo&&So?null:e;default:return null}}function es(e,t){if(To)return e===`compositionend`||!_o&&Co(e,t)?(e=ua(),la=ca=sa=null,To=!1,e):null;switch(e){case`paste`:return null;case`keypress`:if(!(t.ctrlKey||t.altKey||t.metaKey)||t.ctrlKey&&t.altKey){if(t.char&&1<t.char.length)return t.char;if(t.which)return String.fromCharCode(t.which)}return null;case`compositionend`:return bo&&t.locale!==`ko`?null:t.data;default:return null}}var ts={color:!0,date:!0,datetime:!0,"datetime-local":!0,email:!0,month:!0,number:!0,password:!0,range:!0,search:!0,tel:!0,text:!0,time:!0,url:!0,week:!0};function ns(e){var t=e&&e.nodeName&&e.nodeName.toLowerCase();return t===`input`?!!ts[e.type]:t===`textarea`}function rs(e,t,n,r){Ti?Ei?Ei.push(r):Ei=[r]:Ti=r,t=h6(t,`onChange`),0<t.length&&(n=new ga(`onChange`,`change`,null,n,r),e.push({event:n,listeners:t}))}var is=null,as=null;function os(e){c6(e,0)}function ss(e){if(ai(fr(e)))return e}function N(e,t){if(e===`change`)return t}var cs=!1;if(ia){var ls;if(ia){var us=`oninput`in document;if(!us){var ds=document.createElement(`div`);ds.setAttribute(`oninput`,`return;`),us=typeof ds.oninput==`function`}ls=us}else ls=!1;cs=ls&&(!document.documentMode||9<document.documentMode)}function fs(){is&&(is.detachEvent(`onpropertychange`,ps),as=is=null)}function ps(e){if(e.propertyName===`value`&&ss(as)){var t=[];rs(t,as,e,wi(e)),na(os,t)}}function ms(e,t,n){e===`focusin`?(fs(),is=t,as=n,is.attachEvent(`onpropertychange`,ps)):e===`focusout`&&fs()}function hs(e){if(e===`selectionchange`||e===`keyup`||e===`keydown`)return ss(as)}function gs(e,t){if(e===`click`)return ss(t)}function _s(e,t){if(e===`input`||e===`change`)return ss(t)}var vs=typeof Object.is==`function`?Object.is:function(e,t){return e===t&&(e!==0||1/e==1/t)||e!==e&&t!==t};function ys(e,t){if(vs(e,t))return!0;if(typeof e!=`object`||!e||typeof t!=`object`||!t)return!1;var n=Object.keys(e),r=Object.keys(t);if(n.length!==r.length)return!1;for(r=0;r<n.length;r++){var i=n[r];if(!mt.call(t,i)||!vs(e[i],t[i]))return!1}return!0}function bs(e){if((e||=typeof document<`u`?document:void 0)===void 0)return null;try{return e.activeElement||e.body}catch{return e.body}}function xs(e){for(;e&&e.firstChild;)e=e.firstChild;return e}function Ss(e,t){var n=xs(e);e=0;for(var r;n;){if(n.nodeType===3){if(r=e+n.textContent.length,e<=t&&r>=t)return{node:n,offset:t-e};e=r}e:{for(;n;){if(n.nextSibling){n=n.nextSibling;break e}n=n.parentNode}n=void 0}n=xs(n)}}function Cs(e,t){return e&&t?e===t?!0:e&&e.nodeType===3?!1:t&&t.nodeType===3?Cs(e,t.parentNode):`contains`in e?e.contains(t):e.compareDocumentPosition?!!(e.compareDocumentPosition(t)&16):!1:!1}function ws(e){e=e!=null&&e.ownerDocument!=null&&e.ownerDocument.defaultView!=null?e.ownerDocument.defaultView:window;for(var t=bs(e.document);t instanceof e.HTMLIFrameElement;){try{var n=typeof t.contentWindow.location.href==`string`}catch{n=!1}if(n)e=t.contentWindow;else break;t=bs(e.document)}return t}function Ts(e){var t=e&&e.nodeName&&e.nodeName.toLowerCase();return t&&(t===`input`&&(e.type===`text`||e.type===`search`||e.type===`tel`||e.type===`url`||e.type===`password`)||t===`textarea`||e.contentEditable===`true`)}var Es=ia&&`documentMode`in document&&11>=document.documentMode,ec=null,tc=null,nc=null,rc=!1;function ic(e,t,n){var r=n.window===n?n.document:n.nodeType===9?n:n.ownerDocument;rc||ec==null||ec!==bs(r)||(r=ec,`selectionStart`in r&&Ts(r)?r={start:r.selectionStart,end:r.selectionEnd}:(r=(r.ownerDocument&&r.ownerDocument.defaultView||window).getSelection(),r={anchorNode:r.anchorNode,anchorOffset:r.anchorOffset,focusNode:r.focusNode,focusOffset:r.focusOffset}),nc&&ys(nc,r)||(nc=r,r=h6(tc,`onSelect`),0<r.length&&(t=new ga(`onSelect`,`select`,null,t,n),e.push({event:t,listeners:r}),t.target=ec)))}function ac(e,t){var n={};return n[e.toLowerCase()]=t.toLowerCase(),n[`Webkit`+e]=`webkit`+t,n[`Moz`+e]=`moz`+t,n}var oc={animationend:ac(`Animation`,`AnimationEnd`),animationiteration:ac(`Animation`,`AnimationIteration`),animationstart:ac(`Animation`,`AnimationStart`),transitionrun:ac(`Transition`,`TransitionRun`),transitionstart:ac(`Transition`,`TransitionStart`),transitioncancel:ac(`Transition`,`TransitionCancel`),transitionend:ac(`Transition`,`TransitionEnd`)},sc={},cc={};ia&&(cc=document.createElement(`div`).style,`AnimationEvent`in window||(delete oc.animationend.animation,delete oc.animationiteration.animation,delete oc.animationstart.animation),`TransitionEvent`in window||delete oc.transitionend.transition);function lc(e){if(sc[e])return sc[e];if(!oc[e])return e;var t=oc[e],n;for(n in t)if(t.hasOwnProperty(n)&&n in cc)return sc[e]=t[n];return e}var uc=lc(`animationend`),dc=lc(`animationiteration`),fc=lc(`animationstart`),pc=lc(`transitionrun`),mc=lc(`transitionstart`),hc=lc(`transitioncancel`),gc=lc(`transitionend`),_c=new Map,vc=`abort auxClick beforeToggle cancel canPlay canPlayThrough click close contextMenu copy cut drag dragEnd dragEnter dragExit dragLeave dragOver dragStart drop durationChange emptied encrypted ended error fullscreenChange fullscreenError gotPointerCapture input invalid keyDown keyPress keyUp load loadedData loadedMetadata loadStart lostPointerCapture mouseDown mouseMove mouseOut mouseOver mouseUp paste pause play playing pointerCancel pointerDown pointerMove pointerOut pointerOver pointerUp progress rateChange reset resize seeked seeking stalled submit suspend timeUpdate touchCancel touchEnd touchStart volumeChange scroll toggle touchMove waiting wheel`.split(` `);vc.push(`scrollEnd`);function yc(e,t){_c.set(e,t),vr(t,[e])}var bc=0;function xc(e,t){if(e.name!=null&&e.name!==`auto`)return e.name;if(t.autoName!==null)return t.autoName;e=_2.identifierPrefix;var n=bc++;return e=`_`+e+`t_`+n.toString(32)+`_`,t.autoName=e}function Sc(e){if(e==null||typeof e==`string`)return e;var t=null,n=T2;if(n!==null)for(var r=0;r<n.length;r++){var i=e[n[r]];if(i!=null){if(i===`none`)return`none`;t=t==null?i:t+(` `+i)}}return t??e.default}function Cc(e,t){return e=Sc(e),(t=Sc(t))==null?e===`auto`?null:e:t===`auto`?null:t}var wc=typeof reportError==`function`?reportError:function(e){if(typeof window==`object`&&typeof window.ErrorEvent==`function`){var t=new window.ErrorEvent(`error`,{bubbles:!0,cancelable:!0,message:typeof e==`object`&&e&&typeof e.message==`string`?String(e.message):String(e),error:e});if(!window.dispatchEvent(t))return}else if(typeof process==`object`&&typeof process.emit==`function`){process.emit(`uncaughtException`,e);return}console.error(e)},Tc=[],Ec=0,el=0;function tl(){for(var e=Ec,t=el=Ec=0;t<e;){var n=Tc[t];Tc[t++]=null;var r=Tc[t];Tc[t++]=null;var i=Tc[t];Tc[t++]=null;var a=Tc[t];if(Tc[t++]=null,r!==null&&i!==null){var o=r.pending;o===null?i.next=i:(i.next=o.next,o.next=i),r.pending=i}a!==0&&al(n,i,a)}}function nl(e,t,n,r){Tc[Ec++]=e,Tc[Ec++]=t,Tc[Ec++]=n,Tc[Ec++]=r,el|=r,e.lanes|=r,(e=e.alternate)!==null&&(e.lanes|=r)}function rl(e,t,n,r){return nl(e,t,n,r),ol(e)}function il(e,t){return nl(e,null,null,t),ol(e)}function al(e,t,n){e.lanes|=n;var r=e.alternate;r!==null&&(r.lanes|=n);for(var i=!1,a=e.return;a!==null;)a.childLanes|=n,(r=a.alternate)!==null&&(r.childLanes|=n),a.tag===22&&((e=a.stateNode)===null||e._visibility&1||(i=!0)),e=a,a=a.return;return e.tag===3?(a=e.stateNode,i&&t!==null&&(i=31-an(n),e=a.hiddenUpdates,(r=e[i])===null?e[i]=[t]:r.push(t),t.lane=n|536870912),a):null}function ol(e){if(50<E2)throw E2=0,e4=null,Error(i(185));for(var t=e.return;t!==null;)e=t,t=e.return;return e.tag===3?e.stateNode:null}var sl={};function cl(e,t,n,r){this.tag=e,this.key=n,this.sibling=this.child=this.return=this.stateNode=this.type=this.elementType=null,this.index=0,this.refCleanup=this.ref=null,this.pendingProps=t,this.dependencies=this.memoizedState=this.updateQueue=this.memoizedProps=null,this.mode=r,this.subtreeFlags=this.flags=0,this.deletions=null,this.childLanes=this.lanes=0,this.alternate=null}function ll(e,t,n,r){return new cl(e,t,n,r)}function ul(e){return!(!(e=e.prototype)||!e.isReactComponent)}function dl(e,t){var n=e.alternate;return n===null?(n=ll(e.tag,t,e.key,e.mode),n.elementType=e.elementType,n.type=e.type,n.stateNode=e.stateNode,n.alternate=e,e.alternate=n):(n.pendingProps=t,n.type=e.type,n.flags=0,n.subtreeFlags=0,n.deletions=null),n.flags=e.flags&0x47f00000,n.childLanes=e.childLanes,n.lanes=e.lanes,n.child=e.child,n.memoizedProps=e.memoizedProps,n.memoizedState=e.memoizedState,n.updateQueue=e.updateQueue,t=e.dependencies,n.dependencies=t===null?null:{lanes:t.lanes,firstContext:t.firstContext},n.sibling=e.sibling,n.index=e.index,n.ref=e.ref,n.refCleanup=e.refCleanup,n}function fl(e,t){e.flags&=0x47f00002;var n=e.alternate;return n===null?(e.childLanes=0,e.lanes=t,e.child=null,e.subtreeFlags=0,e.memoizedProps=null,e.memoizedState=null,e.updateQueue=null,e.dependencies=null,e.stateNode=null):(e.childLanes=n.childLanes,e.lanes=n.lanes,e.child=n.child,e.subtreeFlags=0,e.deletions=null,e.memoizedProps=n.memoizedProps,e.memoizedState=n.memoizedState,e.updateQueue=n.updateQueue,e.type=n.type,t=n.dependencies,e.dependencies=t===null?null:{lanes:t.lanes,firstContext:t.firstContext}),e}function pl(e,t,n,r,a,o){var s=0;if(typeof(r=e)==`function`)ul(r)&&(s=1);else if(typeof r==`string`)s=r5(e,n,Ee.current)?26:e===`html`||e===`head`||e===`body`?27:5;else e:switch(r){case ue:return e=ll(31,n,t,a),e.elementType=ue,e.lanes=o,e;case ne:return ml(n.children,a,o,t);case E:s=8,a|=24;break;case re:return e=ll(12,n,t,a|2),e.elementType=re,e.lanes=o,e;case oe:return e=ll(13,n,t,a),e.elementType=oe,e.lanes=o,e;case se:return e=ll(19,n,t,a),e.elementType=se,e.lanes=o,e;case de:case pe:return e=a|32,e=ll(30,n,t,e),e.elementType=pe,e.lanes=o,e.stateNode={autoName:null,paired:null,clones:null,ref:null},e;default:if(typeof r==`object`&&r)switch(r.$$typeof){case ae:s=10;break e;case ie:s=9;break e;case D:s=11;break e;case ce:s=14;break e;case le:s=16,r=null;break e}s=29,n=Error(i(130,e===null?`null`:typeof e,``)),r=null}return t=ll(s,n,t,a),t.elementType=e,t.type=r,t.lanes=o,t}function ml(e,t,n,r){return e=ll(7,e,r,t),e.lanes=n,e}function hl(e,t,n){return e=ll(6,e,null,t),e.lanes=n,e}function gl(e){var t=ll(18,null,null,0);return t.stateNode=e,t}function _l(e,t,n){return t=ll(4,e.children===null?[]:e.children,e.key,t),t.lanes=n,t.stateNode={containerInfo:e.containerInfo,pendingChildren:null,implementation:e.implementation},t}var vl=new WeakMap;function yl(e,t){if(typeof e==`object`&&e){var n=vl.get(e);return n===void 0?(t={value:e,source:t,stack:pt(t)},vl.set(e,t),t):n}return{value:e,source:t,stack:pt(t)}}var bl=[],xl=0,Sl=null,Cl=0,wl=[],Tl=0,El=null,eu=1,tu=``;function nu(e,t){bl[xl++]=Cl,bl[xl++]=Sl,Sl=e,Cl=t}function ru(e,t,n){wl[Tl++]=eu,wl[Tl++]=tu,wl[Tl++]=El,El=e;var r=eu;e=tu;var i=32-an(r)-1;r&=~(1<<i),n+=1;var a=32-an(t)+i;if(30<a){var o=i-i%5;a=(r&(1<<o)-1).toString(32),r>>=o,i-=o,eu=1<<32-an(t)+i|n<<i|r,tu=a+e}else eu=1<<a|n<<i|r,tu=e}function iu(e){e.return!==null&&(nu(e,1),ru(e,1,0))}function au(e){for(;e===Sl;)Sl=bl[--xl],bl[xl]=null,Cl=bl[--xl],bl[xl]=null;for(;e===El;)El=wl[--Tl],wl[Tl]=null,tu=wl[--Tl],wl[Tl]=null,eu=wl[--Tl],wl[Tl]=null}function ou(e,t){wl[Tl++]=eu,wl[Tl++]=tu,wl[Tl++]=El,eu=t.id,tu=t.overflow,El=e}var su=null,P=null,F=!1,cu=null,lu=!1,uu=Error(i(519));function du(e){throw _u(yl(Error(i(418,1<arguments.length&&arguments[1]!==void 0&&arguments[1]?`text`:`HTML`,``)),e)),uu}function fu(e){var t=e.stateNode,n=e.type,r=e.memoizedProps;switch(t[er]=e,t[tr]=r,n){case`dialog`:Q(`cancel`,t),Q(`close`,t);break;case`iframe`:case`object`:case`embed`:Q(`load`,t);break;case`video`:case`audio`:for(n=0;n<o6.length;n++)Q(o6[n],t);break;case`source`:Q(`error`,t);break;case`img`:case`image`:case`link`:Q(`error`,t),Q(`load`,t);break;case`details`:Q(`toggle`,t);break;case`input`:Q(`invalid`,t),li(t,r.value,r.defaultValue,r.checked,r.defaultChecked,r.type,r.name,!0);break;case`select`:Q(`invalid`,t);break;case`textarea`:Q(`invalid`,t),pi(t,r.value,r.defaultValue,r.children)}typeof(n=r.children)!=`string`&&typeof n!=`number`&&typeof n!=`bigint`||t.textContent===``+n||!0===r.suppressHydrationWarning||x6(t.textContent,n)?(r.popover!=null&&(Q(`beforetoggle`,t),Q(`toggle`,t)),r.onScroll!=null&&Q(`scroll`,t),r.onScrollEnd!=null&&Q(`scrollend`,t),r.onClick!=null&&(t.onclick=Si),t=!0):t=!1,t||du(e,!0)}function pu(e){for(su=e.return;su;)switch(su.tag){case 5:case 31:case 13:lu=!1;return;case 27:case 3:lu=!0;return;default:su=su.return}}function mu(e){if(e!==su)return!1;if(!F)return pu(e),F=!0,!1;var t=e.tag,n;if((n=t!==3&&t!==27)&&((n=t===5)&&(n=e.type,n=n===`form`||n===`button`||sb(e.type,e.memoizedProps)),n=!n),n&&P&&du(e),pu(e),t===13){if(e=e.memoizedState,!(e=e===null?null:e.dehydrated))throw Error(i(317));P=ix(e)}else if(t===31){if(e=e.memoizedState,!(e=e===null?null:e.dehydrated))throw Error(i(317));P=ix(e)}else t===27?(t=P,hb(e.type)?(e=rx,rx=null,P=e):P=t):P=su?nx(e.stateNode.nextSibling):null;return!0}function hu(){P=su=null,F=!1}function gu(){var e=cu;return e!==null&&(u2===null?u2=e:u2.push.apply(u2,e),cu=null),e}function _u(e){cu===null?cu=[e]:cu.push(e)}var vu=Ce(null),yu=null,bu=null;function xu(e,t,n){Te(vu,t._currentValue),t._currentValue=n}function Su(e){e._currentValue=vu.current,we(vu)}function Cu(e,t,n){for(;e!==null;){var r=e.alternate;if((e.childLanes&t)===t?r!==null&&(r.childLanes&t)!==t&&(r.childLanes|=t):(e.childLanes|=t,r!==null&&(r.childLanes|=t)),e===n)break;e=e.return}}function wu(e,t,n,r){var a=e.child;for(a!==null&&(a.return=e);a!==null;){var o=a.dependencies;if(o!==null){var s=a.child;o=o.firstContext;e:for(;o!==null;){var c=o;o=a;for(var l=0;l<t.length;l++)if(c.context===t[l]){o.lanes|=n,(c=o.alternate)!==null&&(c.lanes|=n),Cu(o.return,n,e),r||(s=null);break e}o=c.next}}else if(a.tag===18){if((s=a.return)===null)throw Error(i(341));s.lanes|=n,(o=s.alternate)!==null&&(o.lanes|=n),Cu(s,n,e),s=null}else a.tag===13&&a.memoizedState!==null&&a.memoizedState.dehydrated===null?(a.lanes|=n,(s=a.alternate)!==null&&(s.lanes|=n),Cu(a.return,n,e),s=a.child,s=s===null?null:s.sibling):s=a.child;if(s!==null)s.return=a;else for(s=a;s!==null;){if(s===e){s=null;break}if((a=s.sibling)!==null){a.return=s.return,s=a;break}s=s.return}a=s}}function Tu(e,t,n,r){e=null;for(var a=t,o=!1;a!==null;){if(!o){if(a.flags&524288)o=!0;else if(a.flags&262144)break}if(a.tag===10){var s=a.alternate;if(s===null)throw Error(i(387));if((s=s.memoizedProps)!==null){var c=a.type;vs(a.pendingProps.value,s.value)||(e===null?e=[c]:e.push(c))}}else if(a===nt.current){if((s=a.alternate)===null)throw Error(i(387));s.memoizedState.memoizedState!==a.memoizedState.memoizedState&&(e===null?e=[_5]:e.push(_5))}a=a.return}return e!==null&&wu(t,e,n,r),t.flags|=262144,e!==null}function Eu(e){for(e=e.firstContext;e!==null;){if(!vs(e.context._currentValue,e.memoizedValue))return!0;e=e.next}return!1}function ed(e){yu=e,bu=null,(e=e.dependencies)!==null&&(e.firstContext=null)}function td(e){return rd(yu,e)}function nd(e,t){return yu===null&&ed(e),rd(e,t)}function rd(e,t){var n=t._currentValue;if(t={context:t,memoizedValue:n,next:null},bu===null){if(e===null)throw Error(i(308));bu=t,e.dependencies={lanes:0,firstContext:t},e.flags|=524288}else bu=bu.next=t;return n}var id=typeof AbortController<`u`?AbortController:function(){var e=[],t=this.signal={aborted:!1,addEventListener:function(t,n){e.push(n)}};this.abort=function(){t.aborted=!0,e.forEach(function(e){return e()})}},ad=t.unstable_scheduleCallback,od=t.unstable_NormalPriority,sd={$$typeof:ae,Consumer:null,Provider:null,_currentValue:null,_currentValue2:null,_threadCount:0};function cd(){return{controller:new id,data:new Map,refCount:0}}function ld(e){e.refCount--,e.refCount===0&&ad(od,function(){e.controller.abort()})}function ud(e,t){if(e.pendingLanes&4194048){var n=e.transitionTypes;for(n===null&&(n=e.transitionTypes=[]),e=0;e<t.length;e++){var r=t[e];n.indexOf(r)===-1&&n.push(r)}}}var dd=null,fd=null,pd=0,md=0,hd=null;function gd(e,t){if(fd===null){var n=fd=[];pd=0,md=t6(),hd={status:`pending`,value:void 0,then:function(e){n.push(e)}}}return pd++,t.then(_d,_d),t}function _d(){if(--pd===0&&(dd=null,fd!==null)){hd!==null&&(hd.status=`fulfilled`);var e=fd;fd=null,md=0,hd=null;for(var t=0;t<e.length;t++)(0,e[t])()}}function vd(e,t){var n=[],r={status:`pending`,value:null,reason:null,then:function(e){n.push(e)}};return e.then(function(){r.status=`fulfilled`,r.value=t;for(var e=0;e<n.length;e++)(0,n[e])(t)},function(e){for(r.status=`rejected`,r.reason=e,e=0;e<n.length;e++)(0,n[e])(void 0)}),r}var yd=O.S;O.S=function(e,t){if(p2=yt(),typeof t==`object`&&t&&typeof t.then==`function`&&gd(e,t),dd!==null)for(var n=h3;n!==null;)ud(n,dd),n=n.next;if((n=e.types)!==null){for(var r=h3;r!==null;)ud(r,n),r=r.next;if(md!==0){(r=dd)===null&&(r=dd=[]);for(var i=0;i<n.length;i++){var a=n[i];r.indexOf(a)===-1&&r.push(a)}}}yd!==null&&yd(e,t)};var bd=Ce(null);function xd(){var e=bd.current;return e===null?K.pooledCache:e}function Sd(e,t){t===null?Te(bd,bd.current):Te(bd,t.pool)}function Cd(){var e=xd();return e===null?null:{parent:sd._currentValue,pool:e}}var wd=Error(i(460)),Td=Error(i(474)),I=Error(i(542)),Ed={then:function(){}};function ef(e){return(e=e.status)===`fulfilled`||e===`rejected`}function tf(e,t,n){switch((n=e[n])===void 0?e.push(t):n!==t&&(t.then(Si,Si),t=n),t.status){case`fulfilled`:return t.value;case`rejected`:throw e=t.reason,of(e),e===void 0&&!(`reason`in t)?Error(i(600)):e;default:if(typeof t.status==`string`)t.then(Si,Si);else{if((e=K)!==null&&100<e.shellSuspendCounter)throw Error(i(482));e=t,e.status=`pending`,e.then(function(e){if(t.status===`pending`){var n=t;n.status=`fulfilled`,n.value=e}},function(e){if(t.status===`pending`){var n=t;n.status=`rejected`,n.reason=e}})}switch(t.status){case`fulfilled`:return t.value;case`rejected`:throw e=t.reason,of(e),e}throw rf=t,wd}}function nf(e){try{return(0,e._init)(e._payload)}catch(e){throw typeof e==`object`&&e&&typeof e.then==`function`?(rf=e,wd):e}}var rf=null;function af(){if(rf===null)throw Error(i(459));var e=rf;return rf=null,e}function of(e){if(e===wd||e===I)throw Error(i(483))}var sf=null,cf=0;function lf(e){var t=cf;return cf+=1,sf===null&&(sf=[]),tf(sf,e,t)}function uf(e,t){t=t.props.ref,e.ref=t===void 0?null:t}function df(e,t){throw t.$$typeof===ee?Error(i(525)):(e=Object.prototype.toString.call(t),Error(i(31,e===`[object Object]`?`object with keys {`+Object.keys(t).join(`, `)+`}`:e)))}function ff(e){function t(t,n){if(e){var r=t.deletions;r===null?(t.deletions=[n],t.flags|=16):r.push(n)}}function n(n,r){if(!e)return null;for(;r!==null;)t(n,r),r=r.sibling;return null}function r(e){for(var t=new Map;e!==null;)e.key===null?t.set(e.index,e):t.set(e.key,e),e=e.sibling;return t}function a(e,t){return e=dl(e,t),e.index=0,e.sibling=null,e}function o(t,n,r){return t.index=r,e?(r=t.alternate)===null?(t.flags|=0x8000002,n):(r=r.index)<n?(t.flags|=2,n):r:(t.flags|=1048576,n)}function s(t){return e&&t.alternate===null&&(t.flags|=0x8000002),t}function c(e,t,n,r){return t===null||t.tag!==6?(t=hl(n,e.mode,r),t.return=e,t):(t=a(t,n),t.return=e,t)}function l(e,t,n,r){var i=n.type;return i===ne?(e=d(e,t,n.props.children,r,n.key),uf(e,n),e):t!==null&&(t.elementType===i||typeof i==`object`&&i&&i.$$typeof===le&&nf(i)===t.type)?(t=a(t,n.props),uf(t,n),t.return=e,t):(t=pl(n.type,n.key,n.props,null,e.mode,r),uf(t,n),t.return=e,t)}function u(e,t,n,r){return t===null||t.tag!==4||t.stateNode.containerInfo!==n.containerInfo||t.stateNode.implementation!==n.implementation?(t=_l(n,e.mode,r),t.return=e,t):(t=a(t,n.children||[]),t.return=e,t)}function d(e,t,n,r,i){return t===null||t.tag!==7?(t=ml(n,e.mode,r,i),t.return=e,t):(t=a(t,n),t.return=e,t)}function f(e,t,n){if(typeof t==`string`&&t!==``||typeof t==`number`||typeof t==`bigint`)return t=hl(``+t,e.mode,n),t.return=e,t;if(typeof t==`object`&&t){switch(t.$$typeof){case te:return n=pl(t.type,t.key,t.props,null,e.mode,n),uf(n,t),n.return=e,n;case T:return t=_l(t,e.mode,n),t.return=e,t;case le:return t=nf(t),f(e,t,n)}if(ye(t)||ge(t))return t=ml(t,e.mode,n,null),t.return=e,t;if(typeof t.then==`function`)return f(e,lf(t),n);if(t.$$typeof===ae)return f(e,nd(e,t),n);df(e,t)}return null}function p(e,t,n,r){var i=t===null?null:t.key;if(typeof n==`string`&&n!==``||typeof n==`number`||typeof n==`bigint`)return i===null?c(e,t,``+n,r):null;if(typeof n==`object`&&n){switch(n.$$typeof){case te:return n.key===i?l(e,t,n,r):null;case T:return n.key===i?u(e,t,n,r):null;case le:return n=nf(n),p(e,t,n,r)}if(ye(n)||ge(n))return i===null?d(e,t,n,r,null):null;if(typeof n.then==`function`)return p(e,t,lf(n),r);if(n.$$typeof===ae)return p(e,t,nd(e,n),r);df(e,n)}return null}function m(e,t,n,r,i){if(typeof r==`string`&&r!==``||typeof r==`number`||typeof r==`bigint`)return e=e.get(n)||null,c(t,e,``+r,i);if(typeof r==`object`&&r){switch(r.$$typeof){case te:return e=e.get(r.key===null?n:r.key)||null,l(t,e,r,i);case T:return e=e.get(r.key===null?n:r.key)||null,u(t,e,r,i);case le:return r=nf(r),m(e,t,n,r,i)}if(ye(r)||ge(r))return e=e.get(n)||null,d(t,e,r,i,null);if(typeof r.then==`function`)return m(e,t,n,lf(r),i);if(r.$$typeof===ae)return m(e,t,n,nd(t,r),i);df(t,r)}return null}function h(i,a,s,c){for(var l=null,u=null,d=a,h=a=0,g=null;d!==null&&h<s.length;h++){d.index>h?(g=d,d=null):g=d.sibling;var _=p(i,d,s[h],c);if(_===null){d===null&&(d=g);break}e&&d&&_.alternate===null&&t(i,d),a=o(_,a,h),u===null?l=_:u.sibling=_,u=_,d=g}if(h===s.length)return n(i,d),F&&nu(i,h),l;if(d===null){for(;h<s.length;h++)(d=f(i,s[h],c))!==null&&(a=o(d,a,h),u===null?l=d:u.sibling=d,u=d);return F&&nu(i,h),l}for(d=r(d);h<s.length;h++)(g=m(d,i,h,s[h],c))!==null&&(e&&(_=g.alternate)!==null&&d.delete(_.key===null?h:_.key),a=o(g,a,h),u===null?l=g:u.sibling=g,u=g);return e&&d.forEach(function(e){return t(i,e)}),F&&nu(i,h),l}function g(a,s,c,l){if(c==null)throw Error(i(151));for(var u=null,d=null,h=s,g=s=0,_=null,v=c.next();h!==null&&!v.done;g++,v=c.next()){h.index>g?(_=h,h=null):_=h.sibling;var y=p(a,h,v.value,l);if(y===null){h===null&&(h=_);break}e&&h&&y.alternate===null&&t(a,h),s=o(y,s,g),d===null?u=y:d.sibling=y,d=y,h=_}if(v.done)return n(a,h),F&&nu(a,g),u;if(h===null){for(;!v.done;g++,v=c.next())(v=f(a,v.value,l))!==null&&(s=o(v,s,g),d===null?u=v:d.sibling=v,d=v);return F&&nu(a,g),u}for(h=r(h);!v.done;g++,v=c.next())(v=m(h,a,g,v.value,l))!==null&&(e&&(_=v.alternate)!==null&&h.delete(_.key===null?g:_.key),s=o(v,s,g),d===null?u=v:d.sibling=v,d=v);return e&&h.forEach(function(e){return t(a,e)}),F&&nu(a,g),u}function _(e,r,o,c){if(typeof o==`object`&&o&&o.type===ne&&o.key===null&&o.props.ref===void 0&&(o=o.props.children),typeof o==`object`&&o){switch(o.$$typeof){case te:e:{for(var l=o.key;r!==null;){if(r.key===l){if((l=o.type)===ne){if(r.tag===7){n(e,r.sibling),c=a(r,o.props.children),uf(c,o),c.return=e,e=c;break e}}else if(r.elementType===l||typeof l==`object`&&l&&l.$$typeof===le&&nf(l)===r.type){n(e,r.sibling),c=a(r,o.props),uf(c,o),c.return=e,e=c;break e}n(e,r);break}t(e,r),r=r.sibling}o.type===ne?(c=ml(o.props.children,e.mode,c,o.key),uf(c,o),c.return=e,e=c):(c=pl(o.type,o.key,o.props,null,e.mode,c),uf(c,o),c.return=e,e=c)}return s(e);case T:e:{for(l=o.key;r!==null;){if(r.key===l){if(r.tag===4&&r.stateNode.containerInfo===o.containerInfo&&r.stateNode.implementation===o.implementation){n(e,r.sibling),c=a(r,o.children||[]),c.return=e,e=c;break e}n(e,r);break}t(e,r),r=r.sibling}c=_l(o,e.mode,c),c.return=e,e=c}return s(e);case le:return o=nf(o),_(e,r,o,c)}if(ye(o))return h(e,r,o,c);if(ge(o)){if(typeof(l=ge(o))!=`function`)throw Error(i(150));return o=l.call(o),g(e,r,o,c)}if(typeof o.then==`function`)return _(e,r,lf(o),c);if(o.$$typeof===ae)return _(e,r,nd(e,o),c);df(e,o)}return typeof o==`string`&&o!==``||typeof o==`number`||typeof o==`bigint`?(o=``+o,r!==null&&r.tag===6?(n(e,r.sibling),c=a(r,o),c.return=e,e=c):(n(e,r),c=hl(o,e.mode,c),c.return=e,e=c),s(e)):n(e,r)}return function(e,t,n,r){try{cf=0;var i=_(e,t,n,r);return sf=null,i}catch(t){if(t===wd||t===I)throw t;var a=ll(29,t,null,e.mode);return a.lanes=r,a.return=e,a}}}var pf=ff(!0),mf=ff(!1),L=!1;function hf(e){e.updateQueue={baseState:e.memoizedState,firstBaseUpdate:null,lastBaseUpdate:null,shared:{pending:null,lanes:0,hiddenCallbacks:null},callbacks:null}}function gf(e,t){e=e.updateQueue,t.updateQueue===e&&(t.updateQueue={baseState:e.baseState,firstBaseUpdate:e.firstBaseUpdate,lastBaseUpdate:e.lastBaseUpdate,shared:e.shared,callbacks:null})}function _f(e){return{lane:e,tag:0,payload:null,callback:null,next:null}}function vf(e,t,n){var r=e.updateQueue;if(r===null)return null;if(r=r.shared,G&2){var i=r.pending;return i===null?t.next=t:(t.next=i.next,i.next=t),r.pending=t,t=ol(e),al(e,null,n),t}return nl(e,r,t,n),ol(e)}function yf(e,t,n){if((t=t.updateQueue)!==null&&(t=t.shared,n&4194048)){var r=t.lanes;r&=e.pendingLanes,n|=r,t.lanes=n,xn(e,n)}}function bf(e,t){var n=e.updateQueue,r=e.alternate;if(r!==null&&(r=r.updateQueue,n===r)){var i=null,a=null;if((n=n.firstBaseUpdate)!==null){do{var o={lane:n.lane,tag:n.tag,payload:n.payload,callback:null,next:null};a===null?i=a=o:a=a.next=o,n=n.next}while(n!==null);a===null?i=a=t:a=a.next=t}else i=a=t;n={baseState:r.baseState,firstBaseUpdate:i,lastBaseUpdate:a,shared:r.shared,callbacks:r.callbacks},e.updateQueue=n}else(e=n.lastBaseUpdate)===null?n.firstBaseUpdate=t:e.next=t,n.lastBaseUpdate=t}var xf=!1;function Sf(){if(xf){var e=hd;if(e!==null)throw e}}function Cf(e,t,n,r){xf=!1;var i=e.updateQueue;L=!1;var a=i.firstBaseUpdate,o=i.lastBaseUpdate,s=i.shared.pending;if(s!==null){i.shared.pending=null;var c=s,l=c.next;c.next=null,o===null?a=l:o.next=l,o=c;var u=e.alternate;u!==null&&(u=u.updateQueue,(s=u.lastBaseUpdate)!==o&&(s===null?u.firstBaseUpdate=l:s.next=l,u.lastBaseUpdate=c))}if(a!==null){var d=i.baseState;o=0,u=l=c=null,s=a;do{var f=s.lane&-536870913,p=f!==s.lane;if(p?(J&f)===f:(r&f)===f){f!==0&&f===md&&(xf=!0),u!==null&&(u=u.next={lane:0,tag:s.tag,payload:s.payload,callback:null,next:null});e:{var m=e,h=s;f=t;var g=n;switch(h.tag){case 1:if(typeof(m=h.payload)==`function`){d=m.call(g,d,f);break e}d=m;break e;case 3:m.flags=m.flags&-65537|128;case 0:if(m=h.payload,(f=typeof m==`function`?m.call(g,d,f):m)==null)break e;d=w({},d,f);break e;case 2:L=!0}}(f=s.callback)!==null&&(e.flags|=64,p&&(e.flags|=8192),(p=i.callbacks)===null?i.callbacks=[f]:p.push(f))}else p={lane:f,tag:s.tag,payload:s.payload,callback:s.callback,next:null},u===null?(l=u=p,c=d):u=u.next=p,o|=f;if((s=s.next)===null){if((s=i.shared.pending)===null)break;p=s,s=p.next,p.next=null,i.lastBaseUpdate=p,i.shared.pending=null}}while(1);u===null&&(c=d),i.baseState=c,i.firstBaseUpdate=l,i.lastBaseUpdate=u,a===null&&(i.shared.lanes=0),i2|=o,e.lanes=o,e.memoizedState=d}}function wf(e,t){if(typeof e!=`function`)throw Error(i(191,e));e.call(t)}function R(e,t){var n=e.callbacks;if(n!==null)for(e.callbacks=null,e=0;e<n.length;e++)wf(n[e],t)}var Tf=Ce(null),Ef=Ce(0);function ep(e,t){e=n2,Te(Ef,e),Te(Tf,t),n2=e|t.baseLanes}function tp(){Te(Ef,n2),Te(Tf,Tf.current)}function np(){n2=Ef.current,we(Tf),we(Ef)}var rp=Ce(null),ip=null;function ap(e){var t=e.alternate;Te(up,up.current&1),Te(rp,e),ip===null&&(t===null||Tf.current!==null||t.memoizedState!==null)&&(ip=e)}function op(e){Te(up,up.current),Te(rp,e),ip===null&&(ip=e)}function sp(e){e.tag===22?(Te(up,up.current),Te(rp,e),ip===null&&(ip=e)):cp()}function cp(){Te(up,up.current),Te(rp,rp.current)}function lp(e){we(rp),ip===e&&(ip=null),we(up)}var up=Ce(0);function dp(e,t){Te(rp,rp.current),Te(up,t)}function fp(e){we(up),we(rp),ip===e&&(ip=null)}function pp(e){for(var t=e;t!==null;){if(t.tag===13){var n=t.memoizedState;if(n!==null&&((n=n.dehydrated)===null||E8(n)||ex(n)))return t}else if(t.tag===19&&t.memoizedProps.revealOrder!==`independent`){if(t.flags&128)return t}else if(t.child!==null){t.child.return=t,t=t.child;continue}if(t===e)break;for(;t.sibling===null;){if(t.return===null||t.return===e)return null;t=t.return}t.sibling.return=t.return,t=t.sibling}return null}var mp=0,z=null,B=null,hp=null,gp=!1,_p=!1,vp=!1,yp=0,bp=0,xp=null,Sp=0;function V(){throw Error(i(321))}function Cp(e,t){if(t===null)return!1;for(var n=0;n<t.length&&n<e.length;n++)if(!vs(e[n],t[n]))return!1;return!0}function wp(e,t,n,r,i,a){return mp=a,z=t,t.memoizedState=null,t.updateQueue=null,t.lanes=0,O.H=e===null||e.memoizedState===null?mg:hg,vp=!1,a=n(r,i),vp=!1,_p&&(a=Ep(t,n,r,i)),Tp(e),a}function Tp(e){O.H=pg;var t=B!==null&&B.next!==null;if(mp=0,hp=B=z=null,gp=!1,bp=0,xp=null,t)throw Error(i(300));e===null||a_||(e=e.dependencies)!==null&&Eu(e)&&(a_=!0)}function Ep(e,t,n,r){z=e;var a=0;do{if(_p&&(xp=null),bp=0,_p=!1,25<=a)throw Error(i(301));if(a+=1,hp=B=null,e.updateQueue!=null){var o=e.updateQueue;o.lastEffect=null,o.events=null,o.stores=null,o.memoCache!=null&&(o.memoCache.index=0)}O.H=gg,o=t(n,r)}while(_p);return o}function em(){var e=O.H,t=e.useState()[0];return t=typeof t.then==`function`?sm(t):t,e=e.useState()[0],(B===null?null:B.memoizedState)!==e&&(z.flags|=1024),t}function tm(){var e=yp!==0;return yp=0,e}function nm(e,t,n){t.updateQueue=e.updateQueue,t.flags&=-2053,e.lanes&=~n}function rm(e){if(gp){for(e=e.memoizedState;e!==null;){var t=e.queue;t!==null&&(t.pending=null),e=e.next}gp=!1}mp=0,hp=B=z=null,_p=!1,bp=yp=0,xp=null}function im(){var e={memoizedState:null,baseState:null,baseQueue:null,queue:null,next:null};return hp===null?z.memoizedState=hp=e:hp=hp.next=e,hp}function am(){if(B===null){var e=z.alternate;e=e===null?null:e.memoizedState}else e=B.next;var t=hp===null?z.memoizedState:hp.next;if(t!==null)hp=t,B=e;else{if(e===null)throw z.alternate===null?Error(i(467)):Error(i(310));B=e,e={memoizedState:B.memoizedState,baseState:B.baseState,baseQueue:B.baseQueue,queue:B.queue,next:null},hp===null?z.memoizedState=hp=e:hp=hp.next=e}return hp}function om(){return{lastEffect:null,events:null,stores:null,memoCache:null}}function sm(e){var t=bp;return bp+=1,xp===null&&(xp=[]),e=tf(xp,e,t),t=z,(hp===null?t.memoizedState:hp.next)===null&&(t=t.alternate,O.H=t===null||t.memoizedState===null?mg:hg),e}function cm(e){if(typeof e==`object`&&e){if(typeof e.then==`function`)return sm(e);if(e.$$typeof===me)return;if(e.$$typeof===ae)return td(e)}throw Error(i(438,String(e)))}function lm(e){var t=null,n=z.updateQueue;if(n!==null&&(t=n.memoCache),t==null){var r=z.alternate;r!==null&&(r=r.updateQueue)!==null&&(r=r.memoCache)!=null&&(t={data:r.data.map(function(e){return e.slice()}),index:0})}if(t??={data:[],index:0},n===null&&(n=om(),z.updateQueue=n),n.memoCache=t,(n=t.data[t.index])===void 0)for(n=t.data[t.index]=Array(e),r=0;r<e;r++)n[r]=fe;return t.index++,n}function um(e,t){return typeof t==`function`?t(e):t}function dm(e){return fm(am(),B,e)}function fm(e,t,n){var r=e.queue;if(r===null)throw Error(i(311));r.lastRenderedReducer=n;var a=e.baseQueue,o=r.pending;if(o!==null){if(a!==null){var s=a.next;a.next=o.next,o.next=s}t.baseQueue=a=o,r.pending=null}if(o=e.baseState,a===null)e.memoizedState=o;else{t=a.next;var c=s=null,l=null,u=t,d=!1;do{var f=u.lane&-536870913;if(f===u.lane?(mp&f)===f:(J&f)===f){var p=u.revertLane;if(p===0)l!==null&&(l=l.next={lane:0,revertLane:0,gesture:null,action:u.action,hasEagerState:u.hasEagerState,eagerState:u.eagerState,next:null}),f===md&&(d=!0);else if((mp&p)===p){u=u.next,p===md&&(d=!0);continue}else f={lane:0,revertLane:u.revertLane,gesture:null,action:u.action,hasEagerState:u.hasEagerState,eagerState:u.eagerState,next:null},l===null?(c=l=f,s=o):l=l.next=f,z.lanes|=p,i2|=p;f=u.action,vp&&n(o,f),o=u.hasEagerState?u.eagerState:n(o,f)}else p={lane:f,revertLane:u.revertLane,gesture:u.gesture,action:u.action,hasEagerState:u.hasEagerState,eagerState:u.eagerState,next:null},l===null?(c=l=p,s=o):l=l.next=p,z.lanes|=f,i2|=f;u=u.next}while(u!==null&&u!==t);if(l===null?s=o:l.next=c,!vs(o,e.memoizedState)&&(a_=!0,d&&(n=hd)!==null))throw n;e.memoizedState=o,e.baseState=s,e.baseQueue=l,r.lastRenderedState=o}return a===null&&(r.lanes=0),[e.memoizedState,r.dispatch]}function pm(e){var t=am(),n=t.queue;if(n===null)throw Error(i(311));n.lastRenderedReducer=e;var r=n.dispatch,a=n.pending,o=t.memoizedState;if(a!==null){n.pending=null;var s=a=a.next;do o=e(o,s.action),s=s.next;while(s!==a);vs(o,t.memoizedState)||(a_=!0),t.memoizedState=o,t.baseQueue===null&&(t.baseState=o),n.lastRenderedState=o}return[o,r]}function mm(e,t,n){var r=z,a=am(),o=F;if(o){if(n===void 0)throw Error(i(407));n=n()}else n=t();var s=!vs((B||a).memoizedState,n);if(s&&(a.memoizedState=n,a_=!0),a=a.queue,fh(_m.bind(null,r,a,e),[e]),e=a.getSnapshot!==t||s||hp!==null&&!!(hp.memoizedState.tag&1),sh(e?9:8,{destroy:void 0},gm.bind(null,r,a,n,t),null),e){if(r.flags|=2048,K===null)throw Error(i(349));o||mp&127||hm(r,t,n)}return n}function hm(e,t,n){e.flags|=16384,e={getSnapshot:t,value:n},(t=z.updateQueue)===null?(t=om(),z.updateQueue=t,t.stores=[e]):(n=t.stores)===null?t.stores=[e]:n.push(e)}function gm(e,t,n,r){t.value=n,t.getSnapshot=r,vm(t)&&ym(e)}function _m(e,t,n){return n(function(){vm(t)&&ym(e)})}function vm(e){var t=e.getSnapshot;e=e.value;try{var n=t();return!vs(e,n)}catch{return!0}}function ym(e){var t=il(e,2);t!==null&&i4(t,e,2)}function bm(e){var t=im();if(typeof e==`function`){var n=e;if(e=n(),vp){rn(!0);try{n()}finally{rn(!1)}}}return t.memoizedState=t.baseState=e,t.queue={pending:null,lanes:0,dispatch:null,lastRenderedReducer:um,lastRenderedState:e},t}function xm(e,t,n,r){return e.baseState=n,fm(e,B,typeof r==`function`?r:um)}function Sm(e,t,n,r,a){if(ug(e))throw Error(i(485));if((e=t.action)!==null){var o={payload:a,action:e,next:null,isTransition:!0,status:`pending`,value:null,reason:null,listeners:[],then:function(e){o.listeners.push(e)}};O.T===null?o.isTransition=!1:n(!0),r(o),(n=t.pending)===null?(o.next=t.pending=o,Cm(t,o)):(o.next=n.next,t.pending=n.next=o)}}function Cm(e,t){var n=t.action,r=t.payload,i=e.state;if(t.isTransition){var a=O.T,o={};o.types=a===null?null:a.types,O.T=o;try{var s=n(i,r),c=O.S;c!==null&&c(o,s),wm(e,t,s)}catch(n){Em(e,t,n)}finally{a!==null&&o.types!==null&&(a.types=o.types),O.T=a}}else try{a=n(i,r),wm(e,t,a)}catch(n){Em(e,t,n)}}function wm(e,t,n){typeof n==`object`&&n&&typeof n.then==`function`?n.then(function(n){Tm(e,t,n)},function(n){return Em(e,t,n)}):Tm(e,t,n)}function Tm(e,t,n){t.status=`fulfilled`,t.value=n,eh(t),e.state=n,(t=e.pending)!==null&&((n=t.next)===t?e.pending=null:(n=n.next,t.next=n,Cm(e,n)))}function Em(e,t,n){var r=e.pending;if(e.pending=null,r!==null){r=r.next;do t.status=`rejected`,t.reason=n,eh(t),t=t.next;while(t!==r)}e.action=null}function eh(e){e=e.listeners;for(var t=0;t<e.length;t++)(0,e[t])()}function th(e,t){return t}function nh(e,t){if(F){var n=K.formState;if(n!==null){e:{var r=z;if(F){if(P){t:{for(var i=P,a=lu;i.nodeType!==8;)if(!a||(i=nx(i.nextSibling))===null){i=null;break t}a=i.data,i=a===`F!`||a===`F`?i:null}if(i){P=nx(i.nextSibling),r=i.data===`F!`;break e}}du(r)}r=!1}r&&(t=n[0])}}return n=im(),n.memoizedState=n.baseState=t,r={pending:null,lanes:0,dispatch:null,lastRenderedReducer:th,lastRenderedState:t},n.queue=r,n=sg.bind(null,z,r),r.dispatch=n,r=bm(!1),a=lg.bind(null,z,!1,r.queue),r=im(),i={state:t,dispatch:null,action:e,pending:null},r.queue=i,n=Sm.bind(null,z,i,a,n),i.dispatch=n,r.memoizedState=e,[t,n,!1]}function rh(e){return ih(am(),B,e)}function ih(e,t,n){if(t=fm(e,t,th)[0],e=dm(um)[0],typeof t==`object`&&t&&typeof t.then==`function`)try{var r=sm(t)}catch(e){throw e===wd?I:e}else r=t;t=am();var i=t.queue,a=i.dispatch;return n!==t.memoizedState&&(z.flags|=2048,sh(9,{destroy:void 0},ah.bind(null,i,n),null)),[r,a,e]}function ah(e,t){e.action=t}function oh(e){var t=am(),n=B;if(n!==null)return ih(t,n,e);am(),t=t.memoizedState,n=am();var r=n.queue.dispatch;return n.memoizedState=e,[t,r,!1]}function sh(e,t,n,r){return e={tag:e,create:n,deps:r,inst:t,next:null},(t=z.updateQueue)===null&&(t=om(),z.updateQueue=t),(n=t.lastEffect)===null?t.lastEffect=e.next=e:(r=n.next,n.next=e,e.next=r,t.lastEffect=e),e}function ch(){return am().memoizedState}function lh(e,t,n,r){var i=im();z.flags|=e,i.memoizedState=sh(1|t,{destroy:void 0},n,r===void 0?null:r)}function uh(e,t,n,r){var i=am();r=r===void 0?null:r;var a=i.memoizedState.inst;B!==null&&r!==null&&Cp(r,B.memoizedState.deps)?i.memoizedState=sh(t,a,n,r):(z.flags|=e,i.memoizedState=sh(1|t,a,n,r))}function dh(e,t){lh(8390656,8,e,t)}function fh(e,t){uh(2048,8,e,t)}function ph(e){z.flags|=4;var t=z.updateQueue;if(t===null)t=om(),z.updateQueue=t,t.events=[e];else{var n=t.events;n===null?t.events=[e]:n.push(e)}}function mh(e){var t=am().memoizedState;return ph({ref:t,nextImpl:e}),function(){if(G&2)throw Error(i(440));return t.impl.apply(void 0,arguments)}}function hh(e,t){return uh(4,2,e,t)}function gh(e,t){return uh(4,4,e,t)}function _h(e,t){if(typeof t==`function`){e=e();var n=t(e);return function(){typeof n==`function`?n():t(null)}}if(t!=null)return e=e(),t.current=e,function(){t.current=null}}function vh(e,t,n){n=n==null?null:n.concat([e]),uh(4,4,_h.bind(null,t,e),n)}function yh(){}function bh(e,t){var n=am();t=t===void 0?null:t;var r=n.memoizedState;return t!==null&&Cp(t,r[1])?r[0]:(n.memoizedState=[e,t],e)}function xh(e,t){var n=am();t=t===void 0?null:t;var r=n.memoizedState;if(t!==null&&Cp(t,r[1]))return r[0];if(r=e(),vp){rn(!0);try{e()}finally{rn(!1)}}return n.memoizedState=[r,t],r}function Sh(e,t,n){return n===void 0||mp&0x40000000&&!(J&261930)?e.memoizedState=t:(e.memoizedState=n,e=n4(),z.lanes|=e,i2|=e,n)}function Ch(e,t,n,r){return vs(n,t)?n:Tf.current===null?!(mp&106)||mp&0x40000000&&!(J&261930)?(a_=!0,e.memoizedState=n):(e=n4(),z.lanes|=e,i2|=e,t):(e=Sh(e,n,r),vs(e,t)||(a_=!0),e)}function wh(e,t,n,r,i){var a=k.p;k.p=a!==0&&8>a?a:8;var o=O.T,s={};s.types=o===null?null:o.types,O.T=s,lg(e,!1,t,n);try{var c=i(),l=O.S;l!==null&&l(s,c),typeof c==`object`&&c&&typeof c.then==`function`?cg(e,t,vd(c,r),t4(e)):cg(e,t,r,t4(e))}catch(n){cg(e,t,{then:function(){},status:`rejected`,reason:n},t4())}finally{k.p=a,o!==null&&s.types!==null&&(o.types=s.types),O.T=o}}function Th(){}function Eh(e,t,n,r){if(e.tag!==5)throw Error(i(476));wh(e,eg(e).queue,t,be,n===null?Th:function(){return tg(e),n(r)})}function eg(e){var t=e.memoizedState;if(t!==null)return t;t={memoizedState:be,baseState:be,baseQueue:null,queue:{pending:null,lanes:0,dispatch:null,lastRenderedReducer:um,lastRenderedState:be},next:null};var n={};return t.next={memoizedState:n,baseState:n,baseQueue:null,queue:{pending:null,lanes:0,dispatch:null,lastRenderedReducer:um,lastRenderedState:n},next:null},e.memoizedState=t,(e=e.alternate)!==null&&(e.memoizedState=t),t}function tg(e){var t=eg(e);t.next===null&&(t=e.alternate.memoizedState),cg(e,t.next.queue,{},t4())}function ng(){return td(_5)}function rg(){return am().memoizedState}function ig(){return am().memoizedState}function ag(e){for(var t=e.return;t!==null;){switch(t.tag){case 24:case 3:var n=t4();e=_f(n);var r=vf(t,e,n);r!==null&&(i4(r,t,n),yf(r,t,n)),t={cache:cd()},e.payload=t;return}t=t.return}}function og(e,t,n){var r=t4();n={lane:r,revertLane:0,gesture:null,action:n,hasEagerState:!1,eagerState:null,next:null},ug(e)?dg(t,n):(n=rl(e,t,n,r))!==null&&(i4(n,e,r),fg(n,t,r))}function sg(e,t,n){cg(e,t,n,t4())}function cg(e,t,n,r){var i={lane:r,revertLane:0,gesture:null,action:n,hasEagerState:!1,eagerState:null,next:null};if(ug(e))dg(t,i);else{var a=e.alternate;if(e.lanes===0&&(a===null||a.lanes===0)&&(a=t.lastRenderedReducer)!==null)try{var o=t.lastRenderedState,s=a(o,n);if(i.hasEagerState=!0,i.eagerState=s,vs(s,o))return nl(e,t,i,0),K===null&&tl(),!1}catch{}if((n=rl(e,t,i,r))!==null)return i4(n,e,r),fg(n,t,r),!0}return!1}function lg(e,t,n,r){if(r={lane:2,revertLane:t6(),gesture:null,action:r,hasEagerState:!1,eagerState:null,next:null},ug(e)){if(t)throw Error(i(479))}else(t=rl(e,n,r,2))!==null&&i4(t,e,2)}function ug(e){var t=e.alternate;return e===z||t!==null&&t===z}function dg(e,t){_p=gp=!0;var n=e.pending;n===null?t.next=t:(t.next=n.next,n.next=t),e.pending=t}function fg(e,t,n){if(n&4194048){var r=t.lanes;r&=e.pendingLanes,n|=r,t.lanes=n,xn(e,n)}}var pg={readContext:td,use:cm,useCallback:V,useContext:V,useEffect:V,useImperativeHandle:V,useLayoutEffect:V,useInsertionEffect:V,useMemo:V,useReducer:V,useRef:V,useState:V,useDebugValue:V,useDeferredValue:V,useTransition:V,useSyncExternalStore:V,useId:V,useHostTransitionStatus:V,useFormState:V,useActionState:V,useOptimistic:V,useMemoCache:V,useCacheRefresh:V,useEffectEvent:V},mg={readContext:td,use:cm,useCallback:function(e,t){return im().memoizedState=[e,t===void 0?null:t],e},useContext:td,useEffect:dh,useImperativeHandle:function(e,t,n){n=n==null?null:n.concat([e]),lh(4194308,4,_h.bind(null,t,e),n)},useLayoutEffect:function(e,t){return lh(4194308,4,e,t)},useInsertionEffect:function(e,t){lh(4,2,e,t)},useMemo:function(e,t){var n=im();t=t===void 0?null:t;var r=e();if(vp){rn(!0);try{e()}finally{rn(!1)}}return n.memoizedState=[r,t],r},useReducer:function(e,t,n){var r=im();if(n!==void 0){var i=n(t);if(vp){rn(!0);try{n(t)}finally{rn(!1)}}}else i=t;return r.memoizedState=r.baseState=i,e={pending:null,lanes:0,dispatch:null,lastRenderedReducer:e,lastRenderedState:i},r.queue=e,e=e.dispatch=og.bind(null,z,e),[r.memoizedState,e]},useRef:function(e){var t=im();return e={current:e},t.memoizedState=e},useState:function(e){e=bm(e);var t=e.queue,n=sg.bind(null,z,t);return t.dispatch=n,[e.memoizedState,n]},useDebugValue:yh,useDeferredValue:function(e,t){return Sh(im(),e,t)},useTransition:function(){var e=bm(!1);return e=wh.bind(null,z,e.queue,!0,!1),im().memoizedState=e,[!1,e]},useSyncExternalStore:function(e,t,n){var r=z,a=im();if(F){if(n===void 0)throw Error(i(407));n=n()}else{if(n=t(),K===null)throw Error(i(349));J&127||hm(r,t,n)}a.memoizedState=n;var o={value:n,getSnapshot:t};return a.queue=o,dh(_m.bind(null,r,o,e),[e]),r.flags|=2048,sh(9,{destroy:void 0},gm.bind(null,r,o,n,t),null),n},useId:function(){var e=im(),t=K.identifierPrefix;if(F){var n=tu,r=eu;n=(r&~(1<<32-an(r)-1)).toString(32)+n,t=`_`+t+`R_`+n,n=yp++,0<n&&(t+=`H`+n.toString(32)),t+=`_`}else n=Sp++,t=`_`+t+`r_`+n.toString(32)+`_`;return e.memoizedState=t},useHostTransitionStatus:ng,useFormState:nh,useActionState:nh,useOptimistic:function(e){var t=im();t.memoizedState=t.baseState=e;var n={pending:null,lanes:0,dispatch:null,lastRenderedReducer:null,lastRenderedState:null};return t.queue=n,t=lg.bind(null,z,!0,n),n.dispatch=t,[e,t]},useMemoCache:lm,useCacheRefresh:function(){return im().memoizedState=ag.bind(null,z)},useEffectEvent:function(e){var t=im(),n={impl:e};return t.memoizedState=n,function(){if(G&2)throw Error(i(440));return n.impl.apply(void 0,arguments)}}},hg={readContext:td,use:cm,useCallback:bh,useContext:td,useEffect:fh,useImperativeHandle:vh,useInsertionEffect:hh,useLayoutEffect:gh,useMemo:xh,useReducer:dm,useRef:ch,useState:function(){return dm(um)},useDebugValue:yh,useDeferredValue:function(e,t){return Ch(am(),B.memoizedState,e,t)},useTransition:function(){var e=dm(um)[0],t=am().memoizedState;return[typeof e==`boolean`?e:sm(e),t]},useSyncExternalStore:mm,useId:rg,useHostTransitionStatus:ng,useFormState:rh,useActionState:rh,useOptimistic:function(e,t){return xm(am(),B,e,t)},useMemoCache:lm,useCacheRefresh:ig,useEffectEvent:mh},gg={readContext:td,use:cm,useCallback:bh,useContext:td,useEffect:fh,useImperativeHandle:vh,useInsertionEffect:hh,useLayoutEffect:gh,useMemo:xh,useReducer:pm,useRef:ch,useState:function(){return pm(um)},useDebugValue:yh,useDeferredValue:function(e,t){var n=am();return B===null?Sh(n,e,t):Ch(n,B.memoizedState,e,t)},useTransition:function(){var e=pm(um)[0],t=am().memoizedState;return[typeof e==`boolean`?e:sm(e),t]},useSyncExternalStore:mm,useId:rg,useHostTransitionStatus:ng,useFormState:oh,useActionState:oh,useOptimistic:function(e,t){var n=am();return B===null?(n.baseState=e,[e,n.queue.dispatch]):xm(n,B,e,t)},useMemoCache:lm,useCacheRefresh:ig,useEffectEvent:mh};function _g(e,t,n,r){t=e.memoizedState,n=n(r,t),n=n==null?t:w({},t,n),e.memoizedState=n,e.lanes===0&&(e.updateQueue.baseState=n)}var vg={enqueueSetState:function(e,t,n){e=e._reactInternals;var r=t4(),i=_f(r);i.payload=t,n!=null&&(i.callback=n),(t=vf(e,i,r))!==null&&(i4(t,e,r),yf(t,e,r))},enqueueReplaceState:function(e,t,n){e=e._reactInternals;var r=t4(),i=_f(r);i.tag=1,i.payload=t,n!=null&&(i.callback=n),(t=vf(e,i,r))!==null&&(i4(t,e,r),yf(t,e,r))},enqueueForceUpdate:function(e,t){e=e._reactInternals;var n=t4(),r=_f(n);r.tag=2,t!=null&&(r.callback=t),(t=vf(e,r,n))!==null&&(i4(t,e,n),yf(t,e,n))}};function yg(e,t,n,r,i,a,o){return typeof(e=e.stateNode).shouldComponentUpdate==`function`?e.shouldComponentUpdate(r,a,o):t.prototype&&t.prototype.isPureReactComponent?!ys(n,r)||!ys(i,a):!0}function bg(e,t,n,r){e=t.state,typeof t.componentWillReceiveProps==`function`&&t.componentWillReceiveProps(n,r),typeof t.UNSAFE_componentWillReceiveProps==`function`&&t.UNSAFE_componentWillReceiveProps(n,r),t.state!==e&&vg.enqueueReplaceState(t,t.state,null)}function xg(e,t){var n=t;if(`ref`in t)for(var r in n={},t)r!==`ref`&&(n[r]=t[r]);if(e=e.defaultProps)for(var i in n===t&&(n=w({},n)),e)n[i]===void 0&&(n[i]=e[i]);return n}function Sg(e){wc(e)}function Cg(e){console.error(e)}function wg(e){wc(e)}function Tg(e,t){try{(0,e.onUncaughtError)(t.value,{componentStack:t.stack})}catch(e){setTimeout(function(){throw e})}}function Eg(e,t,n){try{(0,e.onCaughtError)(n.value,{componentStack:n.stack,errorBoundary:t.tag===1?t.stateNode:null})}catch(e){setTimeout(function(){throw e})}}function e_(e,t,n){return n=_f(n),n.tag=3,n.payload={element:null},n.callback=function(){Tg(e,t)},n}function t_(e){return e=_f(e),e.tag=3,e}function n_(e,t,n,r){var i=n.type.getDerivedStateFromError;if(typeof i==`function`){var a=r.value;e.payload=function(){return i(a)},e.callback=function(){Eg(t,n,r)}}var o=n.stateNode;o!==null&&typeof o.componentDidCatch==`function`&&(e.callback=function(){Eg(t,n,r),typeof i!=`function`&&(g2===null?g2=new Set([this]):g2.add(this));var e=r.stack;this.componentDidCatch(r.value,{componentStack:e===null?``:e})})}function r_(e,t,n,r,a){if(n.flags|=32768,typeof r==`object`&&r&&typeof r.then==`function`){if((t=n.alternate)!==null&&Tu(t,n,a,!0),(n=rp.current)!==null){switch(n.tag){case 31:case 13:case 19:return ip===null?g4():n.alternate===null&&r2===0&&(r2=3),n.flags&=-257,n.flags|=65536,n.lanes=a,r===Ed?n.flags|=16384:((t=n.updateQueue)===null?n.updateQueue=new Set([r]):t.add(r),u3(e,r,a)),!1;case 22:return n.flags|=65536,r===Ed?n.flags|=16384:((t=n.updateQueue)===null?(t={transitions:null,markerInstances:null,retryQueue:new Set([r])},n.updateQueue=t):(n=t.retryQueue)===null?t.retryQueue=new Set([r]):n.add(r),u3(e,r,a)),!1}throw Error(i(435,n.tag))}return u3(e,r,a),g4(),!1}if(F)return(t=rp.current)===null?(r!==uu&&(t=Error(i(423),{cause:r}),_u(yl(t,n))),e=e.current.alternate,e.flags|=65536,a&=-a,e.lanes|=a,r=yl(r,n),a=e_(e.stateNode,r,a),bf(e,a),r2!==4&&(r2=2)):(!(t.flags&65536)&&(t.flags|=256),t.flags|=65536,t.lanes=a,r!==uu&&(e=Error(i(422),{cause:r}),_u(yl(e,n)))),!1;var o=Error(i(520),{cause:r});if(o=yl(o,n),l2===null?l2=[o]:l2.push(o),r2!==4&&(r2=2),t===null)return!0;r=yl(r,n),n=t;do{switch(n.tag){case 3:return n.flags|=65536,e=a&-a,n.lanes|=e,e=e_(n.stateNode,r,e),bf(n,e),!1;case 1:if(t=n.type,o=n.stateNode,!(n.flags&128)&&(typeof t.getDerivedStateFromError==`function`||o!==null&&typeof o.componentDidCatch==`function`&&(g2===null||!g2.has(o))))return n.flags|=65536,a&=-a,n.lanes|=a,a=t_(a),n_(a,e,n,r),bf(n,a),!1;break;case 22:if(n.memoizedState!==null)return n.flags|=65536,!1}n=n.return}while(n!==null);return!1}var i_=Error(i(461)),a_=!1;function o_(e,t,n,r){t.child=e===null?mf(t,null,n,r):pf(t,e.child,n,r)}function s_(e,t,n,r,i){n=n.render;var a=t.ref;if(`ref`in r){var o={};for(var s in r)s!==`ref`&&(o[s]=r[s])}else o=r;return ed(t),r=wp(e,t,n,o,a,i),s=tm(),e!==null&&!a_?(nm(e,t,i),s1(e,t,i)):(F&&s&&iu(t),t.flags|=1,o_(e,t,r,i),t.child)}function c_(e,t,n,r,i){if(e===null){var a=n.type;return typeof a==`function`&&!ul(a)&&a.defaultProps===void 0&&n.compare===null?(t.tag=15,t.type=a,l_(e,t,a,r,i)):(e=pl(n.type,null,r,t,t.mode,i),e.ref=t.ref,e.return=t,t.child=e)}if(a=e.child,!c1(e,i)){var o=a.memoizedProps;if(n=n.compare,n=n===null?ys:n,n(o,r)&&e.ref===t.ref)return s1(e,t,i)}return t.flags|=1,e=dl(a,r),e.ref=t.ref,e.return=t,t.child=e}function l_(e,t,n,r,i){if(e!==null){var a=e.memoizedProps;if(ys(a,r)&&e.ref===t.ref){if(a_=!1,t.pendingProps=r=a,c1(e,i))e.flags&131072&&(a_=!0);else return t.lanes=e.lanes,s1(e,t,i)}}return g_(e,t,n,r,i)}function H(e,t,n,r){var i=r.children,a=e===null?null:e.memoizedState;if(e===null&&t.stateNode===null&&(t.stateNode={_visibility:1,_pendingMarkers:null,_retryCache:null,_transitions:null}),r.mode===`hidden`){if(t.flags&128){if(a=a===null?n:a.baseLanes|n,e!==null){for(r=t.child=e.child,i=0;r!==null;)i=i|r.lanes|r.childLanes,r=r.sibling;r=i&~a}else r=0,t.child=null;return d_(e,t,a,n,r)}if(n&536870912)t.memoizedState={baseLanes:0,cachePool:null},e!==null&&Sd(t,a===null?null:a.cachePool),a===null?tp():ep(t,a),sp(t);else return r=t.lanes=536870912,d_(e,t,a===null?n:a.baseLanes|n,n,r)}else a===null?(e!==null&&Sd(t,null),tp(),cp()):(Sd(t,a.cachePool),ep(t,a),cp(),t.memoizedState=null);return o_(e,t,i,n),t.child}function u_(e,t){return e!==null&&e.tag===22||t.stateNode!==null||(t.stateNode={_visibility:1,_pendingMarkers:null,_retryCache:null,_transitions:null}),t.sibling}function d_(e,t,n,r,i){var a=xd();return a=a===null?null:{parent:sd._currentValue,pool:a},t.memoizedState={baseLanes:n,cachePool:a},e!==null&&Sd(t,null),tp(),sp(t),e!==null&&Tu(e,t,r,!0),t.childLanes=i,null}function f_(e,t){return t=T_({mode:t.mode,children:t.children},e.mode),t.ref=e.ref,e.child=t,t.return=e,t}function p_(e,t,n){return pf(t,e.child,null,n),e=f_(t,t.pendingProps),e.flags|=2,lp(t),t.memoizedState=null,e}function m_(e,t,n){var r=t.pendingProps,a=!!(t.flags&128);if(t.flags&=-129,e===null){if(F){if(r.mode===`hidden`)return e=f_(t,r),t.lanes=536870912,e.memoizedState={baseLanes:0,cachePool:null},u_(null,e);if(op(t),(e=P)?(e=T8(e,lu),(e=e!==null&&e.data===`&`?e:null)!==null&&(t.memoizedState={dehydrated:e,treeContext:El===null?null:{id:eu,overflow:tu},retryLane:536870912,hydrationErrors:null},n=gl(e),n.return=t,t.child=n,su=t,P=null)):e=null,e===null)throw du(t);return t.lanes=536870912,null}return f_(t,r)}var o=e.memoizedState;if(o!==null){var s=o.dehydrated;if(op(t),a){if(t.flags&256)t.flags&=-257,t=p_(e,t,n);else if(t.memoizedState!==null)t.child=e.child,t.flags|=128,t=null;else throw Error(i(558))}else if(a_||Tu(e,t,n,!1),a=(n&e.childLanes)!==0,a_||a){if(Tf.current===null){if((r=K)!==null&&(s=Sn(r,n))!==0&&s!==o.retryLane)throw o.retryLane=s,il(e,s),i4(r,e,s),i_;g4()}t=p_(e,t,n)}else e=o.treeContext,P=nx(s.nextSibling),su=t,F=!0,cu=null,lu=!1,e!==null&&ou(t,e),t=f_(t,r),t.flags|=0x8001000;return t}return e=dl(e.child,{mode:r.mode,children:r.children}),e.ref=t.ref,t.child=e,e.return=t,e}function h_(e,t){var n=t.ref;if(n===null)e!==null&&e.ref!==null&&(t.flags|=4194816);else{if(typeof n!=`function`&&typeof n!=`object`)throw Error(i(284));(e===null||e.ref!==n)&&(t.flags|=4194816)}}function g_(e,t,n,r,i){return ed(t),n=wp(e,t,n,r,void 0,i),r=tm(),e!==null&&!a_?(nm(e,t,i),s1(e,t,i)):(F&&r&&iu(t),t.flags|=1,o_(e,t,n,i),t.child)}function __(e,t,n,r,i,a){return ed(t),t.updateQueue=null,n=Ep(t,r,n,i),Tp(e),r=tm(),e!==null&&!a_?(nm(e,t,a),s1(e,t,a)):(F&&r&&iu(t),t.flags|=1,o_(e,t,n,a),t.child)}function v_(e,t,n,r,i){if(ed(t),t.stateNode===null){var a=sl,o=n.contextType;typeof o==`object`&&o&&(a=td(o)),a=new n(r,a),t.memoizedState=a.state!==null&&a.state!==void 0?a.state:null,a.updater=vg,t.stateNode=a,a._reactInternals=t,a=t.stateNode,a.props=r,a.state=t.memoizedState,a.refs={},hf(t),o=n.contextType,a.context=typeof o==`object`&&o?td(o):sl,a.state=t.memoizedState,typeof(o=n.getDerivedStateFromProps)==`function`&&(_g(t,n,o,r),a.state=t.memoizedState),typeof n.getDerivedStateFromProps==`function`||typeof a.getSnapshotBeforeUpdate==`function`||typeof a.UNSAFE_componentWillMount!=`function`&&typeof a.componentWillMount!=`function`||(o=a.state,typeof a.componentWillMount==`function`&&a.componentWillMount(),typeof a.UNSAFE_componentWillMount==`function`&&a.UNSAFE_componentWillMount(),o!==a.state&&vg.enqueueReplaceState(a,a.state,null),Cf(t,r,a,i),Sf(),a.state=t.memoizedState),typeof a.componentDidMount==`function`&&(t.flags|=4194308),r=!0}else if(e===null){a=t.stateNode;var s=t.memoizedProps,c=xg(n,s);a.props=c;var l=a.context,u=n.contextType;o=sl,typeof u==`object`&&u&&(o=td(u));var d=n.getDerivedStateFromProps;u=typeof d==`function`||typeof a.getSnapshotBeforeUpdate==`function`,s=t.pendingProps!==s,u||typeof a.UNSAFE_componentWillReceiveProps!=`function`&&typeof a.componentWillReceiveProps!=`function`||(s||l!==o)&&bg(t,a,r,o),L=!1;var f=t.memoizedState;a.state=f,Cf(t,r,a,i),Sf(),l=t.memoizedState,s||f!==l||L?(typeof d==`function`&&(_g(t,n,d,r),l=t.memoizedState),(c=L||yg(t,n,c,r,f,l,o))?(u||typeof a.UNSAFE_componentWillMount!=`function`&&typeof a.componentWillMount!=`function`||(typeof a.componentWillMount==`function`&&a.componentWillMount(),typeof a.UNSAFE_componentWillMount==`function`&&a.UNSAFE_componentWillMount()),typeof a.componentDidMount==`function`&&(t.flags|=4194308)):(typeof a.componentDidMount==`function`&&(t.flags|=4194308),t.memoizedProps=r,t.memoizedState=l),a.props=r,a.state=l,a.context=o,r=c):(typeof a.componentDidMount==`function`&&(t.flags|=4194308),r=!1)}else{a=t.stateNode,gf(e,t),o=t.memoizedProps,u=xg(n,o),a.props=u,d=t.pendingProps,f=a.context,l=n.contextType,c=sl,typeof l==`object`&&l&&(c=td(l)),s=n.getDerivedStateFromProps,(l=typeof s==`function`||typeof a.getSnapshotBeforeUpdate==`function`)||typeof a.UNSAFE_componentWillReceiveProps!=`function`&&typeof a.componentWillReceiveProps!=`function`||(o!==d||f!==c)&&bg(t,a,r,c),L=!1,f=t.memoizedState,a.state=f,Cf(t,r,a,i),Sf();var p=t.memoizedState;o!==d||f!==p||L||e!==null&&e.dependencies!==null&&Eu(e.dependencies)?(typeof s==`function`&&(_g(t,n,s,r),p=t.memoizedState),(u=L||yg(t,n,u,r,f,p,c)||e!==null&&e.dependencies!==null&&Eu(e.dependencies))?(l||typeof a.UNSAFE_componentWillUpdate!=`function`&&typeof a.componentWillUpdate!=`function`||(typeof a.componentWillUpdate==`function`&&a.componentWillUpdate(r,p,c),typeof a.UNSAFE_componentWillUpdate==`function`&&a.UNSAFE_componentWillUpdate(r,p,c)),typeof a.componentDidUpdate==`function`&&(t.flags|=4),typeof a.getSnapshotBeforeUpdate==`function`&&(t.flags|=1024)):(typeof a.componentDidUpdate!=`function`||o===e.memoizedProps&&f===e.memoizedState||(t.flags|=4),typeof a.getSnapshotBeforeUpdate!=`function`||o===e.memoizedProps&&f===e.memoizedState||(t.flags|=1024),t.memoizedProps=r,t.memoizedState=p),a.props=r,a.state=p,a.context=c,r=u):(typeof a.componentDidUpdate!=`function`||o===e.memoizedProps&&f===e.memoizedState||(t.flags|=4),typeof a.getSnapshotBeforeUpdate!=`function`||o===e.memoizedProps&&f===e.memoizedState||(t.flags|=1024),r=!1)}return a=r,h_(e,t),r=!!(t.flags&128),a||r?(a=t.stateNode,n=r&&typeof n.getDerivedStateFromError!=`function`?null:a.render(),t.flags|=1,e!==null&&r?(t.child=pf(t,e.child,null,i),t.child=pf(t,null,n,i)):o_(e,t,n,i),t.memoizedState=a.state,e=t.child):e=s1(e,t,i),e}function y_(e,t,n,r){return hu(),t.flags|=256,o_(e,t,n,r),t.child}var b_={dehydrated:null,treeContext:null,retryLane:0,hydrationErrors:null};function x_(e){return{baseLanes:e,cachePool:Cd()}}function S_(e,t,n){return e=e===null?0:e.childLanes&~n,t&&(e|=s2),e}function C_(e,t,n){var r=t.pendingProps,i=!1,a=!!(t.flags&128),o;if((o=a)||(o=e!==null&&e.memoizedState===null?!1:!!(up.current&2)),o&&(i=!0,t.flags&=-129),o=!!(t.flags&32),t.flags&=-33,e===null){if(F){if(i?ap(t):cp(),(e=P)?(e=T8(e,lu),(e=e!==null&&e.data!==`&`?e:null)!==null&&(t.memoizedState={dehydrated:e,treeContext:El===null?null:{id:eu,overflow:tu},retryLane:536870912,hydrationErrors:null},n=gl(e),n.return=t,t.child=n,su=t,P=null)):e=null,e===null)throw du(t);return t.lanes=ex(e)?32:536870912,null}return a=r.children,r=r.fallback,i?(cp(),i=t.mode,a=T_({mode:`hidden`,children:a},i),r=ml(r,i,n,null),a.return=t,r.return=t,a.sibling=r,t.child=a,r=t.child,r.memoizedState=x_(n),r.childLanes=S_(e,o,n),t.memoizedState=b_,u_(null,r)):(ap(t),w_(t,a))}var s=e.memoizedState;if(s!==null){var c=s.dehydrated;if(c!==null)return e1(e,t,a,o,r,c,s,n)}return i?(cp(),i=r.fallback,a=t.mode,s=e.child,c=s.sibling,r=dl(s,{mode:`hidden`,children:r.children}),r.subtreeFlags=s.subtreeFlags&0x47f00000,c===null?(i=ml(i,a,n,null),i.flags|=2):i=dl(c,i),i.return=t,r.return=t,r.sibling=i,t.child=r,u_(null,r),r=t.child,(i=e.child.memoizedState)===null?i=x_(n):((a=i.cachePool)===null?a=Cd():(s=sd._currentValue,a=a.parent===s?a:{parent:s,pool:s}),i={baseLanes:i.baseLanes|n,cachePool:a}),r.memoizedState=i,r.childLanes=S_(e,o,n),t.memoizedState=b_,u_(e.child,r)):(ap(t),n=e.child,e=n.sibling,n=dl(n,{mode:`visible`,children:r.children}),n.return=t,n.sibling=null,e!==null&&((o=t.deletions)===null?(t.deletions=[e],t.flags|=16):o.push(e)),t.child=n,t.memoizedState=null,n)}function w_(e,t){return t=T_({mode:`visible`,children:t},e.mode),t.return=e,e.child=t}function T_(e,t){return e=ll(22,e,null,t),e.lanes=0,e}function E_(e,t,n){return pf(t,e.child,null,n),e=w_(t,t.pendingProps.children),e.flags|=2,t.memoizedState=null,e}function e1(e,t,n,r,a,o,s,c){if(n)return t.flags&256?(ap(t),t.flags&=-257,E_(e,t,c)):t.memoizedState===null?(cp(),o=a.fallback,s=t.mode,a=T_({mode:`visible`,children:a.children},s),o=ml(o,s,c,null),o.flags|=2,a.return=t,o.return=t,a.sibling=o,t.child=a,pf(t,e.child,null,c),a=t.child,a.memoizedState=x_(c),a.childLanes=S_(e,r,c),t.memoizedState=b_,u_(null,a)):(cp(),t.child=e.child,t.flags|=128,null);if(ap(t),ex(o)){if(r=o.nextSibling&&o.nextSibling.dataset)var l=r.dgst;return(r=l)!==``&&(a=Error(i(419)),a.stack=``,a.digest=r,_u({value:a,source:null,stack:null})),E_(e,t,c)}if(a_||Tu(e,t,c,!1),r=(c&e.childLanes)!==0,a_||r){if(Tf.current!==null)return E_(e,t,c);if((r=K)!==null&&(a=Sn(r,c))!==0&&a!==s.retryLane)throw s.retryLane=a,il(e,a),i4(r,e,a),i_;return E8(o)||g4(),E_(e,t,c)}return E8(o)?(t.flags|=192,t.child=e.child,null):(e=s.treeContext,P=nx(o.nextSibling),su=t,F=!0,cu=null,lu=!1,e!==null&&ou(t,e),t=w_(t,a.children),t.flags|=0x8001000,t)}function t1(e,t,n){e.lanes|=t;var r=e.alternate;r!==null&&(r.lanes|=t),Cu(e.return,t,n)}function n1(e){for(var t=null;e!==null;){var n=e.alternate;n!==null&&pp(n)===null&&(t=e),e=e.sibling}return t}function r1(e,t,n,r,i,a){var o=e.memoizedState;o===null?e.memoizedState={isBackwards:t,rendering:null,renderingStartTime:0,last:r,tail:n,tailMode:i,treeForkCount:a}:(o.isBackwards=t,o.rendering=null,o.renderingStartTime=0,o.last=r,o.tail=n,o.tailMode=i,o.treeForkCount=a)}function i1(e){var t=e.child;for(e.child=null;t!==null;){var n=t.sibling;t.sibling=e.child,e.child=t,t=n}}function a1(e,t,n){var r=t.pendingProps,i=r.revealOrder,a=r.tail;r=r.children;var o=up.current;if(t.flags&128)return dp(t,o),null;var s=!!(o&2);if(s?(o=o&1|2,t.flags|=128):o&=1,dp(t,o),i===`backwards`&&e!==null?(i1(e),o_(e,t,r,n),i1(e)):o_(e,t,r,n),r=F?Cl:0,!s&&e!==null&&e.flags&128)e:for(e=t.child;e!==null;){if(e.tag===13)e.memoizedState!==null&&t1(e,n,t);else if(e.tag===19)t1(e,n,t);else if(e.child!==null){e.child.return=e,e=e.child;continue}if(e===t)break;for(;e.sibling===null;){if(e.return===null||e.return===t)break e;e=e.return}e.sibling.return=e.return,e=e.sibling}switch(i){case`backwards`:(n=n1(t.child))===null?(i=t.child,t.child=null):(i=n.sibling,n.sibling=null,i1(t)),r1(t,!0,i,null,a,r);break;case`unstable_legacy-backwards`:for(n=null,i=t.child,t.child=null;i!==null;){if((e=i.alternate)!==null&&pp(e)===null){t.child=i;break}e=i.sibling,i.sibling=n,n=i,i=e}r1(t,!0,n,null,a,r);break;case`together`:r1(t,!1,null,null,void 0,r);break;case`independent`:t.memoizedState=null;break;default:(n=n1(t.child))===null?(i=t.child,t.child=null):(i=n.sibling,n.sibling=null),r1(t,!1,i,n,a,r)}return t.child}function o1(e,t,n){var r=t.pendingProps;return xu(t,t.type,r.value),o_(e,t,r.children,n),t.child}function s1(e,t,n){if(e!==null&&(t.dependencies=e.dependencies),i2|=t.lanes,(n&t.childLanes)===0){if(e!==null){if(Tu(e,t,n,!1),(n&t.childLanes)===0)return null}else return null}if(e!==null&&t.child!==e.child)throw Error(i(153));if(t.child!==null){for(e=t.child,n=dl(e,e.pendingProps),t.child=n,n.return=t;e.sibling!==null;)e=e.sibling,n=n.sibling=dl(e,e.pendingProps),n.return=t;n.sibling=null}return t.child}function c1(e,t){return(e.lanes&t)!==0||!!((e=e.dependencies)!==null&&Eu(e))}function l1(e,t,n){switch(t.tag){case 3:rt(t,t.stateNode.containerInfo),xu(t,sd,e.memoizedState.cache),hu();break;case 27:case 5:at(t);break;case 4:rt(t,t.stateNode.containerInfo);break;case 10:xu(t,t.type,t.memoizedProps.value);break;case 31:if(t.memoizedState!==null)return t.flags|=128,op(t),null;break;case 13:var r=t.memoizedState;if(r!==null){if(r.dehydrated!==null)return ap(t),t.flags|=128,null;r=Tu(e,t,n,!1);var i=t.child.childLanes;return r||(n&i)!==0?C_(e,t,n):(ap(t),(e=s1(e,t,n))===null?null:e.sibling)}ap(t);break;case 19:if(t.flags&128)return a1(e,t,n);if(i=!!(e.flags&128),r=(n&t.childLanes)!==0,r||=(Tu(e,t,n,!1),(n&t.childLanes)!==0),i){if(r)return a1(e,t,n);t.flags|=128}if((i=t.memoizedState)!==null&&(i.rendering=null,i.tail=null,i.lastEffect=null),dp(t,up.current),r)break;return null;case 22:return t.lanes=0,H(e,t,n,t.pendingProps);case 24:xu(t,sd,e.memoizedState.cache)}return s1(e,t,n)}function u1(e,t,n){if(e!==null){if(e.memoizedProps!==t.pendingProps)a_=!0;else{if(!c1(e,n)&&!(t.flags&128))return a_=!1,l1(e,t,n);a_=!!(e.flags&131072)}}else a_=!1,F&&t.flags&1048576&&ru(t,Cl,t.index);switch(t.lanes=0,t.tag){case 16:e:{var r=t.pendingProps;if(e=nf(t.elementType),t.type=e,typeof e==`function`)ul(e)?(r=xg(e,r),t.tag=1,t=v_(null,t,e,r,n)):(t.tag=0,t=g_(null,t,e,r,n));else{if(e!=null){var a=e.$$typeof;if(a===D){t.tag=11,t=s_(null,t,e,r,n);break e}if(a===ce){t.tag=14,t=c_(null,t,e,r,n);break e}if(a===ae){t.tag=10,t.type=e,t=o1(null,t,n);break e}}throw t=ve(e)||e,Error(i(306,t,``))}}return t;case 0:return g_(e,t,t.type,t.pendingProps,n);case 1:return r=t.type,a=xg(r,t.pendingProps),v_(e,t,r,a,n);case 3:e:{if(rt(t,t.stateNode.containerInfo),e===null)throw Error(i(387));r=t.pendingProps;var o=t.memoizedState;a=o.element,gf(e,t),Cf(t,r,null,n);var s=t.memoizedState;if(r=s.cache,xu(t,sd,r),r!==o.cache&&wu(t,[sd],n,!0),Sf(),r=s.element,o.isDehydrated){if(o={element:r,isDehydrated:!1,cache:s.cache},t.updateQueue.baseState=o,t.memoizedState=o,t.flags&256){t=y_(e,t,r,n);break e}if(r!==a){a=yl(Error(i(424)),t),_u(a),t=y_(e,t,r,n);break e}for(e=(e=t.stateNode.containerInfo).nodeType===9?e.body:e.nodeName===`HTML`?e.ownerDocument.body:e,P=nx(e.firstChild),su=t,F=!0,cu=null,lu=!0,n=mf(t,null,r,n),t.child=n;n;)n.flags=n.flags&-3|0x8001000,n=n.sibling}else{if(hu(),r===a){t=s1(e,t,n);break e}o_(e,t,r,n)}t=t.child}return t;case 26:return h_(e,t),e===null?(n=gx(t.type,null,t.pendingProps,null))?t.memoizedState=n:F||(t.stateNode=ob(t.type,t.pendingProps,tt.current,t)):t.memoizedState=gx(t.type,e.memoizedProps,t.pendingProps,e.memoizedState),null;case 27:return at(t),e===null&&F&&(r=t.stateNode=sx(t.type,t.pendingProps,tt.current),su=t,lu=!0,a=P,hb(t.type)?(rx=a,P=nx(r.firstChild)):P=a),o_(e,t,t.pendingProps.children,n),h_(e,t),e===null&&(t.flags|=4194304),t.child;case 5:return e===null&&F&&((a=r=P)&&((r=C8(r,t.type,t.pendingProps,lu))===null?a=!1:(t.stateNode=r,su=t,P=nx(r.firstChild),lu=!1,a=!0)),a||du(t)),at(t),a=t.type,o=t.pendingProps,s=e===null?null:e.memoizedProps,r=o.children,sb(a,o)?r=null:s!==null&&sb(a,s)&&(t.flags|=32),t.memoizedState!==null&&(a=wp(e,t,em,null,null,n),_5._currentValue=a),h_(e,t),o_(e,t,r,n),t.child;case 6:return e===null&&F&&((e=n=P)&&((n=w8(n,t.pendingProps,lu))===null?e=!1:(t.stateNode=n,su=t,P=null,e=!0)),e||du(t)),null;case 13:return C_(e,t,n);case 4:return rt(t,t.stateNode.containerInfo),r=t.pendingProps,e===null?t.child=pf(t,null,r,n):o_(e,t,r,n),t.child;case 11:return s_(e,t,t.type,t.pendingProps,n);case 7:return r=t.pendingProps,h_(e,t),o_(e,t,r,n),t.child;case 8:case 12:return o_(e,t,t.pendingProps.children,n),t.child;case 10:return o1(e,t,n);case 9:return a=t.type._context,r=t.pendingProps.children,ed(t),a=td(a),r=r(a),t.flags|=1,o_(e,t,r,n),t.child;case 14:return c_(e,t,t.type,t.pendingProps,n);case 15:return l_(e,t,t.type,t.pendingProps,n);case 19:return a1(e,t,n);case 31:return m_(e,t,n);case 22:return H(e,t,n,t.pendingProps);case 24:return ed(t),r=td(sd),e===null?((a=xd())===null&&(a=K,o=cd(),a.pooledCache=o,o.refCount++,o!==null&&(a.pooledCacheLanes|=n),a=o),t.memoizedState={parent:r,cache:a},hf(t),xu(t,sd,a)):((e.lanes&n)!==0&&(gf(e,t),Cf(t,null,null,n),Sf()),a=e.memoizedState,o=t.memoizedState,a.parent===r?(r=o.cache,xu(t,sd,r),r!==a.cache&&wu(t,[sd],n,!0)):(a={parent:r,cache:r},t.memoizedState=a,t.lanes===0&&(t.memoizedState=t.updateQueue.baseState=a),xu(t,sd,r))),o_(e,t,t.pendingProps.children,n),t.child;case 30:return t.stateNode===null&&(t.stateNode={autoName:null,paired:null,clones:null,ref:null}),(r=t.pendingProps).name!=null&&r.name!==`auto`?t.flags|=e===null?18882560:18874368:F&&iu(t),e!==null&&e.memoizedProps.name!==r.name?t.flags|=4194816:h_(e,t),o_(e,t,r.children,n),t.child;case 29:throw t.pendingProps}throw Error(i(156,t.tag))}function d1(e){e.flags|=4}function f1(e,t,n,r,i){var a;if((a=!!(e.mode&32))&&(a=n===null?i5(t,r):i5(t,r)&&(r.src!==n.src||r.srcSet!==n.srcSet)),a){if(e.flags|=16777216,(i&335544128)===i){if(e.stateNode.complete)e.flags|=8192;else if(p4())e.flags|=8192;else throw rf=Ed,Td}}else e.flags&=-16777217}function p1(e,t){if(t.type!==`stylesheet`||t.state.loading&4)e.flags&=-16777217;else if(e.flags|=16777216,!a5(t)){if(p4())e.flags|=8192;else throw rf=Ed,Td}}function m1(e,t){t!==null&&(e.flags|=4),e.flags&16384&&(t=e.tag===22?536870912:gn(),e.lanes|=t,c2|=t)}function h1(e,t){if(!F)switch(e.tailMode){case`visible`:break;case`collapsed`:for(var n=e.tail,r=null;n!==null;)n.alternate!==null&&(r=n),n=n.sibling;r===null?t||e.tail===null?e.tail=null:e.tail.sibling=null:r.sibling=null;break;default:for(t=e.tail,n=null;t!==null;)t.alternate!==null&&(n=t),t=t.sibling;n===null?e.tail=null:n.sibling=null}}function g1(e){var t=e.alternate!==null&&e.alternate.child===e.child,n=0,r=0;if(t)for(var i=e.child;i!==null;)n|=i.lanes|i.childLanes,r|=i.subtreeFlags&0x47f00000,r|=i.flags&0x47f00000,i.return=e,i=i.sibling;else for(i=e.child;i!==null;)n|=i.lanes|i.childLanes,r|=i.subtreeFlags,r|=i.flags,i.return=e,i=i.sibling;return e.subtreeFlags|=r,e.childLanes=n,t}function _1(e,t,n){var r=t.pendingProps;switch(au(t),t.tag){case 16:case 15:case 0:case 11:case 7:case 8:case 12:case 9:case 14:case 1:return g1(t),null;case 3:return n=t.stateNode,r=null,e!==null&&(r=e.memoizedState.cache),t.memoizedState.cache!==r&&(t.flags|=2048),Su(sd),it(),n.pendingContext&&(n.context=n.pendingContext,n.pendingContext=null),(e===null||e.child===null)&&(mu(t)?d1(t):e===null||e.memoizedState.isDehydrated&&!(t.flags&256)||(t.flags|=1024,gu())),g1(t),null;case 26:var a=t.type,o=t.memoizedState;return e===null?(d1(t),o===null?(g1(t),f1(t,a,null,r,n)):(g1(t),p1(t,o))):o?o===e.memoizedState?(g1(t),t.flags&=-16777217):(d1(t),g1(t),p1(t,o)):((e=e.memoizedProps)!==r&&d1(t),g1(t),f1(t,a,e,r,n)),null;case 27:if(ot(t),n=tt.current,a=t.type,e!==null&&t.stateNode!=null)e.memoizedProps!==r&&d1(t);else{if(!r){if(t.stateNode===null)throw Error(i(166));return g1(t),t.subtreeFlags&=-33554433,null}e=Ee.current,mu(t)?fu(t,e):(e=sx(a,r,n),t.stateNode=e,d1(t))}return g1(t),t.subtreeFlags&=-33554433,null;case 5:if(ot(t),a=t.type,e!==null&&t.stateNode!=null)e.memoizedProps!==r&&d1(t);else{if(!r){if(t.stateNode===null)throw Error(i(166));return g1(t),t.subtreeFlags&=-33554433,null}if(o=Ee.current,mu(t))fu(t,o);else{var s=rb(tt.current);switch(o){case 1:o=s.createElementNS(`http://www.w3.org/2000/svg`,a);break;case 2:o=s.createElementNS(`http://www.w3.org/1998/Math/MathML`,a);break;default:switch(a){case`svg`:o=s.createElementNS(`http://www.w3.org/2000/svg`,a);break;case`math`:o=s.createElementNS(`http://www.w3.org/1998/Math/MathML`,a);break;case`script`:o=s.createElement(`div`),o.innerHTML=`<script><\/script>`,o=o.removeChild(o.firstChild);break;case`select`:o=typeof r.is==`string`?s.createElement(`select`,{is:r.is}):s.createElement(`select`),r.multiple?o.multiple=!0:r.size&&(o.size=r.size);break;default:o=typeof r.is==`string`?s.createElement(a,{is:r.is}):s.createElement(a)}}o[er]=t,o[tr]=r;e:for(s=t.child;s!==null;){if(s.tag===5||s.tag===6)o.appendChild(s.stateNode);else if(s.tag!==4&&s.tag!==27&&s.child!==null){s.child.return=s,s=s.child;continue}if(s===t)break;for(;s.sibling===null;){if(s.return===null||s.return===t)break e;s=s.return}s.sibling.return=s.return,s=s.sibling}switch(t.stateNode=o,C6(o,a,r),a){case`button`:case`input`:case`select`:case`textarea`:r=!!r.autoFocus;break;case`img`:r=!0;break;default:r=!1}r&&d1(t)}}return g1(t),t.subtreeFlags&=-33554433,f1(t,t.type,e===null?null:e.memoizedProps,t.pendingProps,n),null;case 6:if(e&&t.stateNode!=null)e.memoizedProps!==r&&d1(t);else{if(typeof r!=`string`&&t.stateNode===null)throw Error(i(166));if(e=tt.current,mu(t)){if(e=t.stateNode,n=t.memoizedProps,r=null,(a=su)!==null)switch(a.tag){case 27:case 5:r=a.memoizedProps}e[er]=t,(e=!!(e.nodeValue===n||r!==null&&!0===r.suppressHydrationWarning||x6(e.nodeValue,n)))||du(t,!0)}else e=rb(e).createTextNode(r),e[er]=t,t.stateNode=e}return g1(t),null;case 31:if(n=t.memoizedState,e===null||e.memoizedState!==null){if(r=mu(t),n!==null){if(e===null){if(!r)throw Error(i(318));if(e=t.memoizedState,!(e=e===null?null:e.dehydrated))throw Error(i(557));e[er]=t}else hu(),!(t.flags&128)&&(t.memoizedState=null),t.flags|=4;g1(t),e=!1}else n=gu(),e!==null&&e.memoizedState!==null&&(e.memoizedState.hydrationErrors=n),e=!0;if(!e)return t.flags&256?(lp(t),t):(lp(t),null);if(t.flags&128)throw Error(i(558))}return g1(t),null;case 13:if(r=t.memoizedState,e===null||e.memoizedState!==null&&e.memoizedState.dehydrated!==null){if(a=mu(t),r!==null&&r.dehydrated!==null){if(e===null){if(!a)throw Error(i(318));if(a=t.memoizedState,!(a=a===null?null:a.dehydrated))throw Error(i(317));a[er]=t}else hu(),!(t.flags&128)&&(t.memoizedState=null),t.flags|=4;g1(t),a=!1}else a=gu(),e!==null&&e.memoizedState!==null&&(e.memoizedState.hydrationErrors=a),a=!0;if(!a)return t.flags&256?(lp(t),t):(lp(t),null)}return lp(t),t.flags&128?(t.lanes=n,t):(n=r!==null,e=e!==null&&e.memoizedState!==null,n&&(r=t.child,a=null,r.alternate!==null&&r.alternate.memoizedState!==null&&r.alternate.memoizedState.cachePool!==null&&(a=r.alternate.memoizedState.cachePool.pool),o=null,r.memoizedState!==null&&r.memoizedState.cachePool!==null&&(o=r.memoizedState.cachePool.pool),o!==a&&(r.flags|=2048)),n!==e&&n&&(t.child.flags|=8192),m1(t,t.updateQueue),g1(t),null);case 4:return it(),e===null&&d6(t.stateNode.containerInfo),t.flags|=67108864,g1(t),null;case 10:return Su(t.type),g1(t),null;case 19:if(fp(t),(r=t.memoizedState)===null)return g1(t),null;if(a=!!(t.flags&128),(o=r.rendering)===null){if(a)h1(r,!1);else{if(r2!==0||e!==null&&e.flags&128)for(e=t.child;e!==null;){if((o=pp(e))!==null){for(t.flags|=128,h1(r,!1),e=o.updateQueue,t.updateQueue=e,m1(t,e),t.subtreeFlags=0,e=n,n=t.child;n!==null;)fl(n,e),n=n.sibling;return dp(t,up.current&1|2),F&&nu(t,r.treeForkCount),t.child}e=e.sibling}r.tail!==null&&yt()>m2&&(t.flags|=128,a=!0,h1(r,!1),t.lanes=4194304)}}else{if(!a){if((e=pp(o))!==null){if(t.flags|=128,a=!0,e=e.updateQueue,t.updateQueue=e,m1(t,e),h1(r,!0),r.tail===null&&r.tailMode!==`collapsed`&&r.tailMode!==`visible`&&!o.alternate&&!F)return g1(t),null}else 2*yt()-r.renderingStartTime>m2&&n!==536870912&&(t.flags|=128,a=!0,h1(r,!1),t.lanes=4194304)}r.isBackwards?(o.sibling=t.child,t.child=o):((e=r.last)===null?t.child=o:e.sibling=o,r.last=o)}if(r.tail!==null){e=r.tail;e:{for(n=e;n!==null;){if(n.alternate!==null){n=!1;break e}n=n.sibling}n=!0}return r.rendering=e,r.tail=e.sibling,r.renderingStartTime=yt(),e.sibling=null,o=up.current,o=a?o&1|2:o&1,r.tailMode===`visible`||r.tailMode===`collapsed`||!n||F?dp(t,o):(n=o,Te(rp,t),Te(up,n),ip===null&&(ip=t)),F&&nu(t,r.treeForkCount),e}return g1(t),null;case 22:case 23:return lp(t),np(),r=t.memoizedState!==null,e===null?r&&(t.flags|=8192):e.memoizedState!==null!==r&&(t.flags|=8192),r?n&536870912&&!(t.flags&128)&&(g1(t),t.subtreeFlags&6&&(t.flags|=8192)):g1(t),(n=t.updateQueue)!==null&&m1(t,n.retryQueue),n=null,e!==null&&e.memoizedState!==null&&e.memoizedState.cachePool!==null&&(n=e.memoizedState.cachePool.pool),r=null,t.memoizedState!==null&&t.memoizedState.cachePool!==null&&(r=t.memoizedState.cachePool.pool),r!==n&&(t.flags|=2048),e!==null&&we(bd),null;case 24:return n=null,e!==null&&(n=e.memoizedState.cache),t.memoizedState.cache!==n&&(t.flags|=2048),Su(sd),g1(t),null;case 25:return null;case 30:return t.flags|=33554432,g1(t),null}throw Error(i(156,t.tag))}function v1(e,t){switch(au(t),t.tag){case 1:return(e=t.flags)&65536?(t.flags=e&-65537|128,t):null;case 3:return Su(sd),it(),(e=t.flags)&65536&&!(e&128)?(t.flags=e&-65537|128,t):null;case 26:case 27:case 5:return ot(t),null;case 31:if(t.memoizedState!==null){if(lp(t),t.alternate===null)throw Error(i(340));hu()}return(e=t.flags)&65536?(t.flags=e&-65537|128,t):null;case 13:if(lp(t),(e=t.memoizedState)!==null&&e.dehydrated!==null){if(t.alternate===null)throw Error(i(340));hu()}return(e=t.flags)&65536?(t.flags=e&-65537|128,t):null;case 19:return fp(t),(e=t.flags)&65536?(t.flags=e&-65537|128,(e=t.memoizedState)!==null&&(e.rendering=null,e.tail=null),t.flags|=4,t):null;case 4:return it(),null;case 10:return Su(t.type),null;case 22:case 23:return lp(t),np(),e!==null&&we(bd),(e=t.flags)&65536?(t.flags=e&-65537|128,t):null;case 24:return Su(sd),null;default:return null}}function y1(e,t){switch(au(t),t.tag){case 3:Su(sd),it();break;case 26:case 27:case 5:ot(t);break;case 4:it();break;case 31:t.memoizedState!==null&&lp(t);break;case 13:lp(t);break;case 19:fp(t);break;case 10:Su(t.type);break;case 22:case 23:lp(t),np(),e!==null&&we(bd);break;case 24:Su(sd)}}function b1(e,t){try{var n=t.updateQueue,r=n===null?null:n.lastEffect;if(r!==null){var i=r.next;n=i;do{if((n.tag&e)===e){r=void 0;var a=n.create,o=n.inst;r=a(),o.destroy=r}n=n.next}while(n!==i)}}catch(e){Z(t,t.return,e)}}function x1(e,t,n){try{var r=t.updateQueue,i=r===null?null:r.lastEffect;if(i!==null){var a=i.next;r=a;do{if((r.tag&e)===e){var o=r.inst,s=o.destroy;if(s!==void 0){o.destroy=void 0,i=t;var c=n,l=s;try{l()}catch(e){Z(i,c,e)}}}r=r.next}while(r!==a)}}catch(e){Z(t,t.return,e)}}function S1(e){var t=e.updateQueue;if(t!==null){var n=e.stateNode;try{R(t,n)}catch(t){Z(e,e.return,t)}}}function C1(e,t,n){n.props=xg(e.type,e.memoizedProps),n.state=e.memoizedState;try{n.componentWillUnmount()}catch(n){Z(e,t,n)}}function w1(e,t){try{var n=e.ref;if(n!==null){switch(e.tag){case 26:case 27:case 5:var r=e.stateNode;break;case 30:var i=e.stateNode,a=xc(e.memoizedProps,i);(i.ref===null||i.ref.name!==a)&&(i.ref=e8(a)),r=i.ref;break;case 7:if(e.stateNode===null){var o=new t8(e);f(e.child,!1,v8,o,void 0,void 0),e.stateNode=o}r=e.stateNode;break;default:r=e.stateNode}typeof n==`function`?e.refCleanup=n(r):n.current=r}}catch(n){Z(e,t,n)}}function T1(e,t){var n=e.ref,r=e.refCleanup;if(n!==null){if(typeof r==`function`)try{r()}catch(n){Z(e,t,n)}finally{e.refCleanup=null,(e=e.alternate)!=null&&(e.refCleanup=null)}else if(typeof n==`function`)try{n(null)}catch(n){Z(e,t,n)}else n.current=null}}function E1(e,t){if((e.tag===5||e.tag===27||e.tag===6)&&e.alternate===null&&t!==null)for(var n=0;n<t.length;n++)b8(e.stateNode,t[n])}function e0(e){for(var t=e.return;t!==null&&(r0(t)&&b8(e.stateNode,t.stateNode),!n0(t));)t=t.return}function t0(e){for(var t=e.return;t!==null&&(r0(t)&&x8(e.stateNode,t.stateNode),!n0(t));)t=t.return}function n0(e){return e.tag===5||e.tag===3||e.tag===27}function r0(e){return e&&e.tag===7&&e.stateNode!==null}function i0(e){var t=e.type,n=e.memoizedProps,r=e.stateNode;try{switch(t){case`button`:case`input`:case`select`:case`textarea`:n.autoFocus&&r.focus();break;case`img`:n.src?r.src=n.src:n.srcSet&&(r.srcset=n.srcSet)}}catch(t){Z(e,e.return,t)}}function a0(e,t,n){try{var r=e.stateNode;T6(r,e.type,n,t),r[tr]=t}catch(t){Z(e,e.return,t)}}function o0(e){return e.tag===5||e.tag===3||e.tag===26||e.tag===27&&hb(e.type)||e.tag===4}function s0(e){e:for(;;){for(;e.sibling===null;){if(e.return===null||o0(e.return))return null;e=e.return}for(e.sibling.return=e.return,e=e.sibling;e.tag!==5&&e.tag!==6&&e.tag!==18;){if(e.tag===27&&hb(e.type)||e.flags&2||e.child===null||e.tag===4)continue e;e.child.return=e,e=e.child}if(!(e.flags&2))return e.stateNode}}function c0(e,t,n,r){var i=e.tag;if(i===5||i===6)i=e.stateNode,t?(n.nodeType===9?n.body:n.nodeName===`HTML`?n.ownerDocument.body:n).insertBefore(i,t):((t=n.nodeType===9?n.body:n.nodeName===`HTML`?n.ownerDocument.body:n).appendChild(i),(n=n._reactRootContainer)!=null||t.onclick!==null||(t.onclick=Si)),E1(e,r),j=!0;else if(i!==4&&(i===27&&(E1(e,r),r=null,hb(e.type)&&(n=e.stateNode,t=null)),(e=e.child)!==null))for(c0(e,t,n,r),e=e.sibling;e!==null;)c0(e,t,n,r),e=e.sibling}function l0(e,t,n,r){var i=e.tag;if(i===5||i===6)i=e.stateNode,t?n.insertBefore(i,t):n.appendChild(i),E1(e,r),j=!0;else if(i!==4&&(i===27&&(E1(e,r),r=null,hb(e.type)&&(n=e.stateNode)),(e=e.child)!==null))for(l0(e,t,n,r),e=e.sibling;e!==null;)l0(e,t,n,r),e=e.sibling}function u0(e){var t=e.stateNode,n=e.memoizedProps;try{for(var r=e.type,i=t.attributes;i.length;)t.removeAttributeNode(i[0]);C6(t,r,n),t[er]=e,t[tr]=n}catch(t){Z(e,e.return,t)}}var d0=!1,f0=null;function p0(e){(e.tag===30||e.subtreeFlags&33554432)&&(d0=!0)}var m0=null;function h0(){var e=m0;return m0=null,e}var g0=0;function _0(e,t,n,r,i){return g0=0,v0(e.child,t,n,r,i)}function v0(e,t,n,r,i){for(var a=!1;e!==null;){if(e.tag===5){var o=e.stateNode;if(r!==null){var s=xb(o);r.push(s),s.view&&(a=!0)}else a||xb(o).view&&(a=!0);d0=!0,vb(o,g0===0?t:t+`_`+g0,n),g0++}else e.tag===22&&e.memoizedState!==null||e.tag===30&&i||v0(e.child,t,n,r,i)&&(a=!0);e=e.sibling}return a}function y0(e,t){for(;e!==null;)e.tag===5?yb(e.stateNode,e.memoizedProps):e.tag===22&&e.memoizedState!==null||e.tag===30&&t||y0(e.child,t),e=e.sibling}function b0(e){if(e.subtreeFlags&18874368)for(e=e.child;e!==null;){if((e.tag!==22||e.memoizedState===null)&&(b0(e),e.tag===30&&e.flags&18874368&&e.stateNode.paired)){var t=e.memoizedProps;if(t.name==null||t.name===`auto`)throw Error(i(544));var n=t.name;(t=Cc(t.default,t.share))!==`none`&&(_0(e,n,t,null,!1)||y0(e.child,!1))}e=e.sibling}}function x0(e,t){if(e.tag===30){var n=e.stateNode,r=e.memoizedProps,i=xc(r,n),a=Cc(r.default,n.paired?r.share:r.enter);a===`none`?b0(e):_0(e,i,a,null,!1)?(b0(e),n.paired||t||r4(e,r.onEnter)):y0(e.child,!1)}else if(e.subtreeFlags&33554432)for(e=e.child;e!==null;)x0(e,t),e=e.sibling;else b0(e)}function S0(e){if(f0!==null&&f0.size!==0){var t=f0;if(e.subtreeFlags&18874368)for(e=e.child;e!==null;){if(e.tag!==22||e.memoizedState===null){if(e.tag===30&&e.flags&18874368){var n=e.memoizedProps,r=n.name;if(r!=null&&r!==`auto`){var i=t.get(r);if(i!==void 0){var a=Cc(n.default,n.share);if(a!==`none`&&(_0(e,r,a,null,!1)?(a=e.stateNode,i.paired=a,a.paired=i,r4(e,n.onShare)):y0(e.child,!1)),t.delete(r),t.size===0)break}}}S0(e)}e=e.sibling}}}function C0(e){if(e.tag===30){var t=e.memoizedProps,n=xc(t,e.stateNode),r=f0===null?void 0:f0.get(n),i=Cc(t.default,r===void 0?t.exit:t.share);i!==`none`&&(_0(e,n,i,null,!1)?r===void 0?r4(e,t.onExit):(i=e.stateNode,r.paired=i,i.paired=r,f0.delete(n),r4(e,t.onShare)):y0(e.child,!1)),f0!==null&&S0(e)}else if(e.subtreeFlags&33554432)for(e=e.child;e!==null;)C0(e),e=e.sibling;else f0!==null&&S0(e)}function w0(e){for(e=e.child;e!==null;){if(e.tag===30){var t=e.memoizedProps,n=xc(t,e.stateNode);t=Cc(t.default,t.update),e.flags&=-5,t!==`none`&&_0(e,n,t,e.memoizedState=[],!1)}else e.subtreeFlags&33554432&&w0(e);e=e.sibling}}function T0(e){if(e.subtreeFlags&18874368)for(e=e.child;e!==null;){if(e.tag!==22||e.memoizedState===null){if(e.tag===30&&e.flags&18874368){var t=e.stateNode;t.paired!==null&&(t.paired=null,y0(e.child,!1))}T0(e)}e=e.sibling}}function E0(e){if(e.tag===30)e.stateNode.paired=null,y0(e.child,!1),T0(e);else if(e.subtreeFlags&33554432)for(e=e.child;e!==null;)E0(e),e=e.sibling;else T0(e)}function ev(e){for(e=e.child;e!==null;)e.tag===30?y0(e.child,!1):e.subtreeFlags&33554432&&ev(e),e=e.sibling}function tv(e,t,n,r,i,a,o){for(var s=!1;t!==null;){if(t.tag===5){var c=t.stateNode;if(a!==null&&g0<a.length){var l=a[g0],u=xb(c);(l.view||u.view)&&(s=!0);var d;if(d=!(e.flags&4)){if(u.clip)d=!0;else{d=l.rect;var f=u.rect;d=d.y!==f.y||d.x!==f.x||d.height!==f.height||d.width!==f.width}}d&&(e.flags|=4),u.abs?u=!l.abs:(l=l.rect,u=u.rect,u=l.height!==u.height||l.width!==u.width),u&&(e.flags|=32)}else e.flags|=32;e.flags&4&&vb(c,g0===0?n:n+`_`+g0,i),s&&e.flags&4||(m0===null&&(m0=[]),m0.push(c,g0===0?r:r+`_`+g0,t.memoizedProps)),g0++}else(t.tag!==22||t.memoizedState===null)&&(t.tag===30&&o?e.flags|=t.flags&32:tv(e,t.child,n,r,i,a,o)&&(s=!0));t=t.sibling}return s}function nv(e,t){for(e=e.child;e!==null;){if(e.tag===30){var n=e.memoizedProps,r=e.stateNode,i=xc(n,r),a=Cc(n.default,n.update);if(t){r=r.clones;var o=r===null?null:r.map(Sb)}else o=e.memoizedState,e.memoizedState=null;r=e;var s=e.child;g0=0,i=tv(r,s,i,i,a,o,!1),e.flags&4&&i&&(t||r4(e,n.onUpdate))}else e.subtreeFlags&33554432&&nv(e,t);e=e.sibling}}var rv=!1,U=!1,iv=!1,av=!1,ov=typeof WeakSet==`function`?WeakSet:Set,sv=null,cv=!1,lv=!1,uv=!1,dv=!1;function fv(e,t,n){if(e=e.containerInfo,tb=T5,e=ws(e),Ts(e)){if(`selectionStart`in e)var r={start:e.selectionStart,end:e.selectionEnd};else e:{r=(r=e.ownerDocument)&&r.defaultView||window;var i=r.getSelection&&r.getSelection();if(i&&i.rangeCount!==0){r=i.anchorNode;var a=i.anchorOffset,o=i.focusNode;i=i.focusOffset;try{r.nodeType,o.nodeType}catch{r=null;break e}var s=0,c=-1,l=-1,u=0,d=0,f=e,p=null;t:for(;;){for(var m;f!==r||a!==0&&f.nodeType!==3||(c=s+a),f!==o||i!==0&&f.nodeType!==3||(l=s+i),f.nodeType===3&&(s+=f.nodeValue.length),(m=f.firstChild)!==null;)p=f,f=m;for(;;){if(f===e)break t;if(p===r&&++u===a&&(c=s),p===o&&++d===i&&(l=s),(m=f.nextSibling)!==null)break;f=p,p=f.parentNode}f=m}r=c===-1||l===-1?null:{start:c,end:l}}else r=null}r||={start:0,end:0}}else r=null;for(nb={focusedElem:e,selectionRange:r},T5=!1,n=(n&335544064)===n,sv=t,t=n?9270:1024;sv!==null;){if(e=sv,n&&(r=e.deletions)!==null)for(a=0;a<r.length;a++)n&&C0(r[a]);if(e.alternate===null&&e.flags&2)n&&p0(e),pv(n);else{if(e.tag===22){if(r=e.alternate,e.memoizedState!==null){r!==null&&r.memoizedState===null&&n&&C0(r),pv(n);continue}if(r!==null&&r.memoizedState!==null){n&&p0(e),pv(n);continue}}r=e.child,(e.subtreeFlags&t)!==0&&r!==null?(r.return=e,sv=r):(n&&w0(e),pv(n))}}f0=null}function pv(e){for(;sv!==null;){var t=sv,n=e,r=t.alternate,a=t.flags;switch(t.tag){case 0:case 11:case 15:break;case 1:if(a&1024&&r!==null){n=void 0,a=r.memoizedProps,r=r.memoizedState;var o=t.stateNode;try{var s=xg(t.type,a);n=o.getSnapshotBeforeUpdate(s,r),o.__reactInternalSnapshotBeforeUpdate=n}catch(e){Z(t,t.return,e)}}break;case 3:if(a&1024){if(r=t.stateNode.containerInfo,(n=r.nodeType)===9)S8(r);else if(n===1)switch(r.nodeName){case`HEAD`:case`HTML`:case`BODY`:S8(r);break;default:r.textContent=``}}break;case 5:case 26:case 27:case 6:case 4:case 17:break;case 30:n&&r!==null&&(n=xc(r.memoizedProps,r.stateNode),a=t.memoizedProps,(a=Cc(a.default,a.update))!==`none`&&_0(r,n,a,r.memoizedState=[],!0));break;default:if(a&1024)throw Error(i(163))}if((r=t.sibling)!==null){r.return=t.return,sv=r;break}sv=t.return}}function mv(e,t,n){var r=n.flags;switch(n.tag){case 0:case 11:case 15:oy(e,n),r&4&&b1(5,n);break;case 1:if(oy(e,n),r&4){if(e=n.stateNode,t===null)try{e.componentDidMount()}catch(e){Z(n,n.return,e)}else{var i=xg(n.type,t.memoizedProps);t=t.memoizedState;try{e.componentDidUpdate(i,t,e.__reactInternalSnapshotBeforeUpdate)}catch(e){Z(n,n.return,e)}}}r&64&&S1(n),r&512&&w1(n,n.return);break;case 3:if(oy(e,n),r&64&&(e=n.updateQueue)!==null){if(t=null,n.child!==null)switch(n.child.tag){case 27:case 5:case 1:t=n.child.stateNode}try{R(e,t)}catch(e){Z(n,n.return,e)}}break;case 27:t===null&&r&4&&u0(n);case 26:case 5:oy(e,n),t===null&&r&4&&i0(n),r&512&&w1(n,n.return);break;case 12:oy(e,n);break;case 31:oy(e,n),r&4&&Cv(e,n);break;case 13:oy(e,n),r&4&&W(e,n),r&64&&(e=n.memoizedState)!==null&&(e=e.dehydrated)!==null&&(n=p3.bind(null,n),tx(e,n));break;case 22:if(!(r=n.memoizedState!==null||rv)){var a=t!==null&&t.memoizedState!==null||U;t=rv,i=U,rv=r,(U=a)&&!i?(r=2,n.subtreeFlags&8772&&(r|=1),cy(e,n,r)):oy(e,n),rv=t,U=i}break;case 30:oy(e,n),r&512&&w1(n,n.return);break;case 7:r&512&&w1(n,n.return);default:oy(e,n)}}function hv(e,t){for(e=e.child;e!==null;)gv(e,t),e=e.sibling}function gv(e,t){switch(e.tag){case 5:case 26:try{var n=e.stateNode;if(t){var r=n.style;typeof r.setProperty==`function`?r.setProperty(`display`,`none`,`important`):r.display=`none`}else{var i=e.stateNode,a=e.memoizedProps.style,o=a!=null&&a.hasOwnProperty(`display`)?a.display:null;i.style.display=o==null||typeof o==`boolean`?``:(``+o).trim()}}catch(t){Z(e,e.return,t)}_v(e,t);break;case 6:try{e.stateNode.nodeValue=t?``:e.memoizedProps,j=!0}catch(t){Z(e,e.return,t)}break;case 18:try{var s=e.stateNode;t?_b(s,!0):_b(e.stateNode,!1)}catch(t){Z(e,e.return,t)}break;case 22:case 23:e.memoizedState===null&&hv(e,t);break;default:hv(e,t)}}function _v(e,t){if(e.subtreeFlags&67108864)for(e=e.child;e!==null;){e:{var n=e,r=t;switch(n.tag){case 4:gv(n,r);break e;case 22:n.memoizedState===null&&_v(n,r);break e;default:_v(n,r)}}e=e.sibling}}function vv(e){var t=e.alternate;t!==null&&(e.alternate=null,vv(t)),e.child=null,e.deletions=null,e.sibling=null,e.tag===5&&(t=e.stateNode)!==null&&lr(t),e.stateNode=null,e.return=null,e.dependencies=null,e.memoizedProps=null,e.memoizedState=null,e.pendingProps=null,e.stateNode=null,e.updateQueue=null}var yv=null,bv=!1;function xv(e,t,n){for(n=n.child;n!==null;)Sv(e,t,n),n=n.sibling}function Sv(e,t,n){if(nn&&typeof nn.onCommitFiberUnmount==`function`)try{nn.onCommitFiberUnmount(tn,n)}catch{}switch(n.tag){case 26:U||T1(n,t),xv(e,t,n),n.memoizedState?n.memoizedState.count--:n.stateNode&&!U&&(n=n.stateNode).parentNode.removeChild(n);break;case 27:U||T1(n,t),t0(n);var r=yv,i=bv;hb(n.type)&&(yv=n.stateNode,bv=!1),xv(e,t,n),cx(n.stateNode,n.type,n.memoizedProps),yv=r,bv=i;break;case 5:U||T1(n,t),t0(n);case 6:if(n.tag===6&&t0(n),r=yv,i=bv,yv=null,xv(e,t,n),yv=r,bv=i,yv!==null){if(bv)try{(yv.nodeType===9?yv.body:yv.nodeName===`HTML`?yv.ownerDocument.body:yv).removeChild(n.stateNode),j=!0}catch(e){Z(n,t,e)}else try{yv.removeChild(n.stateNode),j=!0}catch(e){Z(n,t,e)}}break;case 18:yv!==null&&(bv?(e=yv,gb(e.nodeType===9?e.body:e.nodeName===`HTML`?e.ownerDocument.body:e,n.stateNode),w7(e)):gb(yv,n.stateNode));break;case 4:r=yv,i=bv,yv=n.stateNode.containerInfo,bv=!0,xv(e,t,n),yv=r,bv=i;break;case 0:case 11:case 14:case 15:x1(2,n,t),U||x1(4,n,t),xv(e,t,n);break;case 1:U||(T1(n,t),typeof(r=n.stateNode).componentWillUnmount==`function`&&C1(n,t,r)),xv(e,t,n);break;case 21:xv(e,t,n);break;case 22:U=(r=U)||n.memoizedState!==null,xv(e,t,n),U=r;break;case 30:T1(n,t),xv(e,t,n);break;case 7:U||T1(n,t),xv(e,t,n);break;default:xv(e,t,n)}}function Cv(e,t){if(t.memoizedState===null&&(e=t.alternate)!==null&&(e=e.memoizedState)!==null){e=e.dehydrated;try{w7(e)}catch(e){Z(t,t.return,e)}}}function W(e,t){if(t.memoizedState===null&&(e=t.alternate)!==null&&(e=e.memoizedState)!==null&&(e=e.dehydrated)!==null)try{w7(e)}catch(e){Z(t,t.return,e)}}function wv(e){switch(e.tag){case 31:case 13:case 19:var t=e.stateNode;return t===null&&(t=e.stateNode=new ov),t;case 22:return e=e.stateNode,(t=e._retryCache)===null&&(t=e._retryCache=new ov),t;default:throw Error(i(435,e.tag))}}function Tv(e,t){var n=wv(e);t.forEach(function(t){if(!n.has(t)){n.add(t);var r=m3.bind(null,e,t);t.then(r,r)}})}function Ev(e,t,n){var r=t.deletions;if(r!==null)for(var a=0;a<r.length;a++){var o=r[a],s=e,c=t,l=c;e:for(;l!==null;){switch(l.tag){case 27:if(hb(l.type)){yv=l.stateNode,bv=!1;break e}break;case 5:yv=l.stateNode,bv=!1;break e;case 3:case 4:yv=l.stateNode.containerInfo,bv=!0;break e}l=l.return}if(yv===null)throw Error(i(160));Sv(s,c,o),yv=null,bv=!1,(s=o.alternate)!==null&&(s.return=null),o.return=null}if(t.subtreeFlags&13886)for(t=t.child;t!==null;)ty(t,e,n),t=t.sibling}var ey=null;function ty(e,t,n){var r=e.alternate,a=e.flags;switch(e.tag){case 0:case 11:case 14:case 15:if(a&4&&(r=e.updateQueue,(r=r===null?null:r.events)!==null))for(var o=0;o<r.length;o++){var s=r[o];s.ref.impl=s.nextImpl}Ev(t,e,n),ny(e),a&4&&(x1(3,e,e.return),b1(3,e),x1(5,e,e.return));break;case 1:Ev(t,e,n),ny(e),a&512&&(U||r===null||T1(r,r.return)),a&64&&rv&&(e=e.updateQueue)!==null&&(t=e.callbacks)!==null&&(n=e.shared.hiddenCallbacks,e.shared.hiddenCallbacks=n===null?t:n.concat(t));break;case 26:if(o=ey,Ev(t,e,n),ny(e),a&512&&(U||r===null||T1(r,r.return)),a&4){if(a=r===null?null:r.memoizedState,n=e.memoizedState,r===null){if(n===null){if(e.stateNode===null){if(rv)e.stateNode=ob(e.type,e.memoizedProps,t.containerInfo,e);else{e:{t=e.type,n=e.memoizedProps,a=o.ownerDocument||o;t:switch(t){case`title`:(!(r=a.getElementsByTagName(`title`)[0])||r[sr]||r[er]||r.namespaceURI===`http://www.w3.org/2000/svg`||r.hasAttribute(`itemprop`))&&(r=a.createElement(t),a.head.insertBefore(r,a.querySelector(`head > title`))),C6(r,t,n),r[er]=e,mr(r),t=r;break e;case`link`:if(o=t5(`link`,`href`,a).get(t+(n.href||``))){for(s=0;s<o.length;s++)if((r=o[s]).getAttribute(`href`)===(n.href==null||n.href===``?null:n.href)&&r.getAttribute(`rel`)===(n.rel==null?null:n.rel)&&r.getAttribute(`title`)===(n.title==null?null:n.title)&&r.getAttribute(`crossorigin`)===(n.crossOrigin==null?null:n.crossOrigin)){o.splice(s,1);break t}}r=a.createElement(t),C6(r,t,n),a.head.appendChild(r);break;case`meta`:if(o=t5(`meta`,`content`,a).get(t+(n.content||``))){for(s=0;s<o.length;s++)if((r=o[s]).getAttribute(`content`)===(n.content==null?null:``+n.content)&&r.getAttribute(`name`)===(n.name==null?null:n.name)&&r.getAttribute(`property`)===(n.property==null?null:n.property)&&r.getAttribute(`http-equiv`)===(n.httpEquiv==null?null:n.httpEquiv)&&r.getAttribute(`charset`)===(n.charSet==null?null:n.charSet)){o.splice(s,1);break t}}r=a.createElement(t),C6(r,t,n),a.head.appendChild(r);break;default:throw Error(i(468,t))}r[er]=e,mr(r),t=r}e.stateNode=t}}else rv||n5(o,e.type,e.stateNode)}else e.stateNode=Cx(o,n,e.memoizedProps)}else a===n?n===null&&e.stateNode!==null&&a0(e,e.memoizedProps,r.memoizedProps):(a===null?(t=r.stateNode)===null||U||t.parentNode.removeChild(t):a.count--,n===null?rv||n5(o,e.type,e.stateNode):Cx(o,n,e.memoizedProps))}break;case 27:Ev(t,e,n),ny(e),a&512&&(U||r===null||T1(r,r.return)),r!==null&&a&4&&a0(e,e.memoizedProps,r.memoizedProps);break;case 5:if(o=iv,iv=!1,Ev(t,e,n),iv=o,ny(e),a&512&&(U||r===null||T1(r,r.return)),e.flags&32){t=e.stateNode;try{mi(t,``),j=!0}catch(t){Z(e,e.return,t)}}a&4&&e.stateNode!=null&&(t=e.memoizedProps,a0(e,t,r===null?t:r.memoizedProps)),a&1024&&(av=!0);break;case 6:if(Ev(t,e,n),ny(e),a&4){if(e.stateNode===null)throw Error(i(162));t=e.memoizedProps,n=e.stateNode;try{n.nodeValue=t,j=!0}catch(t){Z(e,e.return,t)}}break;case 3:if(j=!1,e5=null,o=ey,ey=fx(t.containerInfo),Ev(t,e,n),ey=o,ny(e),a&4&&r!==null&&r.memoizedState.isDehydrated)try{w7(t.containerInfo)}catch(t){Z(e,e.return,t)}av&&(av=!1,ry(e)),j=!1;break;case 4:a=iv,iv=rv,r=wr(),o=ey,ey=fx(e.stateNode.containerInfo),Ev(t,e,n),ny(e),ey=o,j&&lv&&(uv=!0),j=r,iv=a;break;case 12:Ev(t,e,n),ny(e);break;case 31:Ev(t,e,n),ny(e),a&4&&(t=e.updateQueue)!==null&&(e.updateQueue=null,Tv(e,t));break;case 13:Ev(t,e,n),ny(e),e.child.flags&8192&&e.memoizedState!==null!=(r!==null&&r.memoizedState!==null)&&(f2=yt()),a&4&&(t=e.updateQueue)!==null&&(e.updateQueue=null,Tv(e,t));break;case 22:o=e.memoizedState!==null,s=r!==null&&r.memoizedState!==null;var c=rv,l=U,u=iv;rv=c||o,iv=u||o,U=l||s,Ev(t,e,n),U=l,iv=u,rv=c,ny(e),a&8192&&(t=e.stateNode,t._visibility=o?t._visibility&-2:t._visibility|1,!o||r===null||s||rv||U||(t=s||U,n=rv,r=U,rv=o||rv,U=t,sy(e,2),rv=n,U=r),!o&&iv||hv(e,o)),a&4&&(t=e.updateQueue)!==null&&(n=t.retryQueue)!==null&&(t.retryQueue=null,Tv(e,n));break;case 19:Ev(t,e,n),ny(e),a&4&&(t=e.updateQueue)!==null&&(e.updateQueue=null,Tv(e,t));break;case 30:a&512&&(U||r===null||T1(r,r.return)),a=wr(),o=lv,s=(n&335544064)===n,c=e.memoizedProps,lv=s&&Cc(c.default,c.update)!==`none`,Ev(t,e,n),ny(e),s&&r!==null&&j&&(e.flags|=4),lv=o,j=a;break;case 21:break;case 7:a&512&&(U||r===null||T1(r,r.return)),r&&r.stateNode!==null&&(r.stateNode._fragmentFiber=e);default:Ev(t,e,n),ny(e)}}function ny(e){var t=e.flags;if(t&2){try{for(var n,r=e.return;r!==null;){if(o0(r)){n=r;break}r=r.return}r=null;for(var a=e.return;a!==null;){if(r0(a)){var o=a.stateNode;r===null?r=[o]:r.push(o)}if(n0(a))break;a=a.return}var s=r;if(n==null)throw Error(i(160));switch(n.tag){case 27:var c=n.stateNode;l0(e,s0(e),c,s);break;case 5:var l=n.stateNode;n.flags&32&&(mi(l,``),n.flags&=-33),l0(e,s0(e),l,s);break;case 3:case 4:var u=n.stateNode.containerInfo;c0(e,s0(e),u,s);break;default:throw Error(i(161))}}catch(t){Z(e,e.return,t)}e.flags&=-3}t&4096&&(e.flags&=-4097)}function ry(e){if(e.subtreeFlags&1024)for(e=e.child;e!==null;){var t=e;ry(t),t.tag===5&&t.flags&1024&&(t=t.stateNode,T5=!0,t.reset(),T5=!1),e=e.sibling}}function iy(e,t){if(t.subtreeFlags&9270)for(t=t.child;t!==null;)ay(t,e),t=t.sibling;else nv(t,!1)}function ay(e,t){var n=e.alternate;if(n===null)x0(e,!1);else switch(e.tag){case 3:if(dv=cv=!1,h0(),iy(t,e),!cv&&!uv){if((e=m0)!==null)for(var r=0;r<e.length;r+=3){n=e[r];var i=e[r+1];yb(n,e[r+2]),(n=n.ownerDocument.documentElement)!==null&&n.animate({opacity:[0,0],pointerEvents:[`none`,`none`]},{duration:0,fill:`forwards`,pseudoElement:`::view-transition-group(`+i+`)`})}e=t.containerInfo,(e=e.nodeType===9?e.documentElement:e.ownerDocument.documentElement)!==null&&e.style.viewTransitionName===``&&(e.style.viewTransitionName=`none`,e.animate({opacity:[0,0],pointerEvents:[`none`,`none`]},{duration:0,fill:`forwards`,pseudoElement:`::view-transition-group(root)`}),e.animate({width:[0,0],height:[0,0]},{duration:0,fill:`forwards`,pseudoElement:`::view-transition`})),dv=!0}m0=null;break;case 5:iy(t,e);break;case 4:r=cv,cv=!1,iy(t,e),cv&&(uv=!0),cv=r;break;case 22:e.memoizedState===null&&(n.memoizedState===null?iy(t,e):x0(e,!1));break;case 30:r=cv,i=h0(),cv=!1,iy(t,e),cv&&(e.flags|=4);var a=e.memoizedProps,o=e.stateNode;t=xc(a,o),o=xc(n.memoizedProps,o);var s=Cc(a.default,a.update);s===`none`?t=!1:(a=n.memoizedState,n.memoizedState=null,n=e.child,g0=0,t=tv(e,n,t,o,s,a,!0),g0!==(a===null?0:a.length)&&(e.flags|=32)),e.flags&4&&t?(r4(e,e.memoizedProps.onUpdate),m0=i):i!==null&&(i.push.apply(i,m0),m0=i),cv=e.flags&32?!0:r;break;default:iy(t,e)}}function oy(e,t){if(t.subtreeFlags&8772)for(t=t.child;t!==null;)mv(e,t.alternate,t),t=t.sibling}function sy(e,t){for(e=e.child;e!==null;){var n=e,r=t;switch(n.tag){case 0:case 11:case 14:case 15:x1(4,n,n.return),sy(n,r);break;case 1:T1(n,n.return);var i=n.stateNode;typeof i.componentWillUnmount==`function`&&C1(n,n.return,i),sy(n,r);break;case 27:r&2&&cx(n.stateNode,n.type,n.memoizedProps);case 5:T1(n,n.return),n.tag!==5&&n.tag!==27||t0(n),sy(n,r);break;case 6:t0(n);break;case 26:T1(n,n.return),i=n.stateNode,n.memoizedState!==null||i===null||U||i.parentNode.removeChild(i),sy(n,r);break;case 22:n.memoizedState===null&&sy(n,r);break;case 30:T1(n,n.return),sy(n,r);break;case 7:T1(n,n.return);default:sy(n,r)}e=e.sibling}}function cy(e,t,n){for(n=t.subtreeFlags&8772?n:n&-2,t=t.child;t!==null;){var r=t.alternate,i=e,a=t,o=a.flags,s=!!(n&1);switch(a.tag){case 0:case 11:case 15:cy(i,a,n),b1(4,a);break;case 1:if(cy(i,a,n),r=a,typeof(i=r.stateNode).componentDidMount==`function`)try{i.componentDidMount()}catch(e){Z(r,r.return,e)}if(r=a,(i=r.updateQueue)!==null){var c=r.stateNode;try{var l=i.shared.hiddenCallbacks;if(l!==null)for(i.shared.hiddenCallbacks=null,i=0;i<l.length;i++)wf(l[i],c)}catch(e){Z(r,r.return,e)}}s&&o&64&&S1(a),w1(a,a.return);break;case 27:n&2&&u0(a);case 5:a.tag!==5&&a.tag!==27||e0(a),cy(i,a,n),s&&r===null&&o&4&&i0(a),w1(a,a.return);break;case 6:e0(a);break;case 26:c=a.stateNode,a.memoizedState!==null||c===null||rv||n5(fx(c.ownerDocument),a.type,c),cy(i,a,n),s&&r===null&&o&4&&i0(a),w1(a,a.return);break;case 12:cy(i,a,n);break;case 31:cy(i,a,n),s&&o&4&&Cv(i,a);break;case 13:cy(i,a,n),s&&o&4&&W(i,a);break;case 22:a.memoizedState===null&&cy(i,a,n),w1(a,a.return);break;case 30:cy(i,a,n),w1(a,a.return);break;case 7:w1(a,a.return);default:cy(i,a,n)}t=t.sibling}}function ly(e,t){var n=null;e!==null&&e.memoizedState!==null&&e.memoizedState.cachePool!==null&&(n=e.memoizedState.cachePool.pool),e=null,t.memoizedState!==null&&t.memoizedState.cachePool!==null&&(e=t.memoizedState.cachePool.pool),e!==n&&(e!=null&&e.refCount++,n!=null&&ld(n))}function uy(e,t){e=null,t.alternate!==null&&(e=t.alternate.memoizedState.cache),(t=t.memoizedState.cache)!==e&&(t.refCount++,e!=null&&ld(e))}function dy(e,t,n,r){var i=(n&335544064)===n;if(t.subtreeFlags&(i?10262:10256))for(t=t.child;t!==null;)fy(e,t,n,r),t=t.sibling;else i&&ev(t)}function fy(e,t,n,r){var i=(n&335544064)===n;i&&t.alternate===null&&t.return!==null&&t.return.alternate!==null&&E0(t);var a=t.flags;switch(t.tag){case 0:case 11:case 15:dy(e,t,n,r),a&2048&&b1(9,t);break;case 1:dy(e,t,n,r);break;case 3:dy(e,t,n,r),i&&dv&&(e=e.containerInfo,(e=e.nodeType===9?e.body:e.nodeName===`HTML`?e.ownerDocument.body:e).style.viewTransitionName===`root`&&(e.style.viewTransitionName=``),(e=e.ownerDocument.documentElement)!==null&&e.style.viewTransitionName===`none`&&(e.style.viewTransitionName=``)),a&2048&&(a=null,t.alternate!==null&&(a=t.alternate.memoizedState.cache),(t=t.memoizedState.cache)!==a&&(t.refCount++,a!=null&&ld(a)));break;case 12:if(a&2048){dy(e,t,n,r),a=t.stateNode;try{var o=t.memoizedProps,s=o.id,c=o.onPostCommit;typeof c==`function`&&c(s,t.alternate===null?`mount`:`update`,a.passiveEffectDuration,-0)}catch(e){Z(t,t.return,e)}}else dy(e,t,n,r);break;case 31:case 13:dy(e,t,n,r);break;case 23:break;case 22:o=t.stateNode,s=t.alternate,t.memoizedState===null?(i&&s!==null&&s.memoizedState!==null&&E0(t),o._visibility&2?dy(e,t,n,r):(o._visibility|=2,py(e,t,n,r,!!(t.subtreeFlags&10256)||!1))):(i&&s!==null&&s.memoizedState===null&&E0(s),o._visibility&2?dy(e,t,n,r):my(e,t)),a&2048&&ly(s,t);break;case 24:dy(e,t,n,r),a&2048&&uy(t.alternate,t);break;case 30:i&&(a=t.alternate)!==null&&(y0(a.child,!0),y0(t.child,!0)),dy(e,t,n,r);break;default:dy(e,t,n,r)}}function py(e,t,n,r,i){for(i&&=!!(t.subtreeFlags&10256)||!1,t=t.child;t!==null;){var a=e,o=t,s=n,c=r,l=o.flags;switch(o.tag){case 0:case 11:case 15:py(a,o,s,c,i),b1(8,o);break;case 23:break;case 22:var u=o.stateNode;o.memoizedState===null?(u._visibility|=2,py(a,o,s,c,i)):u._visibility&2?py(a,o,s,c,i):my(a,o),i&&l&2048&&ly(o.alternate,o);break;case 24:py(a,o,s,c,i),i&&l&2048&&uy(o.alternate,o);break;default:py(a,o,s,c,i)}t=t.sibling}}function my(e,t){if(t.subtreeFlags&10256)for(t=t.child;t!==null;){var n=e,r=t,i=r.flags;switch(r.tag){case 22:my(n,r),i&2048&&ly(r.alternate,r);break;case 24:my(n,r),i&2048&&uy(r.alternate,r);break;default:my(n,r)}t=t.sibling}}var hy=8192;function gy(e,t,n){if(e.subtreeFlags&hy)for(e=e.child;e!==null;)_y(e,t,n),e=e.sibling}function _y(e,t,n){switch(e.tag){case 26:gy(e,t,n),e.flags&hy&&(e.memoizedState===null?(e=e.stateNode,(t&335544128)===t&&s5(n,e)):c5(n,ey,e.memoizedState,e.memoizedProps));break;case 5:gy(e,t,n),e.flags&hy&&(e=e.stateNode,(t&335544128)===t&&s5(n,e));break;case 3:case 4:var r=ey;ey=fx(e.stateNode.containerInfo),gy(e,t,n),ey=r;break;case 22:e.memoizedState===null&&((r=e.alternate)!==null&&r.memoizedState!==null?(r=hy,hy=16777216,gy(e,t,n),hy=r):gy(e,t,n));break;case 30:if((e.flags&hy)!==0&&(r=e.memoizedProps.name)!=null&&r!==`auto`){var i=e.stateNode;i.paired=null,f0===null&&(f0=new Map),f0.set(r,i)}gy(e,t,n);break;default:gy(e,t,n)}}function vy(e){var t=e.alternate;if(t!==null&&(e=t.child)!==null){t.child=null;do t=e.sibling,e.sibling=null,e=t;while(e!==null)}}function yy(e){var t=e.deletions;if(e.flags&16){if(t!==null)for(var n=0;n<t.length;n++){var r=t[n];sv=r,Sy(r,e)}vy(e)}if(e.subtreeFlags&10256)for(e=e.child;e!==null;)by(e),e=e.sibling}function by(e){switch(e.tag){case 0:case 11:case 15:yy(e),e.flags&2048&&x1(9,e,e.return);break;case 3:case 12:yy(e);break;case 22:var t=e.stateNode;e.memoizedState!==null&&t._visibility&2&&(e.return===null||e.return.tag!==13)?(t._visibility&=-3,xy(e)):yy(e);break;default:yy(e)}}function xy(e){var t=e.deletions;if(e.flags&16){if(t!==null)for(var n=0;n<t.length;n++){var r=t[n];sv=r,Sy(r,e)}vy(e)}for(e=e.child;e!==null;){switch((t=e).tag){case 0:case 11:case 15:x1(8,t,t.return),xy(t);break;case 22:(n=t.stateNode)._visibility&2&&(n._visibility&=-3,xy(t));break;default:xy(t)}e=e.sibling}}function Sy(e,t){for(;sv!==null;){var n=sv;switch(n.tag){case 0:case 11:case 15:x1(8,n,t);break;case 23:case 22:if(n.memoizedState!==null&&n.memoizedState.cachePool!==null){var r=n.memoizedState.cachePool.pool;r!=null&&r.refCount++}break;case 24:ld(n.memoizedState.cache)}if((r=n.child)!==null)r.return=n,sv=r;else for(n=e;sv!==null;){r=sv;var i=r.sibling,a=r.return;if(vv(r),r===n){sv=null;break}if(i!==null){i.return=a,sv=i;break}sv=a}}}var Cy={getCacheForType:function(e){var t=td(sd),n=t.data.get(e);return n===void 0&&(n=e(),t.data.set(e,n)),n},cacheSignal:function(){return td(sd).controller.signal}},wy=typeof WeakMap==`function`?WeakMap:Map,G=0,K=null,q=null,J=0,Y=0,Ty=null,Ey=!1,e2=!1,t2=!1,n2=0,r2=0,i2=0,a2=0,o2=0,s2=0,c2=0,l2=null,u2=null,d2=!1,f2=0,p2=0,m2=1/0,h2=null,g2=null,X=0,_2=null,v2=null,y2=0,b2=0,x2=null,S2=null,C2=null,w2=null,T2=null,E2=0,e4=null;function t4(){return G&2&&J!==0?J&-J:O.T===null?wn():t6()}function n4(){if(s2===0){if(!(J&536870912)||F){var e=ln;!((ln<<=1)&3932160)&&(ln=262144),s2=e}else s2=536870912}return(e=rp.current)!==null&&(e.flags|=32),s2}function r4(e,t){if(t!=null){var n=e.stateNode,r=n.ref;r===null&&(r=n.ref=e8(xc(e.memoizedProps,n))),w2===null&&(w2=[]),w2.push(t.bind(null,r))}}function i4(e,t,n){(e===K&&(Y===2||Y===9)||e.cancelPendingCommit!==null)&&(d4(e,0),c4(e,J,s2,!1)),vn(e,n),G&2&&e===K||(e===K&&(!(G&2)&&(a2|=n),r2===4&&c4(e,J,s2,!1)),x3(e))}function a4(e,t,n){if(G&6)throw Error(i(327));var r=!n&&!(t&127)&&(t&e.expiredLanes)===0||pn(e,t),a=r?y4(e,t):_4(e,t,!0),o=r;do{if(a===0){e2&&!r&&c4(e,t,0,!1);break}if(n=e.current.alternate,o&&!s4(n))a=_4(e,t,!1),o=!1;else{if(a===2){if(o=t,e.errorRecoveryDisabledLanes&o)var s=0;else s=e.pendingLanes&-536870913,s=s===0?s&536870912?536870912:0:s;if(s!==0){t=s;e:{var c=e;a=l2;var l=c.current.memoizedState.isDehydrated;if(l&&(d4(c,s).flags|=256),(s=_4(c,s,!1))!==2&&s!==6){if(t2&&!l){c.errorRecoveryDisabledLanes|=o,a2|=o,a=4;break e}o=u2,u2=a,o!==null&&(u2===null?u2=o:u2.push.apply(u2,o))}a=s}if(o=!1,a!==2)continue}}if(a===1){d4(e,0),c4(e,t,0,!0);break}e:{switch(r=e,o=a){case 0:case 1:throw Error(i(345));case 4:if((t&4194048)!==t&&(t&62914560)!==t)break;case 6:c4(r,t,s2,!Ey);break e;case 2:u2=null;break;case 3:case 5:break;default:throw Error(i(329))}if((t&62914560)===t&&(a=f2+300-yt(),10<a)){if(c4(r,t,s2,!Ey),fn(r,0,!0)!==0)break e;y2=t,r.timeoutHandle=lb(o4.bind(null,r,n,u2,h2,d2,t,s2,a2,c2,Ey,o,`Throttled`,-0,0),a);break e}o4(r,n,u2,h2,d2,t,s2,a2,c2,Ey,o,null,-0,0)}break}}while(1);x3(e)}function o4(e,t,n,r,i,a,o,s,c,l,u,d,f,p){e.timeoutHandle=-1;var m=t.subtreeFlags,h=(a&335544064)===a;d=null,(h||m&8192||(m&16785408)==16785408)&&(d={stylesheets:null,count:0,imgCount:0,imgBytes:0,suspenseyImages:[],waitingForImages:!0,waitingForViewTransition:!1,unsuspend:Si},f0=null,_y(t,a,d),h&&(m=d,h=e.containerInfo,(h=(h.nodeType===9?h:h.ownerDocument).__reactViewTransition)!=null&&(m.count++,m.waitingForViewTransition=!0,m=f5.bind(m),h.finished.then(m,m))),m=(a&62914560)===a?f2-yt():(a&4194048)===a?p2-yt():0,(m=u5(d,m))!==null)?(y2=a,e.cancelPendingCommit=m(E4.bind(null,e,t,a,n,r,i,o,s,c,l,u,d,null,f,p)),c4(e,a,o,!l)):E4(e,t,a,n,r,i,o,s,c,l,u,d)}function s4(e){for(var t=e;;){var n=t.tag;if((n===0||n===11||n===15)&&t.flags&16384&&(n=t.updateQueue)!==null&&(n=n.stores)!==null)for(var r=0;r<n.length;r++){var i=n[r],a=i.getSnapshot;i=i.value;try{if(!vs(a(),i))return!1}catch{return!1}}if(n=t.child,t.subtreeFlags&16384&&n!==null)n.return=t,t=n;else{if(t===e)break;for(;t.sibling===null;){if(t.return===null||t.return===e)return!0;t=t.return}t.sibling.return=t.return,t=t.sibling}}return!0}function c4(e,t,n,r){t=mn(e,t),t&=~o2,t&=~a2,e.suspendedLanes|=t,e.pingedLanes&=~t,r&&(e.warmLanes|=t),r=e.expirationTimes;for(var i=t;0<i;){var a=31-an(i),o=1<<a;r[a]=-1,i&=~o}n!==0&&bn(e,n,t)}function l4(){return G&6?!0:(S3(0,!1),!1)}function u4(){if(q!==null){if(Y===0)var e=q.return;else e=q,bu=yu=null,rm(e),sf=null,cf=0,e=q;for(;e!==null;)y1(e.alternate,e),e=e.return;q=null}}function d4(e,t){var n=e.timeoutHandle;return n!==-1&&(e.timeoutHandle=-1,ub(n)),(n=e.cancelPendingCommit)!==null&&(e.cancelPendingCommit=null,n()),y2=0,u4(),K=e,q=n=dl(e.current,null),J=t,Y=0,Ty=null,Ey=!1,e2=pn(e,t),t2=!1,c2=s2=o2=a2=i2=r2=0,u2=l2=null,d2=!1,n2=mn(e,t),tl(),n}function f4(e,t){z=null,O.H=pg,t===wd||t===I?(t=af(),Y=3):t===Td?(t=af(),Y=4):Y=t===i_?8:typeof t==`object`&&t&&typeof t.then==`function`?6:1,Ty=t,q===null&&(r2=1,Tg(e,yl(t,e.current)))}function p4(){var e=rp.current;return e===null?!0:(J&4194048)===J?ip===null:(J&62914560)===J||J&536870912?e===ip:!1}function m4(){var e=O.H;return O.H=pg,e===null?pg:e}function h4(){var e=O.A;return O.A=Cy,e}function g4(){r2=4,Ey||(J&4194048)!==J&&rp.current!==null||(e2=!0),!(i2&0x7ffffff)&&!(a2&0x7ffffff)||K===null||c4(K,J,s2,!1)}function _4(e,t,n){var r=G;G|=2;var i=m4(),a=h4();(K!==e||J!==t)&&(h2=null,d4(e,t)),t=!1;var o=r2;e:do try{if(Y!==0&&q!==null){var s=q,c=Ty;switch(Y){case 8:u4(),o=6;break e;case 3:case 2:case 9:case 6:rp.current===null&&(t=!0);var l=Y;if(Y=0,Ty=null,C4(e,s,c,l),n&&e2){o=0;break e}break;default:l=Y,Y=0,Ty=null,C4(e,s,c,l)}}v4(),o=r2;break}catch(t){f4(e,t)}while(1);return t&&e.shellSuspendCounter++,bu=yu=null,G=r,O.H=i,O.A=a,q===null&&(K=null,J=0,tl()),o}function v4(){for(;q!==null;)x4(q)}function y4(e,t){var n=G;G|=2;var r=m4(),a=h4();K!==e||J!==t?(h2=null,m2=yt()+500,d4(e,t)):e2=pn(e,t);e:do try{if(Y!==0&&q!==null){t=q;var o=Ty;t:switch(Y){case 1:Y=0,Ty=null,C4(e,t,o,1);break;case 2:case 9:if(ef(o)){Y=0,Ty=null,S4(t);break}t=function(){Y!==2&&Y!==9||K!==e||(Y=7),x3(e)},o.then(t,t);break e;case 3:Y=7;break e;case 4:Y=5;break e;case 7:ef(o)?(Y=0,Ty=null,S4(t)):(Y=0,Ty=null,C4(e,t,o,7));break;case 5:var s=null;switch(q.tag){case 26:s=q.memoizedState;case 5:case 27:var c=q;if(s?a5(s):c.stateNode.complete){Y=0,Ty=null;var l=c.sibling;if(l!==null)q=l;else{var u=c.return;u===null?q=null:(q=u,w4(u))}break t}}Y=0,Ty=null,C4(e,t,o,5);break;case 6:Y=0,Ty=null,C4(e,t,o,6);break;case 8:u4(),r2=6;break e;default:throw Error(i(462))}}b4();break}catch(t){f4(e,t)}while(1);return bu=yu=null,O.H=r,O.A=a,G=n,q===null?(K=null,J=0,tl(),r2):0}function b4(){for(;q!==null&&!_t();)x4(q)}function x4(e){var t=u1(e.alternate,e,n2);e.memoizedProps=e.pendingProps,t===null?w4(e):q=t}function S4(e){var t=e,n=t.alternate;switch(t.tag){case 15:case 0:t=__(n,t,t.pendingProps,t.type,void 0,J);break;case 11:t=__(n,t,t.pendingProps,t.type.render,t.ref,J);break;case 5:rm(t);var r=t;r===su&&(F?(pu(r),r.tag===5&&r.stateNode!=null&&(P=r.stateNode)):(pu(r),F=!0));default:y1(n,t),t=q=fl(t,n2),t=u1(n,t,n2)}e.memoizedProps=e.pendingProps,t===null?w4(e):q=t}function C4(e,t,n,r){bu=yu=null,rm(t),sf=null,cf=0;var i=t.return;try{if(r_(e,i,t,n,J)){r2=1,Tg(e,yl(n,e.current)),q=null;return}}catch(t){if(i!==null)throw q=i,t;r2=1,Tg(e,yl(n,e.current)),q=null;return}t.flags&32768?(F||r===1?e=!0:e2||J&536870912?e=!1:(Ey=e=!0,(r===2||r===9||r===3||r===6)&&(r=rp.current)!==null&&r.tag===13&&(r.flags|=16384)),T4(t,e)):w4(t)}function w4(e){var t=e;do{if(t.flags&32768){T4(t,Ey);return}e=t.return;var n=_1(t.alternate,t,n2);if(n!==null){q=n;return}if((t=t.sibling)!==null){q=t;return}q=t=e}while(t!==null);r2===0&&(r2=5)}function T4(e,t){do{var n=v1(e.alternate,e);if(n!==null){n.flags&=32767,q=n;return}if((n=e.return)!==null&&(n.flags|=32768,n.subtreeFlags=0,n.deletions=null),!t&&(e=e.sibling)!==null){q=e;return}q=e=n}while(e!==null);r2=6,q=null}function E4(e,t,n,r,a,o,s,c,l,u,d,f){e.cancelPendingCommit=null;do s3();while(X!==0);if(G&6)throw Error(i(327));if(t!==null){if(t===e.current)throw Error(i(177));e===K&&(q=K=null,J=0),v2=t,_2=e,y2=n,x2=a,S2=r,e3(e,t,n,s,c,l,f)}}function e3(e,t,n,r,i,a,o){var s=t.lanes|t.childLanes;if(b2=s,s|=el,yn(e,n,s,r,i,a),w2=null,(n&335544064)===n?(T2=function(e){var t=e.transitionTypes;return e.transitionTypes=null,t}(e),r=10262):(T2=null,r=10256),(t.subtreeFlags&r)!==0||(t.flags&r)!==0?(e.callbackNode=null,e.callbackPriority=0,function(e,t){return ht(e,t)}(Ct,function(){return c3(),null})):(e.callbackNode=null,e.callbackPriority=0),d0=!1,r=!!(t.flags&13878),t.subtreeFlags&13878||r){r=O.T,O.T=null,i=k.p,k.p=2,a=G,G|=4;try{fv(e,t,n)}finally{G=a,k.p=i,O.T=r}}X=1,d0?C2=Tb(o,e.containerInfo,T2,r3,i3,n3,a3,c3,t3,null,null):(r3(),i3(),a3())}function t3(e){X!==0&&(0,_2.onRecoverableError)(e,{componentStack:null})}function n3(){X===3&&(X=0,ay(v2,_2),X=4)}function r3(){if(X===1){X=0;var e=_2,t=v2,n=y2,r=!!(t.flags&13878);if(t.subtreeFlags&13878||r){r=O.T,O.T=null;var i=k.p;k.p=2;var a=G;G|=4;try{lv=uv=!1,ty(t,e,n),n=nb;var o=ws(e.containerInfo),s=n.focusedElem,c=n.selectionRange;if(o!==s&&s&&s.ownerDocument&&Cs(s.ownerDocument.documentElement,s)){if(c!==null&&Ts(s)){var l=c.start,u=c.end;if(u===void 0&&(u=l),`selectionStart`in s)s.selectionStart=l,s.selectionEnd=Math.min(u,s.value.length);else{var d=s.ownerDocument||document,f=d&&d.defaultView||window;if(f.getSelection){var p=f.getSelection(),m=s.textContent.length,h=Math.min(c.start,m),g=c.end===void 0?h:Math.min(c.end,m);!p.extend&&h>g&&(o=g,g=h,h=o);var _=Ss(s,h),v=Ss(s,g);if(_&&v&&(p.rangeCount!==1||p.anchorNode!==_.node||p.anchorOffset!==_.offset||p.focusNode!==v.node||p.focusOffset!==v.offset)){var y=d.createRange();y.setStart(_.node,_.offset),p.removeAllRanges(),h>g?(p.addRange(y),p.extend(v.node,v.offset)):(y.setEnd(v.node,v.offset),p.addRange(y))}}}}for(d=[],p=s;p=p.parentNode;)p.nodeType===1&&d.push({element:p,left:p.scrollLeft,top:p.scrollTop});for(typeof s.focus==`function`&&s.focus(),s=0;s<d.length;s++){var b=d[s];b.element.scrollLeft=b.left,b.element.scrollTop=b.top}}T5=!!tb,nb=tb=null}finally{G=a,k.p=i,O.T=r}}e.current=t,X=2}}function i3(){if(X===2){X=0;var e=_2,t=v2,n=!!(t.flags&8772);if(t.subtreeFlags&8772||n){n=O.T,O.T=null;var r=k.p;k.p=2;var i=G;G|=4;try{mv(e,t.alternate,t)}finally{G=i,k.p=r,O.T=n}}X=3}}function a3(){if(X===4||X===3){X=0;var e=C2;C2=null,vt();var t=_2,n=v2,r=y2,i=S2,a=(r&335544064)===r?10262:10256;if((n.subtreeFlags&a)!==0||(n.flags&a)!==0?X=5:(X=0,v2=_2=null,o3(t,t.pendingLanes)),(a=t.pendingLanes)===0&&(g2=null),A(r),n=n.stateNode,nn&&typeof nn.onCommitFiberRoot==`function`)try{nn.onCommitFiberRoot(tn,n,void 0,(n.current.flags&128)==128)}catch{}if(i!==null){n=O.T,a=k.p,k.p=2,O.T=null;try{for(var o=t.onRecoverableError,s=0;s<i.length;s++){var c=i[s];o(c.value,{componentStack:c.stack})}}finally{O.T=n,k.p=a}}if(i=w2,o=T2,T2=null,i!==null&&(w2=null,o===null&&(o=[]),e!==null))for(c=0;c<i.length;c++)(n=(0,i[c])(o))!==void 0&&e.finished.finally(n);y2&3&&s3(),x3(t),a=t.pendingLanes,r&261930&&a&42?t===e4?E2++:(E2=0,e4=t):(E2=0,e4=null),S3(0,!1)}}function o3(e,t){(e.pooledCacheLanes&=t)===0&&(t=e.pooledCache)!=null&&(e.pooledCache=null,ld(t))}function s3(){return C2!==null&&(C2.skipTransition(),C2=null),r3(),i3(),a3(),c3()}function c3(){if(X!==5)return!1;var e=_2,t=b2;b2=0;var n=A(y2),r=O.T,a=k.p;try{k.p=32>n?32:n,O.T=null,n=x2,x2=null;var o=_2,s=y2;if(X=0,v2=_2=null,y2=0,G&6)throw Error(i(331));var c=G;if(G|=4,by(o.current),fy(o,o.current,s,n),G=c,S3(0,!1),nn&&typeof nn.onPostCommitFiberRoot==`function`)try{nn.onPostCommitFiberRoot(tn,o)}catch{}return!0}finally{k.p=a,O.T=r,o3(e,t)}}function l3(e,t,n){t=yl(n,t),t=e_(e.stateNode,t,2),(e=vf(e,t,2))!==null&&(vn(e,2),x3(e))}function Z(e,t,n){if(e.tag===3)l3(e,e,n);else for(;t!==null;){if(t.tag===3){l3(t,e,n);break}if(t.tag===1){var r=t.stateNode;if(typeof t.type.getDerivedStateFromError==`function`||typeof r.componentDidCatch==`function`&&(g2===null||!g2.has(r))){e=yl(n,e),n=t_(2),(r=vf(t,n,2))!==null&&(n_(n,r,t,e),vn(r,2),x3(r));break}}t=t.return}}function u3(e,t,n){var r=e.pingCache;if(r===null){r=e.pingCache=new wy;var i=new Set;r.set(t,i)}else(i=r.get(t))===void 0&&(i=new Set,r.set(t,i));i.has(n)||(t2=!0,i.add(n),e=d3.bind(null,e,t,n),t.then(e,e))}function d3(e,t,n){var r=e.pingCache;r!==null&&r.delete(t),e.pingedLanes|=e.suspendedLanes&n,e.warmLanes&=~n,K===e&&(J&n)===n&&(r2===4||r2===3&&(J&62914560)===J&&300>yt()-f2?G&2?o2|=n:d4(e,0):o2|=n,c2===J&&(c2=0)),x3(e)}function f3(e,t){t===0&&(t=gn()),(e=il(e,t))!==null&&(vn(e,t),x3(e))}function p3(e){var t=e.memoizedState,n=0;t!==null&&(n=t.retryLane),f3(e,n)}function m3(e,t){var n=0;switch(e.tag){case 31:case 13:var r=e.stateNode,a=e.memoizedState;a!==null&&(n=a.retryLane);break;case 19:r=e.stateNode;break;case 22:r=e.stateNode._retryCache;break;default:throw Error(i(314))}r!==null&&r.delete(t),f3(e,n)}var h3=null,g3=null,_3=!1,v3=!1,y3=!1,b3=0;function x3(e){e!==g3&&e.next===null&&(g3===null?h3=g3=e:g3=g3.next=e),v3=!0,_3||(_3=!0,pb(function(){G&6?ht(xt,C3):w3()}))}function S3(e,t){if(!y3&&v3){y3=!0;do for(var n=!1,r=h3;r!==null;){if(!t){if(e!==0){var i=r.pendingLanes;if(i===0)var a=0;else{var o=r.suspendedLanes,s=r.pingedLanes;a=(1<<31-an(42|e)+1)-1,a&=i&~(o&~s),a=a&0xc000095?a&0xc000095|1:a?a|2:0}a!==0&&(n=!0,e6(r,a))}else a=J,!((a=fn(r,r===K?a:0,r.cancelPendingCommit!==null||r.timeoutHandle!==-1))&3)||pn(r,a)||(n=!0,e6(r,a))}r=r.next}while(n);y3=!1}}function C3(){w3()}function w3(){v3=_3=!1;var e=0;b3!==0&&function(){var e=window.event;return e&&e.type===`popstate`?e!==cb&&(cb=e,!0):(cb=null,!1)}()&&(e=b3);for(var t=yt(),n=null,r=h3;r!==null;){var i=r.next,a=T3(r,t);a===0?(r.next=null,n===null?h3=i:n.next=i,i===null&&(g3=n)):(n=r,(e!==0||a&3)&&(v3=!0)),r=i}X!==0&&X!==5||S3(e,!1),b3!==0&&(b3=0)}function T3(e,t){for(var n=e.suspendedLanes,r=e.pingedLanes,i=e.expirationTimes,a=e.pendingLanes&-62914561;0<a;){var o=31-an(a),s=1<<o,c=i[o];c===-1?((s&n)===0||(s&r)!==0)&&(i[o]=hn(s,t)):c<=t&&(e.expiredLanes|=s),a&=~s}if(t=K,n=J,n=fn(e,e===t?n:0,e.cancelPendingCommit!==null||e.timeoutHandle!==-1),r=e.callbackNode,n===0||e===t&&(Y===2||Y===9)||e.cancelPendingCommit!==null)return r!==null&&r!==null&&gt(r),e.callbackNode=null,e.callbackPriority=0;if(!(n&3)||pn(e,n)){if((t=n&-n)===e.callbackPriority)return t;switch(r!==null&&gt(r),A(n)){case 2:case 8:n=St;break;case 32:n=Ct;break;case 268435456:n=Tt;break;default:n=Ct}return r=E3.bind(null,e),n=ht(n,r),e.callbackPriority=t,e.callbackNode=n,t}return r!==null&&r!==null&&gt(r),e.callbackPriority=2,e.callbackNode=null,2}function E3(e,t){if(X!==0&&X!==5)return e.callbackNode=null,e.callbackPriority=0,null;var n=e.callbackNode;if(s3()&&e.callbackNode!==n)return null;var r=J;return(r=fn(e,e===K?r:0,e.cancelPendingCommit!==null||e.timeoutHandle!==-1))===0?null:(a4(e,r,t),T3(e,yt()),e.callbackNode!=null&&e.callbackNode===n?E3.bind(null,e):null)}function e6(e,t){if(s3())return null;a4(e,t,!0)}function t6(){if(b3===0){var e=md;e===0&&(e=cn,!((cn<<=1)&261888)&&(cn=256)),b3=e}return b3}function n6(e){return e==null||typeof e==`symbol`||typeof e==`boolean`?null:typeof e==`function`?e:xi(e)}function r6(e,t,n,r,i){if(t===`submit`&&n&&n.stateNode===i){var a=n6((i[tr]||null).action),o=r.submitter;o&&(t=(t=o[tr]||null)?n6(t.formAction):o.getAttribute(`formAction`))!==null&&(a=t,o=null);var s=new ga(`action`,`action`,null,r,i);e.push({event:s,listeners:[{instance:null,listener:function(){if(r.defaultPrevented){if(b3!==0){var e=new FormData(i,o);Eh(n,{pending:!0,data:e,method:i.method,action:a},null,e)}}else typeof a==`function`&&(s.preventDefault(),e=new FormData(i,o),Eh(n,{pending:!0,data:e,method:i.method,action:a},a,e))},currentTarget:i}]})}}for(var i6=0;i6<vc.length;i6++){var a6=vc[i6];yc(a6.toLowerCase(),`on`+(a6[0].toUpperCase()+a6.slice(1)))}yc(uc,`onAnimationEnd`),yc(dc,`onAnimationIteration`),yc(fc,`onAnimationStart`),yc(`dblclick`,`onDoubleClick`),yc(`focusin`,`onFocus`),yc(`focusout`,`onBlur`),yc(pc,`onTransitionRun`),yc(mc,`onTransitionStart`),yc(hc,`onTransitionCancel`),yc(gc,`onTransitionEnd`),yr(`onMouseEnter`,[`mouseout`,`mouseover`]),yr(`onMouseLeave`,[`mouseout`,`mouseover`]),yr(`onPointerEnter`,[`pointerout`,`pointerover`]),yr(`onPointerLeave`,[`pointerout`,`pointerover`]),vr(`onChange`,`change click focusin focusout input keydown keyup selectionchange`.split(` `)),vr(`onSelect`,`focusout contextmenu dragend focusin keydown keyup mousedown mouseup selectionchange`.split(` `)),vr(`onBeforeInput`,[`compositionend`,`keypress`,`textInput`,`paste`]),vr(`onCompositionEnd`,`compositionend focusout keydown keypress keyup mousedown`.split(` `)),vr(`onCompositionStart`,`compositionstart focusout keydown keypress keyup mousedown`.split(` `)),vr(`onCompositionUpdate`,`compositionupdate focusout keydown keypress keyup mousedown`.split(` `));var o6=`abort canplay canplaythrough durationchange emptied encrypted ended error loadeddata loadedmetadata loadstart pause play playing progress ratechange resize seeked seeking stalled suspend timeupdate volumechange waiting`.split(` `),s6=new Set(`beforetoggle cancel close invalid load scroll scrollend toggle`.split(` `).concat(o6));function c6(e,t){t=!!(t&4);for(var n=0;n<e.length;n++){var r=e[n],i=r.event;r=r.listeners;e:{var a=void 0;if(t)for(var o=r.length-1;0<=o;o--){var s=r[o],c=s.instance,l=s.currentTarget;if(s=s.listener,c!==a&&i.isPropagationStopped())break e;a=s,i.currentTarget=l;try{a(i)}catch(e){wc(e)}i.currentTarget=null,a=c}else for(o=0;o<r.length;o++){if(s=r[o],c=s.instance,l=s.currentTarget,s=s.listener,c!==a&&i.isPropagationStopped())break e;a=s,i.currentTarget=l;try{a(i)}catch(e){wc(e)}i.currentTarget=null,a=c}}}}function Q(e,t){var n=t[rr];n===void 0&&(n=t[rr]=new Set);var r=e+`__bubble`;n.has(r)||(f6(t,e,2,!1),n.add(r))}function l6(e,t,n){var r=0;t&&(r|=4),f6(n,e,r,t)}var u6=`_reactListening`+Math.random().toString(36).slice(2);function d6(e){if(!e[u6]){e[u6]=!0,gr.forEach(function(t){t!==`selectionchange`&&(s6.has(t)||l6(t,!1,e),l6(t,!0,e))});var t=e.nodeType===9?e:e.ownerDocument;t===null||t[u6]||(t[u6]=!0,l6(`selectionchange`,!1,t))}}function f6(e,t,n,r){switch(a7(t)){case 2:var i=E5;break;case 8:i=e7;break;default:i=t7}n=i.bind(null,t,n,e),i=void 0,!aa||t!==`touchstart`&&t!==`touchmove`&&t!==`wheel`||(i=!0),r?i===void 0?e.addEventListener(t,n,!0):e.addEventListener(t,n,{capture:!0,passive:i}):i===void 0?e.addEventListener(t,n,!1):e.addEventListener(t,n,{passive:i})}function p6(e,t,n,r,i){var o=r;if(!(t&1)&&!(t&2)&&r!==null)e:for(;;){if(r===null)return;var s=r.tag;if(s===3||s===4){var c=r.stateNode.containerInfo;if(c===i)break;if(s===4)for(s=r.return;s!==null;){var l=s.tag;if((l===3||l===4)&&s.stateNode.containerInfo===i)return;s=s.return}for(;c!==null;){if((s=ur(c))===null)return;if((l=s.tag)===5||l===6||l===26||l===27){r=o=s;continue e}c=c.parentNode}}r=r.return}na(function(){var r=o,i=wi(n),s=[];e:{var c=_c.get(e);if(c!==void 0){var l=ga,u=e;switch(e){case`keypress`:if(da(n)===0)break e;case`keydown`:case`keyup`:l=lo;break;case`focusin`:u=`focus`,l=Ta;break;case`focusout`:u=`blur`,l=Ta;break;case`beforeblur`:case`afterblur`:l=Ta;break;case`click`:if(n.button===2)break e;case`auxclick`:case`dblclick`:case`mousedown`:case`mousemove`:case`mouseup`:case`mouseout`:case`mouseover`:case`contextmenu`:l=Ca;break;case`drag`:case`dragend`:case`dragenter`:case`dragexit`:case`dragleave`:case`dragover`:case`dragstart`:case`drop`:l=wa;break;case`touchcancel`:case`touchend`:case`touchmove`:case`touchstart`:l=po;break;case uc:case dc:case fc:l=Ea;break;case gc:l=mo;break;case`scroll`:case`scrollend`:l=va;break;case`wheel`:l=ho;break;case`copy`:case`cut`:case`paste`:l=eo;break;case`gotpointercapture`:case`lostpointercapture`:case`pointercancel`:case`pointerdown`:case`pointermove`:case`pointerout`:case`pointerover`:case`pointerup`:l=uo;break;case`submit`:l=fo;break;case`toggle`:case`beforetoggle`:l=go}var d=!!(t&4),f=!d&&(e===`scroll`||e===`scrollend`),p=d?c===null?null:c+`Capture`:c;d=[];for(var m=r,h;m!==null;){var g=m;if(h=g.stateNode,(g=g.tag)!==5&&g!==26&&g!==27||h===null||p===null||(g=ra(m,p))!=null&&d.push(m6(m,g,h)),f)break;m=m.return}0<d.length&&(c=new l(c,u,null,n,i),s.push({event:c,listeners:d}))}}if(!(t&7)){e:{if(l=e===`mouseover`||e===`pointerover`,c=e===`mouseout`||e===`pointerout`,l&&n!==Ci&&(u=n.relatedTarget||n.fromElement)&&(ur(u)||u[nr]))break e;(c||l)&&(u=i.window===i?i:(l=i.ownerDocument)?l.defaultView||l.parentWindow:window,c?(l=n.relatedTarget||n.toElement,c=r,(l=l?ur(l):null)!==null&&(f=a(l),d=l.tag,l!==f||d!==5&&d!==27&&d!==6)&&(l=null)):(c=null,l=r),c!==l&&(d=Ca,g=`onMouseLeave`,p=`onMouseEnter`,m=`mouse`,(e===`pointerout`||e===`pointerover`)&&(d=uo,g=`onPointerLeave`,p=`onPointerEnter`,m=`pointer`),f=c==null?u:fr(c),h=l==null?u:fr(l),u=new d(g,m+`leave`,c,n,i),u.target=f,u.relatedTarget=h,g=null,ur(i)===r&&(d=new d(p,m+`enter`,l,n,i),d.target=h,d.relatedTarget=f,g=d),f=g,d=c&&l?C(c,l,g6):null,c!==null&&_6(s,u,c,d,!1),l!==null&&f!==null&&_6(s,f,l,d,!0)))}e:{if(c=r?fr(r):window,(l=c.nodeName&&c.nodeName.toLowerCase())===`select`||l===`input`&&c.type===`file`)var _=N;else if(ns(c)){if(cs)_=_s;else{_=hs;var v=ms}}else!(l=c.nodeName)||l.toLowerCase()!==`input`||c.type!==`checkbox`&&c.type!==`radio`?r&&vi(r.elementType)&&(_=N):_=gs;if(_&&=_(e,r)){rs(s,_,n,i);break e}v&&v(e,c,r)}switch(v=r?fr(r):window,e){case`focusin`:(ns(v)||v.contentEditable===`true`)&&(ec=v,tc=r,nc=null);break;case`focusout`:nc=tc=ec=null;break;case`mousedown`:rc=!0;break;case`contextmenu`:case`mouseup`:case`dragend`:rc=!1,ic(s,n,i);break;case`selectionchange`:if(Es)break;case`keydown`:case`keyup`:ic(s,n,i)}var y;if(_o)e:{switch(e){case`compositionstart`:var b=`onCompositionStart`;break e;case`compositionend`:b=`onCompositionEnd`;break e;case`compositionupdate`:b=`onCompositionUpdate`;break e}b=void 0}else To?Co(e,n)&&(b=`onCompositionEnd`):e===`keydown`&&n.keyCode===229&&(b=`onCompositionStart`);b&&(bo&&n.locale!==`ko`&&(To||b!==`onCompositionStart`?b===`onCompositionEnd`&&To&&(y=ua()):(sa=i,ca=`value`in sa?sa.value:sa.textContent,To=!0)),v=h6(r,b),0<v.length&&(b=new to(b,e,null,n,i),s.push({event:b,listeners:v}),(y||(y=wo(n))!==null)&&(b.data=y))),(y=yo?Eo(e,n):es(e,n))&&(b=h6(r,`onBeforeInput`),0<b.length&&(v=new to(`onBeforeInput`,`beforeinput`,null,n,i),s.push({event:v,listeners:b}),v.data=y)),r6(s,e,r,n,i)}c6(s,t)})}function m6(e,t,n){return{instance:e,listener:t,currentTarget:n}}function h6(e,t){for(var n=t+`Capture`,r=[];e!==null;){var i=e,a=i.stateNode;if((i=i.tag)!==5&&i!==26&&i!==27||a===null||((i=ra(e,n))!=null&&r.unshift(m6(e,i,a)),(i=ra(e,t))!=null&&r.push(m6(e,i,a))),e.tag===3)return r;e=e.return}return[]}function g6(e){if(e===null)return null;do e=e.return;while(e&&e.tag!==5&&e.tag!==27);return e||null}function _6(e,t,n,r,i){for(var a=t._reactName,o=[];n!==null&&n!==r;){var s=n,c=s.alternate,l=s.stateNode;if(s=s.tag,c!==null&&c===r)break;s!==5&&s!==26&&s!==27||l===null||(c=l,i?(l=ra(n,a))!=null&&o.unshift(m6(n,l,c)):i||(l=ra(n,a))!=null&&o.push(m6(n,l,c))),n=n.return}o.length!==0&&e.push({event:t,listeners:o})}var v6=/\r\n?/g,y6=/\u0000|\uFFFD/g;function b6(e){return(typeof e==`string`?e:``+e).replace(v6,`
+`).replace(y6,``)}function x6(e,t){return t=b6(t),b6(e)===t}function $(e,t,n,r,a,o){switch(n){case`children`:if(typeof r==`string`)t===`body`||t===`textarea`&&r===``||mi(e,r);else if(typeof r==`number`||typeof r==`bigint`)t!==`body`&&mi(e,``+r);else return;break;case`className`:Er(e,`class`,r);break;case`tabIndex`:Er(e,`tabindex`,r);break;case`dir`:case`role`:case`viewBox`:case`width`:case`height`:Er(e,n,r);break;case`style`:_i(e,r,o);return;case`data`:if(t!==`object`){Er(e,`data`,r);break}case`src`:case`href`:if(r===``&&(t!==`a`||n!==`href`)||r==null||typeof r==`function`||typeof r==`symbol`||typeof r==`boolean`){e.removeAttribute(n);break}r=xi(r),e.setAttribute(n,r);break;case`action`:case`formAction`:if(typeof r==`function`){e.setAttribute(n,`javascript:throw new Error('A React form was unexpectedly submitted. If you called form.submit() manually, consider using form.requestSubmit() instead. If you\\'re trying to use event.stopPropagation() in a submit event handler, consider also calling event.preventDefault().')`);break}if(typeof o==`function`&&(n===`formAction`?(t!==`input`&&$(e,t,`name`,a.name,a,null),$(e,t,`formEncType`,a.formEncType,a,null),$(e,t,`formMethod`,a.formMethod,a,null),$(e,t,`formTarget`,a.formTarget,a,null)):($(e,t,`encType`,a.encType,a,null),$(e,t,`method`,a.method,a,null),$(e,t,`target`,a.target,a,null))),r==null||typeof r==`symbol`||typeof r==`boolean`){e.removeAttribute(n);break}r=xi(r),e.setAttribute(n,r);break;case`onClick`:r!=null&&(e.onclick=Si);return;case`onScroll`:r!=null&&Q(`scroll`,e);return;case`onScrollEnd`:r!=null&&Q(`scrollend`,e);return;case`dangerouslySetInnerHTML`:if(r!=null){if(typeof r!=`object`||!(`__html`in r))throw Error(i(61));if((n=r.__html)!=null){if(a.children!=null)throw Error(i(60));o?.__html!==n&&(e.innerHTML=n)}}break;case`multiple`:e.multiple=r&&typeof r!=`function`&&typeof r!=`symbol`;break;case`muted`:e.muted=r&&typeof r!=`function`&&typeof r!=`symbol`;break;case`suppressContentEditableWarning`:case`suppressHydrationWarning`:case`defaultValue`:case`defaultChecked`:case`innerHTML`:case`ref`:case`autoFocus`:break;case`xlinkHref`:if(r==null||typeof r==`function`||typeof r==`boolean`||typeof r==`symbol`){e.removeAttribute(`xlink:href`);break}n=xi(r),e.setAttributeNS(`http://www.w3.org/1999/xlink`,`xlink:href`,n);break;case`contentEditable`:case`spellCheck`:case`draggable`:case`value`:case`autoReverse`:case`externalResourcesRequired`:case`focusable`:case`preserveAlpha`:r!=null&&typeof r!=`function`&&typeof r!=`symbol`?e.setAttribute(n,r):e.removeAttribute(n);break;case`inert`:case`allowFullScreen`:case`async`:case`autoPlay`:case`controls`:case`credentialless`:case`default`:case`defer`:case`disabled`:case`disablePictureInPicture`:case`disableRemotePlayback`:case`formNoValidate`:case`hidden`:case`loop`:case`noModule`:case`noValidate`:case`open`:case`playsInline`:case`readOnly`:case`required`:case`reversed`:case`scoped`:case`seamless`:case`itemScope`:r&&typeof r!=`function`&&typeof r!=`symbol`?e.setAttribute(n,``):e.removeAttribute(n);break;case`capture`:case`download`:!0===r?e.setAttribute(n,``):!1!==r&&r!=null&&typeof r!=`function`&&typeof r!=`symbol`?e.setAttribute(n,r):e.removeAttribute(n);break;case`cols`:case`rows`:case`size`:case`span`:r!=null&&typeof r!=`function`&&typeof r!=`symbol`&&!isNaN(r)&&1<=r?e.setAttribute(n,r):e.removeAttribute(n);break;case`rowSpan`:case`start`:r==null||typeof r==`function`||typeof r==`symbol`||isNaN(r)?e.removeAttribute(n):e.setAttribute(n,r);break;case`popover`:Q(`beforetoggle`,e),Q(`toggle`,e),Tr(e,`popover`,r);break;case`xlinkActuate`:ei(e,`http://www.w3.org/1999/xlink`,`xlink:actuate`,r);break;case`xlinkArcrole`:ei(e,`http://www.w3.org/1999/xlink`,`xlink:arcrole`,r);break;case`xlinkRole`:ei(e,`http://www.w3.org/1999/xlink`,`xlink:role`,r);break;case`xlinkShow`:ei(e,`http://www.w3.org/1999/xlink`,`xlink:show`,r);break;case`xlinkTitle`:ei(e,`http://www.w3.org/1999/xlink`,`xlink:title`,r);break;case`xlinkType`:ei(e,`http://www.w3.org/1999/xlink`,`xlink:type`,r);break;case`xmlBase`:ei(e,`http://www.w3.org/XML/1998/namespace`,`xml:base`,r);break;case`xmlLang`:ei(e,`http://www.w3.org/XML/1998/namespace`,`xml:lang`,r);break;case`xmlSpace`:ei(e,`http://www.w3.org/XML/1998/namespace`,`xml:space`,r);break;case`is`:Tr(e,`is`,r);break;case`innerText`:case`textContent`:return;default:if(!(2<n.length)||n[0]!==`o`&&n[0]!==`O`||n[1]!==`n`&&n[1]!==`N`)n=yi.get(n)||n,Tr(e,n,r);else return}j=!0}function S6(e,t,n,r,a,o){switch(n){case`style`:_i(e,r,o);return;case`dangerouslySetInnerHTML`:if(r!=null){if(typeof r!=`object`||!(`__html`in r))throw Error(i(61));if((n=r.__html)!=null){if(a.children!=null)throw Error(i(60));o?.__html!==n&&(e.innerHTML=n)}}break;case`children`:if(typeof r==`string`)mi(e,r);else if(typeof r==`number`||typeof r==`bigint`)mi(e,``+r);else return;break;case`onScroll`:r!=null&&Q(`scroll`,e);return;case`onScrollEnd`:r!=null&&Q(`scrollend`,e);return;case`onClick`:r!=null&&(e.onclick=Si);return;case`suppressContentEditableWarning`:case`suppressHydrationWarning`:case`innerHTML`:case`ref`:case`innerText`:case`textContent`:return;default:if(!_r.hasOwnProperty(n))e:{if(n[0]===`o`&&n[1]===`n`&&(a=n.endsWith(`Capture`),o=n.slice(2,a?n.length-7:void 0),t=e[tr]||null,typeof(t=t==null?null:t[n])==`function`&&e.removeEventListener(o,t,a),typeof r==`function`)){typeof t!=`function`&&t!==null&&(n in e?e[n]=null:e.hasAttribute(n)&&e.removeAttribute(n)),e.addEventListener(o,r,a);break e}j=!0,n in e?e[n]=r:!0===r?e.setAttribute(n,``):Tr(e,n,r)}return}j=!0}function C6(e,t,n){switch(t){case`div`:case`span`:case`svg`:case`path`:case`a`:case`g`:case`p`:case`li`:break;case`img`:Q(`error`,e),Q(`load`,e);var r=!1,a=!1,o;for(o in n)if(n.hasOwnProperty(o)){var s=n[o];if(s!=null)switch(o){case`src`:r=!0;break;case`srcSet`:a=!0;break;case`children`:case`dangerouslySetInnerHTML`:throw Error(i(137,t));default:$(e,t,o,s,n,null)}}a&&$(e,t,`srcSet`,n.srcSet,n,null),r&&$(e,t,`src`,n.src,n,null);return;case`input`:Q(`invalid`,e);var c=o=s=a=null,l=null,u=null;for(r in n)if(n.hasOwnProperty(r)){var d=n[r];if(d!=null)switch(r){case`name`:a=d;break;case`type`:s=d;break;case`checked`:l=d;break;case`defaultChecked`:u=d;break;case`value`:o=d;break;case`defaultValue`:c=d;break;case`children`:case`dangerouslySetInnerHTML`:if(d!=null)throw Error(i(137,t));break;default:$(e,t,r,d,n,null)}}li(e,o,c,l,u,s,a,!1);return;case`select`:for(a in Q(`invalid`,e),r=s=o=null,n)if(n.hasOwnProperty(a)&&(c=n[a])!=null)switch(a){case`value`:o=c;break;case`defaultValue`:s=c;break;case`multiple`:r=c;default:$(e,t,a,c,n,null)}t=o,n=s,e.multiple=!!r,t==null?n!=null&&di(e,!!r,n,!0):di(e,!!r,t,!1);return;case`textarea`:for(s in Q(`invalid`,e),o=a=r=null,n)if(n.hasOwnProperty(s)&&(c=n[s])!=null)switch(s){case`value`:r=c;break;case`defaultValue`:a=c;break;case`children`:o=c;break;case`dangerouslySetInnerHTML`:if(c!=null)throw Error(i(91));break;default:$(e,t,s,c,n,null)}pi(e,r,a,o);return;case`option`:for(l in n)n.hasOwnProperty(l)&&(r=n[l])!=null&&(l===`selected`?e.selected=r&&typeof r!=`function`&&typeof r!=`symbol`:$(e,t,l,r,n,null));return;case`dialog`:Q(`beforetoggle`,e),Q(`toggle`,e),Q(`cancel`,e),Q(`close`,e);break;case`iframe`:case`object`:Q(`load`,e);break;case`video`:case`audio`:for(r=0;r<o6.length;r++)Q(o6[r],e);break;case`image`:Q(`error`,e),Q(`load`,e);break;case`details`:Q(`toggle`,e);break;case`embed`:case`source`:case`link`:Q(`error`,e),Q(`load`,e);case`area`:case`base`:case`br`:case`col`:case`hr`:case`keygen`:case`meta`:case`param`:case`track`:case`wbr`:case`menuitem`:for(u in n)if(n.hasOwnProperty(u)&&(r=n[u])!=null)switch(u){case`children`:case`dangerouslySetInnerHTML`:throw Error(i(137,t));default:$(e,t,u,r,n,null)}return;default:if(vi(t)){for(d in n)n.hasOwnProperty(d)&&(r=n[d])!==void 0&&S6(e,t,d,r,n,void 0);return}}for(c in n)n.hasOwnProperty(c)&&(r=n[c])!=null&&$(e,t,c,r,n,null)}var w6={};function T6(e,t,n,r){switch(t){case`div`:case`span`:case`svg`:case`path`:case`a`:case`g`:case`p`:case`li`:break;case`input`:var a=null,o=null,s=null,c=null,l=null,u=null,d=null;for(m in n){var f=n[m];if(n.hasOwnProperty(m)&&f!=null)switch(m){case`checked`:case`value`:break;case`defaultValue`:l=f;default:r.hasOwnProperty(m)||$(e,t,m,null,r,f)}}for(var p in r){var m=r[p];if(f=n[p],r.hasOwnProperty(p)&&(m!=null||f!=null))switch(p){case`type`:m!==f&&(j=!0),o=m;break;case`name`:m!==f&&(j=!0),a=m;break;case`checked`:m!==f&&(j=!0),u=m;break;case`defaultChecked`:m!==f&&(j=!0),d=m;break;case`value`:m!==f&&(j=!0),s=m;break;case`defaultValue`:m!==f&&(j=!0),c=m;break;case`children`:case`dangerouslySetInnerHTML`:if(m!=null)throw Error(i(137,t));break;default:m!==f&&$(e,t,p,m,r,f)}}ci(e,s,c,l,u,d,o,a);return;case`select`:for(o in m=s=c=p=null,n)if(l=n[o],n.hasOwnProperty(o)&&l!=null)switch(o){case`value`:break;case`multiple`:m=l;default:r.hasOwnProperty(o)||$(e,t,o,null,r,l)}for(a in r)if(o=r[a],l=n[a],r.hasOwnProperty(a)&&(o!=null||l!=null))switch(a){case`value`:o!==l&&(j=!0),p=o;break;case`defaultValue`:o!==l&&(j=!0),c=o;break;case`multiple`:o!==l&&(j=!0),s=o;default:o!==l&&$(e,t,a,o,r,l)}t=c,n=s,r=m,p==null?!!r!=!!n&&(t==null?di(e,!!n,n?[]:``,!1):di(e,!!n,t,!0)):di(e,!!n,p,!1);return;case`textarea`:for(c in m=p=null,n)if(a=n[c],n.hasOwnProperty(c)&&a!=null&&!r.hasOwnProperty(c))switch(c){case`value`:case`children`:break;default:$(e,t,c,null,r,a)}for(s in r)if(a=r[s],o=n[s],r.hasOwnProperty(s)&&(a!=null||o!=null))switch(s){case`value`:a!==o&&(j=!0),p=a;break;case`defaultValue`:a!==o&&(j=!0),m=a;break;case`children`:break;case`dangerouslySetInnerHTML`:if(a!=null)throw Error(i(91));break;default:a!==o&&$(e,t,s,a,r,o)}fi(e,p,m);return;case`option`:for(var h in n)p=n[h],n.hasOwnProperty(h)&&p!=null&&!r.hasOwnProperty(h)&&(h===`selected`?e.selected=!1:$(e,t,h,null,r,p));for(l in r)p=r[l],m=n[l],r.hasOwnProperty(l)&&p!==m&&(p!=null||m!=null)&&(l===`selected`?(p!==m&&(j=!0),e.selected=p&&typeof p!=`function`&&typeof p!=`symbol`):$(e,t,l,p,r,m));return;case`img`:case`link`:case`area`:case`base`:case`br`:case`col`:case`embed`:case`hr`:case`keygen`:case`meta`:case`param`:case`source`:case`track`:case`wbr`:case`menuitem`:for(var g in n)p=n[g],n.hasOwnProperty(g)&&p!=null&&!r.hasOwnProperty(g)&&$(e,t,g,null,r,p);for(u in r)if(p=r[u],m=n[u],r.hasOwnProperty(u)&&p!==m&&(p!=null||m!=null))switch(u){case`children`:case`dangerouslySetInnerHTML`:if(p!=null)throw Error(i(137,t));break;default:$(e,t,u,p,r,m)}return;default:if(vi(t)){for(var _ in n)p=n[_],n.hasOwnProperty(_)&&p!==void 0&&!r.hasOwnProperty(_)&&S6(e,t,_,void 0,r,p);for(d in r)p=r[d],m=n[d],!r.hasOwnProperty(d)||p===m||p===void 0&&m===void 0||S6(e,t,d,p,r,m);return}}for(var v in n)p=n[v],n.hasOwnProperty(v)&&p!=null&&!r.hasOwnProperty(v)&&$(e,t,v,null,r,p);for(f in r)p=r[f],m=n[f],!r.hasOwnProperty(f)||p===m||p==null&&m==null||$(e,t,f,p,r,m)}function E6(e){switch(e){case`css`:case`script`:case`font`:case`img`:case`image`:case`input`:case`link`:return!0;default:return!1}}function eb(){if(typeof performance.getEntriesByType==`function`){for(var e=0,t=0,n=performance.getEntriesByType(`resource`),r=0;r<n.length;r++){var i=n[r],a=i.transferSize,o=i.initiatorType,s=i.duration;if(a&&s&&E6(o)){for(o=0,s=i.responseEnd,r+=1;r<n.length;r++){var c=n[r],l=c.startTime;if(l>s)break;var u=c.transferSize,d=c.initiatorType;u&&E6(d)&&(c=c.responseEnd,o+=u*(c<s?1:(s-l)/(c-l)))}if(--r,t+=8*(a+o)/(i.duration/1e3),e++,10<e)break}}if(0<e)return t/e/1e6}return navigator.connection&&typeof(e=navigator.connection.downlink)==`number`?e:5}var tb=null,nb=null;function rb(e){return e.nodeType===9?e:e.ownerDocument}function ib(e){switch(e){case`http://www.w3.org/2000/svg`:return 1;case`http://www.w3.org/1998/Math/MathML`:return 2;default:return 0}}function ab(e,t){if(e===0)switch(t){case`svg`:return 1;case`math`:return 2;default:return 0}return e===1&&t===`foreignObject`?0:e}function ob(e,t,n,r){return n=rb(n).createElement(e),n[er]=r,n[tr]=t,C6(n,e,t),mr(n),n}function sb(e,t){return e===`textarea`||e===`noscript`||typeof t.children==`string`||typeof t.children==`number`||typeof t.children==`bigint`||typeof t.dangerouslySetInnerHTML==`object`&&t.dangerouslySetInnerHTML!==null&&t.dangerouslySetInnerHTML.__html!=null}var cb=null,lb=typeof setTimeout==`function`?setTimeout:void 0,ub=typeof clearTimeout==`function`?clearTimeout:void 0,db=typeof Promise==`function`?Promise:void 0,fb=typeof requestAnimationFrame==`function`?requestAnimationFrame:lb,pb=typeof queueMicrotask==`function`?queueMicrotask:db===void 0?lb:function(e){return db.resolve(null).then(e).catch(mb)};function mb(e){setTimeout(function(){throw e})}function hb(e){return e===`head`}function gb(e,t){var n=t,r=0;do{var i=n.nextSibling;if(e.removeChild(n),i&&i.nodeType===8){if((n=i.data)===`/$`||n===`/&`){if(r===0){e.removeChild(i),w7(t);return}r--}else if(n===`$`||n===`$?`||n===`$~`||n===`$!`||n===`&`)r++;else if(n===`html`)lx(e.ownerDocument.documentElement);else if(n===`head`){n=e.ownerDocument.head,lx(n);for(var a=n.firstChild;a;){var o=a.nextSibling,s=a.nodeName;a[sr]||s===`SCRIPT`||s===`STYLE`||s===`LINK`&&a.rel.toLowerCase()===`stylesheet`||n.removeChild(a),a=o}}else n===`body`&&lx(e.ownerDocument.body)}n=i}while(n);w7(t)}function _b(e,t){var n=e;e=0;do{var r=n.nextSibling;if(n.nodeType===1?t?(n._stashedDisplay=n.style.display,n.style.display=`none`):(n.style.display=n._stashedDisplay||``,n.getAttribute(`style`)===``&&n.removeAttribute(`style`)):n.nodeType===3&&(t?(n._stashedText=n.nodeValue,n.nodeValue=``):n.nodeValue=n._stashedText||``),r&&r.nodeType===8){if((n=r.data)===`/$`){if(e===0)break;e--}else n!==`$`&&n!==`$?`&&n!==`$~`&&n!==`$!`||e++}n=r}while(n)}function vb(e,t,n){if(t=CSS.escape(t)===t?t:`r-`+btoa(t).replace(/=/g,``),e.style.viewTransitionName=t,n!=null&&(e.style.viewTransitionClass=n),(n=getComputedStyle(e)).display===`inline`){if((t=e.getClientRects()).length===1)var r=1;else for(var i=r=0;i<t.length;i++){var a=t[i];0<a.width&&0<a.height&&r++}r===1&&(e=e.style,e.display=t.length===1?`inline-block`:`block`,e.marginTop=`-`+n.paddingTop,e.marginBottom=`-`+n.paddingBottom)}}function yb(e,t){e=e.style,t=t.style;var n=t==null?null:t.hasOwnProperty(`viewTransitionName`)?t.viewTransitionName:t.hasOwnProperty(`view-transition-name`)?t[`view-transition-name`]:null;e.viewTransitionName=n==null||typeof n==`boolean`?``:(``+n).trim(),n=t==null?null:t.hasOwnProperty(`viewTransitionClass`)?t.viewTransitionClass:t.hasOwnProperty(`view-transition-class`)?t[`view-transition-class`]:null,e.viewTransitionClass=n==null||typeof n==`boolean`?``:(``+n).trim(),e.display===`inline-block`&&(t==null?e.display=e.margin=``:(n=t.display,e.display=n==null||typeof n==`boolean`?``:n,(n=t.margin)==null?(n=t.hasOwnProperty(`marginTop`)?t.marginTop:t[`margin-top`],e.marginTop=n==null||typeof n==`boolean`?``:n,t=t.hasOwnProperty(`marginBottom`)?t.marginBottom:t[`margin-bottom`],e.marginBottom=t==null||typeof t==`boolean`?``:t):e.margin=n))}function bb(e,t,n){return n=n.ownerDocument.defaultView,{rect:e,abs:t.position===`absolute`||t.position===`fixed`,clip:t.clipPath!==`none`||t.overflow!==`visible`||t.filter!==`none`||t.mask!==`none`||t.mask!==`none`||t.borderRadius!==`0px`,view:0<=e.bottom&&0<=e.right&&e.top<=n.innerHeight&&e.left<=n.innerWidth}}function xb(e){return bb(e.getBoundingClientRect(),getComputedStyle(e),e)}function Sb(e){var t=e.getBoundingClientRect();t=new DOMRect(t.x+2e4,t.y+2e4,t.width,t.height);var n=getComputedStyle(e);return bb(t,n,e)}function Cb(e){return e.documentElement.clientHeight}function wb(e){this.addEventListener(`load`,e),this.addEventListener(`error`,e)}function Tb(e,t,n,r,i,a,o,s,c){var l=t.nodeType===9?t:t.ownerDocument;try{var u=l.startViewTransition({update:function(){var t=l.defaultView,n=t.navigation&&t.navigation.transition,o=l.fonts.status;r();var s=[];if(o===`loaded`&&(Cb(l),l.fonts.status===`loading`&&s.push(l.fonts.ready)),o=s.length,e!==null)for(var c=e.suspenseyImages,u=0,d=0;d<c.length;d++){var f=c[d];if(!f.complete){var p=f.getBoundingClientRect();if(0<p.bottom&&0<p.right&&p.top<t.innerHeight&&p.left<t.innerWidth){if((u+=o5(f))>l5){s.length=o;break}f=new Promise(wb.bind(f)),s.push(f)}}}if(0<s.length)return t=Promise.race([Promise.all(s),new Promise(function(e){return setTimeout(e,500)})]).then(i,i),(n?Promise.allSettled([n.finished,t]):t).then(a,a);if(i(),n)return n.finished.then(a,a);a()},types:n});l.__reactViewTransition=u;var d=[];return u.ready.then(function(){for(var e=l.documentElement.getAnimations({subtree:!0}),t=0;t<e.length;t++){var n=e[t],r=n.effect,i=r.pseudoElement;if(i!=null&&i.startsWith(`::view-transition`)){d.push(n),n=r.getKeyframes();for(var a=i=void 0,s=!0,c=0;c<n.length;c++){var u=n[c],f=u.width;if(i===void 0)i=f;else if(i!==f){s=!1;break}if(f=u.height,a===void 0)a=f;else if(a!==f){s=!1;break}delete u.width,delete u.height,u.transform===`none`&&delete u.transform}s&&i!==void 0&&a!==void 0&&(r.setKeyframes(n),(s=getComputedStyle(r.target,r.pseudoElement)).width!==i||s.height!==a)&&(s=n[0],s.width=i,s.height=a,s=n[n.length-1],s.width=i,s.height=a,r.setKeyframes(n))}}o()},function(e){l.__reactViewTransition===u&&(l.__reactViewTransition=null);try{if(typeof e==`object`&&e)switch(e.name){case`InvalidStateError`:(e.message===`View transition was skipped because document visibility state is hidden.`||e.message===`Skipping view transition because document visibility state has become hidden.`||e.message===`Skipping view transition because viewport size changed.`||e.message===`Transition was aborted because of invalid state`)&&(e=null)}e!==null&&c(e)}finally{r(),i(),o()}}),u.finished.finally(function(){for(var e=0;e<d.length;e++)d[e].cancel();l.__reactViewTransition===u&&(l.__reactViewTransition=null),s()}),u}catch{return r(),i(),o(),null}}function Eb(e,t){this._scope=document.documentElement,this._selector=`::view-transition-`+e+`(`+t+`)`}Eb.prototype.animate=function(e,t){return t=typeof t==`number`?{duration:t}:w({},t),t.pseudoElement=this._selector,this._scope.animate(e,t)},Eb.prototype.getAnimations=function(){for(var e=this._scope,t=this._selector,n=e.getAnimations({subtree:!0}),r=[],i=0;i<n.length;i++){var a=n[i].effect;a!==null&&a.target===e&&a.pseudoElement===t&&r.push(n[i])}return r},Eb.prototype.getComputedStyle=function(){return getComputedStyle(this._scope,this._selector)};function e8(e){return{name:e,group:new Eb(`group`,e),imagePair:new Eb(`image-pair`,e),old:new Eb(`old`,e),new:new Eb(`new`,e)}}function t8(e){this._fragmentFiber=e,this._observers=this._eventListeners=null}t8.prototype.addEventListener=function(e,t,n){var r=null,i=null;if(!(n!=null&&typeof n!=`boolean`&&(r=n.signal||null)!==null&&r.aborted)){this._eventListeners===null&&(this._eventListeners=[]);var a=this._eventListeners;if(o8(a,e,t,n)===-1){var o=this,s=t;n!=null&&typeof n!=`boolean`&&!0===n.once&&(s=function(r){o.removeEventListener(e,t,n),typeof t==`function`?t.call(this,r):t.handleEvent(r)}),r!==null&&(i=o.removeEventListener.bind(o,e,t,n),r.addEventListener(`abort`,i,{once:!0}),i=r.removeEventListener.bind(r,`abort`,i)),r=i8(n),a.push({type:e,listener:t,optionsOrUseCapture:n,attachedListener:s,cleanup:i}),f(this._fragmentFiber.child,!1,n8,e,s,r)}this._eventListeners=a}};function n8(e,t,n,r){return _(e).addEventListener(t,n,r),!1}t8.prototype.removeEventListener=function(e,t,n){var r=this._eventListeners;if(r!==null&&(t=o8(r,e,t,n))!==-1){var i=r[t];n=i.attachedListener;var a=i.cleanup;i=i8(i.optionsOrUseCapture),f(this._fragmentFiber.child,!1,r8,e,n,i),r.splice(t,1),a!==null&&a()}};function r8(e,t,n,r){return _(e).removeEventListener(t,n,r),!1}function i8(e){return e!=null&&typeof e!=`boolean`&&(!0===e.once||e.signal instanceof AbortSignal)?{capture:e.capture,passive:e.passive}:e}function a8(e){return e==null?`c=0`:typeof e==`boolean`?`c=`+(e?`1`:`0`):`c=`+(e.capture?`1`:`0`)}function o8(e,t,n,r){if(e.length===0)return-1;r=a8(r);for(var i=0;i<e.length;i++){var a=e[i];if(a.type===t&&a.listener===n&&a8(a.optionsOrUseCapture)===r)return i}return-1}t8.prototype.dispatchEvent=function(e){var t=p(this._fragmentFiber);if(t===null)return!0;t=_(t);var n=this._eventListeners;if(n!==null&&0<n.length||!e.bubbles){var r=t.nodeType===9?t.createComment(``):document.createTextNode(``);if(n)for(var i=0;i<n.length;i++){var a=n[i];r.addEventListener(a.type,a.attachedListener,i8(a.optionsOrUseCapture))}if(t.appendChild(r),e=r.dispatchEvent(e),n)for(i=0;i<n.length;i++)a=n[i],r.removeEventListener(a.type,a.attachedListener,i8(a.optionsOrUseCapture));return t.removeChild(r),e}return t.dispatchEvent(e)},t8.prototype.focus=function(e){f(this._fragmentFiber.child,!0,s8,e,void 0,void 0)};function s8(e,t){return e.tag!==6&&(e=_(e),ox(e,t))}t8.prototype.focusLast=function(e){var t=[];f(this._fragmentFiber.child,!0,c8,t,void 0,void 0);for(var n=t.length-1;0<=n&&!s8(t[n],e);n--);};function c8(e,t){return t.push(e),!1}t8.prototype.blur=function(){var e=p(this._fragmentFiber);e!==null&&(e=_(e),(e=rb(e).activeElement)!==null&&f(this._fragmentFiber.child,!1,l8,e,void 0,void 0))};function l8(e,t){return e.tag===6?!1:(e=_(e))===t||e.contains(t)?(t.blur(),!0):!1}t8.prototype.observeUsing=function(e){this._observers===null&&(this._observers=new Set),this._observers.add(e),f(this._fragmentFiber.child,!1,u8,e,void 0,void 0)};function u8(e,t){return e.tag===6||(e=_(e),t.observe(e)),!1}t8.prototype.unobserveUsing=function(e){var t=this._observers;if(t!==null&&t.has(e)){t.delete(e),f(this._fragmentFiber.child,!1,d8,e,void 0,void 0);for(var n=t=0;n<f8.length;n++){var r=f8[n];r.fragmentInstance===this&&r.observer===e?e.unobserve(r.instance):f8[t++]=r}f8.length=t}};function d8(e,t){return e.tag===6||(e=_(e),t.unobserve(e)),!1}var f8=[],p8=!1;function m8(e,t,n){f8.push({fragmentInstance:e,observer:t,instance:n}),p8||(p8=!0,function(e){fb(function(){fb(function(t){return e(t)})})}(function(){p8=!1;var e=f8;f8=[];for(var t=0;t<e.length;t++){var n=e[t];n.observer.unobserve(n.instance)}}))}t8.prototype.getClientRects=function(){var e=[];return f(this._fragmentFiber.child,!1,h8,e,void 0,void 0),e};function h8(e,t){if(e.tag===6){e=e.stateNode;var n=e.ownerDocument.createRange();n.selectNodeContents(e),t.push.apply(t,n.getClientRects())}else e=_(e),t.push.apply(t,e.getClientRects());return!1}t8.prototype.getRootNode=function(e){var t=p(this._fragmentFiber);return t===null?this:_(t).getRootNode(e)},t8.prototype.compareDocumentPosition=function(e){var t=p(this._fragmentFiber);if(t===null)return Node.DOCUMENT_POSITION_DISCONNECTED;var n=[];f(this._fragmentFiber.child,!1,c8,n,void 0,void 0);var r=_(t);if(n.length===0){if(n=r,m(this._fragmentFiber)){e:{for(t=this._fragmentFiber.return;t!==null;){if(t.tag===4){t=t.stateNode.containerInfo;break e}if(t.tag===3||t.tag===5||t.tag===27)break;t=t.return}t=null}t!=null&&(n=t)}t=this._fragmentFiber;var i=r=n.compareDocumentPosition(e);return n===e?i=Node.DOCUMENT_POSITION_CONTAINS:r&Node.DOCUMENT_POSITION_CONTAINED_BY&&((n=h(t)[1])===null?i=Node.DOCUMENT_POSITION_PRECEDING:(e=_(n).compareDocumentPosition(e),i=e===0||e&Node.DOCUMENT_POSITION_FOLLOWING?Node.DOCUMENT_POSITION_FOLLOWING:Node.DOCUMENT_POSITION_PRECEDING)),i|=Node.DOCUMENT_POSITION_IMPLEMENTATION_SPECIFIC}t=_(n[0]),i=_(n[n.length-1]);var a=m(this._fragmentFiber)?t.parentElement:r;if(a==null)return Node.DOCUMENT_POSITION_DISCONNECTED;r=a.compareDocumentPosition(t)&Node.DOCUMENT_POSITION_CONTAINED_BY,a=a.compareDocumentPosition(i)&Node.DOCUMENT_POSITION_CONTAINED_BY;var o=t.compareDocumentPosition(e),s=i.compareDocumentPosition(e),c=o&Node.DOCUMENT_POSITION_CONTAINED_BY||s&Node.DOCUMENT_POSITION_CONTAINED_BY;return s=r&&a&&o&Node.DOCUMENT_POSITION_FOLLOWING&&s&Node.DOCUMENT_POSITION_PRECEDING,(t=r&&t===e||a&&i===e||c||s?Node.DOCUMENT_POSITION_CONTAINED_BY:!r&&t===e||!a&&i===e?Node.DOCUMENT_POSITION_IMPLEMENTATION_SPECIFIC:o)&Node.DOCUMENT_POSITION_DISCONNECTED||t&Node.DOCUMENT_POSITION_IMPLEMENTATION_SPECIFIC||g8(t,this._fragmentFiber,n[0],n[n.length-1],e)?t:Node.DOCUMENT_POSITION_IMPLEMENTATION_SPECIFIC};function g8(e,t,n,r,i){var a=ur(i);if(e&Node.DOCUMENT_POSITION_CONTAINED_BY){if(n=!!a)e:{for(;a!==null;){if(a.tag===7&&(a===t||a.alternate===t)){n=!0;break e}a=a.return}n=!1}return n}if(e&Node.DOCUMENT_POSITION_CONTAINS){if(a===null)return a=i.ownerDocument,i===a||i===a.documentElement||i===a.body;e:{for(a=t,t=p(t);a!==null;){if(!(a.tag!==5&&a.tag!==3&&a.tag!==27||a!==t&&a.alternate!==t)){a=!0;break e}a=a.return}a=!1}return a}return e&Node.DOCUMENT_POSITION_PRECEDING?((t=!!a)&&!(t=a===n)&&((t=C(n,a,S))===null?t=!1:(f(t,!0,b,a,n),a=v,v=null,t=a!==null)),t):e&Node.DOCUMENT_POSITION_FOLLOWING?((t=!!a)&&!(t=a===r)&&((t=C(r,a,S))===null?t=!1:(f(t,!0,x,a,r),a=v,y=v=null,t=a!==null)),t):!1}function _8(e,t){var n=e.ownerDocument.createRange();n.selectNodeContents(e),e=n.getBoundingClientRect(),window.scrollTo(window.scrollX+e.left,t?window.scrollY+e.top:window.scrollY+e.bottom-window.innerHeight)}t8.prototype.scrollIntoView=function(e){if(typeof e==`object`)throw Error(i(566));var t=[];f(this._fragmentFiber.child,!1,c8,t,void 0,void 0);var n=!1!==e;if(t.length===0){var r=h(this._fragmentFiber);if((r=n?r[1]||r[0]||p(this._fragmentFiber):r[0]||r[1])===null)return;if(r.tag===6){e=_(r),_8(e,n);return}if((r=_(r)).nodeType!==9){if(r.nodeType===11){(n=`host`in r?r.host:null)!==null&&n.scrollIntoView(e);return}r.scrollIntoView(e)}}for(r=n?t.length-1:0;r!==(n?-1:t.length);){var a=t[r];a.tag===6?(a=_(a),_8(a,n)):_(a).scrollIntoView(e),r+=n?-1:1}};function v8(e,t){return e=_(e),y8(e,t),!1}function y8(e,t){e.reactFragments??=new Set,e.reactFragments.add(t)}function b8(e,t){var n=t._eventListeners;if(n!==null)for(var r=0;r<n.length;r++){var i=n[r];e.addEventListener(i.type,i.attachedListener,i8(i.optionsOrUseCapture))}e.nodeType!==3&&((n=t._observers)!==null&&n.forEach(function(n){for(var r=0,i=0;i<f8.length;i++){var a=f8[i];(a.fragmentInstance!==t||a.observer!==n||a.instance!==e)&&(f8[r++]=a)}f8.length=r,n.observe(e)}),y8(e,t))}function x8(e,t){var n=t._eventListeners;if(n!==null)for(var r=0;r<n.length;r++){var i=n[r];e.removeEventListener(i.type,i.attachedListener,i8(i.optionsOrUseCapture))}e.nodeType!==3&&((n=t._observers)!==null&&n.forEach(function(n){typeof n.rootMargin==`string`?m8(t,n,e):n.unobserve(e)}),e.reactFragments!=null&&e.reactFragments.delete(t))}function S8(e){var t=e.firstChild;for(t&&t.nodeType===10&&(t=t.nextSibling);t;){var n=t;switch(t=t.nextSibling,n.nodeName){case`HTML`:case`HEAD`:case`BODY`:S8(n),lr(n);continue;case`SCRIPT`:case`STYLE`:continue;case`LINK`:if(n.rel.toLowerCase()===`stylesheet`)continue}e.removeChild(n)}}function C8(e,t,n,r){for(;e.nodeType===1;){var i=n;if(e.nodeName.toLowerCase()!==t.toLowerCase()){if(!r&&(e.nodeName!==`INPUT`||e.type!==`hidden`))break}else if(!r){if(t===`input`&&e.type===`hidden`){var a=i.name==null?null:``+i.name;if(i.type===`hidden`&&e.getAttribute(`name`)===a)return e}else return e}else if(!e[sr])switch(t){case`meta`:if(!e.hasAttribute(`itemprop`))break;return e;case`link`:if((a=e.getAttribute(`rel`))===`stylesheet`&&e.hasAttribute(`data-precedence`)||a!==i.rel||e.getAttribute(`href`)!==(i.href==null||i.href===``?null:i.href)||e.getAttribute(`crossorigin`)!==(i.crossOrigin==null?null:i.crossOrigin)||e.getAttribute(`title`)!==(i.title==null?null:i.title))break;return e;case`style`:if(e.hasAttribute(`data-precedence`))break;return e;case`script`:if(((a=e.getAttribute(`src`))!==(i.src==null?null:i.src)||e.getAttribute(`type`)!==(i.type==null?null:i.type)||e.getAttribute(`crossorigin`)!==(i.crossOrigin==null?null:i.crossOrigin))&&a&&e.hasAttribute(`async`)&&!e.hasAttribute(`itemprop`))break;return e;default:return e}if((e=nx(e.nextSibling))===null)break}return null}function w8(e,t,n){if(t===``)return null;for(;e.nodeType!==3;)if((e.nodeType!==1||e.nodeName!==`INPUT`||e.type!==`hidden`)&&!n||(e=nx(e.nextSibling))===null)return null;return e}function T8(e,t){for(;e.nodeType!==8;)if((e.nodeType!==1||e.nodeName!==`INPUT`||e.type!==`hidden`)&&!t||(e=nx(e.nextSibling))===null)return null;return e}function E8(e){return e.data===`$?`||e.data===`$~`}function ex(e){return e.data===`$!`||e.data===`$?`&&e.ownerDocument.readyState!==`loading`}function tx(e,t){var n=e.ownerDocument;if(e.data===`$~`)e._reactRetry=t;else if(e.data!==`$?`||n.readyState!==`loading`)t();else{var r=function(){t(),n.removeEventListener(`DOMContentLoaded`,r)};n.addEventListener(`DOMContentLoaded`,r),e._reactRetry=r}}function nx(e){for(;e!=null;e=e.nextSibling){var t=e.nodeType;if(t===1||t===3)break;if(t===8){if((t=e.data)===`$`||t===`$!`||t===`$?`||t===`$~`||t===`&`||t===`F!`||t===`F`)break;if(t===`/$`||t===`/&`)return null}}return e}var rx=null;function ix(e){e=e.nextSibling;for(var t=0;e;){if(e.nodeType===8){var n=e.data;if(n===`/$`||n===`/&`){if(t===0)return nx(e.nextSibling);t--}else n!==`$`&&n!==`$!`&&n!==`$?`&&n!==`$~`&&n!==`&`||t++}e=e.nextSibling}return null}function ax(e){e=e.previousSibling;for(var t=0;e;){if(e.nodeType===8){var n=e.data;if(n===`$`||n===`$!`||n===`$?`||n===`$~`||n===`&`){if(t===0)return e;t--}else n!==`/$`&&n!==`/&`||t++}e=e.previousSibling}return null}function ox(e,t){function n(){r=!0}if(e.ownerDocument.activeElement===e)return!0;var r=!1;try{e.ownerDocument.addEventListener(`focus`,n,!0),(e.focus||HTMLElement.prototype.focus).call(e,t)}finally{e.ownerDocument.removeEventListener(`focus`,n,!0)}return r}function sx(e,t,n){switch(t=rb(n),e){case`html`:if(!(e=t.documentElement))throw Error(i(452));return e;case`head`:if(!(e=t.head))throw Error(i(453));return e;case`body`:if(!(e=t.body))throw Error(i(454));return e;default:throw Error(i(451))}}function cx(e,t,n){for(var r in n){var i=n[r];n.hasOwnProperty(r)&&i!=null&&$(e,t,r,null,w6,i)}n.dangerouslySetInnerHTML!=null&&(e.textContent=``),e.onclick===Si&&(e.onclick=null),lr(e)}function lx(e){for(var t=e.attributes;t.length;)e.removeAttributeNode(t[0]);lr(e)}var ux=new Map,dx=new Set;function fx(e){if(typeof e.getRootNode==`function`){var t=e.getRootNode();if(t.nodeType===9||t.nodeType===11)return t}return e.nodeType===9?e:e.ownerDocument}var px=k.d;k.d={f:function(){var e=px.f(),t=l4();return e||t},r:function(e){var t=dr(e);t!==null&&t.tag===5&&t.type===`form`?tg(t):px.r(e)},D:function(e){px.D(e),hx(`dns-prefetch`,e,null)},C:function(e,t){px.C(e,t),hx(`preconnect`,e,t)},L:function(e,t,n){px.L(e,t,n);var r=mx;if(r&&e&&t){var i=`link[rel="preload"][as="`+si(t)+`"]`;t===`image`&&n&&n.imageSrcSet?(i+=`[imagesrcset="`+si(n.imageSrcSet)+`"]`,typeof n.imageSizes==`string`&&(i+=`[imagesizes="`+si(n.imageSizes)+`"]`)):i+=`[href="`+si(e)+`"]`;var a=i;switch(t){case`style`:a=_x(e);break;case`script`:a=xx(e)}if(!(ux.has(a)||(e=w({rel:`preload`,href:t===`image`&&n&&n.imageSrcSet?void 0:e,as:t},n),ux.set(a,e),r.querySelector(i)!==null||t===`style`&&r.querySelector(vx(a))||t===`script`&&r.querySelector(Sx(a))))){var o=r.createElement(`link`);C6(o,`link`,e),t===`style`&&(o[cr]=!0,o.onload=o.onerror=function(){hr(o)}),mr(o),r.head.appendChild(o)}}},m:function(e,t){px.m(e,t);var n=mx;if(n&&e){var r=t&&typeof t.as==`string`?t.as:`script`,i=`link[rel="modulepreload"][as="`+si(r)+`"][href="`+si(e)+`"]`,a=i;switch(r){case`audioworklet`:case`paintworklet`:case`serviceworker`:case`sharedworker`:case`worker`:case`script`:a=xx(e)}if(!ux.has(a)&&(e=w({rel:`modulepreload`,href:e},t),ux.set(a,e),n.querySelector(i)===null)){switch(r){case`audioworklet`:case`paintworklet`:case`serviceworker`:case`sharedworker`:case`worker`:case`script`:if(n.querySelector(Sx(a)))return}r=n.createElement(`link`),C6(r,`link`,e),mr(r),n.head.appendChild(r)}}},X:function(e,t){px.X(e,t);var n=mx;if(n&&e){var r=pr(n).hoistableScripts,i=xx(e),a=r.get(i);a||((a=n.querySelector(Sx(i)))||(e=w({src:e,async:!0},t),(t=ux.get(i))&&Ex(e,t),a=n.createElement(`script`),mr(a),C6(a,`link`,e),n.head.appendChild(a)),a={type:`script`,instance:a,count:1,state:null},r.set(i,a))}},S:function(e,t,n){px.S(e,t,n);var r=mx;if(r&&e){var i=pr(r).hoistableStyles,a=_x(e);t||=`default`;var o=i.get(a);if(!o){var s={loading:0,preload:null};if(o=r.querySelector(vx(a)))s.loading=5;else{e=w({rel:`stylesheet`,href:e,"data-precedence":t},n),(n=ux.get(a))&&Tx(e,n);var c=o=r.createElement(`link`);mr(c),C6(c,`link`,e),c._p=new Promise(function(e,t){c.onload=e,c.onerror=t}),c.addEventListener(`load`,function(){s.loading|=1}),c.addEventListener(`error`,function(){s.loading|=2}),s.loading|=4,wx(o,t,r)}o={type:`stylesheet`,instance:o,count:1,state:s},i.set(a,o)}}},M:function(e,t){px.M(e,t);var n=mx;if(n&&e){var r=pr(n).hoistableScripts,i=xx(e),a=r.get(i);a||((a=n.querySelector(Sx(i)))||(e=w({src:e,async:!0,type:`module`},t),(t=ux.get(i))&&Ex(e,t),a=n.createElement(`script`),mr(a),C6(a,`link`,e),n.head.appendChild(a)),a={type:`script`,instance:a,count:1,state:null},r.set(i,a))}}};var mx=typeof document>`u`?null:document;function hx(e,t,n){var r=mx;if(r&&typeof t==`string`&&t){var i=si(t);i=`link[rel="`+e+`"][href="`+i+`"]`,typeof n==`string`&&(i+=`[crossorigin="`+n+`"]`),dx.has(i)||(dx.add(i),e={rel:e,crossOrigin:n,href:t},r.querySelector(i)===null&&(t=r.createElement(`link`),C6(t,`link`,e),mr(t),r.head.appendChild(t)))}}function gx(e,t,n,r){var a=(a=tt.current)?fx(a):null;if(!a)throw Error(i(446));switch(e){case`meta`:case`title`:return null;case`style`:return typeof n.precedence==`string`&&typeof n.href==`string`?(n=_x(n.href),t=pr(a).hoistableStyles,(r=t.get(n))||(r={type:`style`,instance:null,count:0,state:null},t.set(n,r)),r):{type:`void`,instance:null,count:0,state:null};case`link`:if(n.rel===`stylesheet`&&typeof n.href==`string`&&typeof n.precedence==`string`){e=_x(n.href);var o=pr(a).hoistableStyles,s=o.get(e);if(s||(a=a.ownerDocument||a,s={type:`stylesheet`,instance:null,count:0,state:{loading:0,preload:null}},o.set(e,s),(o=a.querySelector(vx(e)))?o._p||(s.instance=o,s.state.loading=5):((o=ux.get(e))||(o={rel:`preload`,as:`style`,href:n.href,crossOrigin:n.crossOrigin,integrity:n.integrity,media:n.media,hrefLang:n.hrefLang,referrerPolicy:n.referrerPolicy},ux.set(e,o)),bx(a,e,o,s.state))),t&&r===null)throw Error(i(528,``));return s}if(t&&r!==null)throw Error(i(529,``));return null;case`script`:return t=n.async,typeof(n=n.src)==`string`&&t&&typeof t!=`function`&&typeof t!=`symbol`?(n=xx(n),t=pr(a).hoistableScripts,(r=t.get(n))||(r={type:`script`,instance:null,count:0,state:null},t.set(n,r)),r):{type:`void`,instance:null,count:0,state:null};default:throw Error(i(444,e))}}function _x(e){return`href="`+si(e)+`"`}function vx(e){return`link[rel="stylesheet"][`+e+`]`}function yx(e){return w({},e,{"data-precedence":e.precedence,precedence:null})}function bx(e,t,n,r){if(t=e.querySelector(`link[rel="preload"][as="style"][`+t+`]`)){if(!0!==t[cr]){r.loading=1;return}}else t=e.createElement(`link`),t[cr]=!0,t.onload=t.onerror=hr.bind(null,t),C6(t,`link`,n),mr(t),e.head.appendChild(t);r.preload=t,t.addEventListener(`load`,function(){return r.loading|=1}),t.addEventListener(`error`,function(){return r.loading|=2})}function xx(e){return`[src="`+si(e)+`"]`}function Sx(e){return`script[async]`+e}function Cx(e,t,n){if(t.count++,t.instance===null)switch(t.type){case`style`:var r=e.querySelector(`style[data-href~="`+si(n.href)+`"]`);if(r)return t.instance=r,mr(r),r;var a=w({},n,{"data-href":n.href,"data-precedence":n.precedence,href:null,precedence:null});return r=(e.ownerDocument||e).createElement(`style`),mr(r),C6(r,`style`,a),wx(r,n.precedence,e),t.instance=r;case`stylesheet`:a=_x(n.href);var o=e.querySelector(vx(a));if(o)return t.state.loading|=4,t.instance=o,mr(o),o;r=yx(n),(a=ux.get(a))&&Tx(r,a),o=(e.ownerDocument||e).createElement(`link`),mr(o);var s=o;return s._p=new Promise(function(e,t){s.onload=e,s.onerror=t}),C6(o,`link`,r),t.state.loading|=4,wx(o,n.precedence,e),t.instance=o;case`script`:return o=xx(n.src),(a=e.querySelector(Sx(o)))?(t.instance=a,mr(a),a):(r=n,(a=ux.get(o))&&(r=w({},n),Ex(r,a)),e=e.ownerDocument||e,a=e.createElement(`script`),mr(a),C6(a,`link`,r),e.head.appendChild(a),t.instance=a);case`void`:return null;default:throw Error(i(443,t.type))}else t.type===`stylesheet`&&!(t.state.loading&4)&&(r=t.instance,t.state.loading|=4,wx(r,n.precedence,e));return t.instance}function wx(e,t,n){for(var r=n.querySelectorAll(`link[rel="stylesheet"][data-precedence],style[data-precedence]`),i=r.length?r[r.length-1]:null,a=i,o=0;o<r.length;o++){var s=r[o];if(s.dataset.precedence===t)a=s;else if(a!==i)break}a?a.parentNode.insertBefore(e,a.nextSibling):(t=n.nodeType===9?n.head:n).insertBefore(e,t.firstChild)}function Tx(e,t){e.crossOrigin??=t.crossOrigin,e.referrerPolicy??=t.referrerPolicy,e.title??=t.title}function Ex(e,t){e.crossOrigin??=t.crossOrigin,e.referrerPolicy??=t.referrerPolicy,e.integrity??=t.integrity}var e5=null;function t5(e,t,n){if(e5===null){var r=new Map,i=e5=new Map;i.set(n,r)}else i=e5,(r=i.get(n))||(r=new Map,i.set(n,r));if(r.has(e))return r;for(r.set(e,null),n=n.getElementsByTagName(e),i=0;i<n.length;i++){var a=n[i];if(!(a[sr]||a[er]||e===`link`&&a.getAttribute(`rel`)===`stylesheet`)&&a.namespaceURI!==`http://www.w3.org/2000/svg`){var o=a.getAttribute(t)||``;o=e+o;var s=r.get(o);s?s.push(a):r.set(o,[a])}}return r}function n5(e,t,n){(e=e.ownerDocument||e).head.insertBefore(n,t===`title`?e.querySelector(`head > title`):null)}function r5(e,t,n){if(n===1||t.itemProp!=null)return!1;switch(e){case`meta`:case`title`:return!0;case`style`:if(typeof t.precedence!=`string`||typeof t.href!=`string`||t.href===``)break;return!0;case`link`:if(typeof t.rel!=`string`||typeof t.href!=`string`||t.href===``||t.onLoad||t.onError)break;return t.rel!==`stylesheet`||(e=t.disabled,typeof t.precedence==`string`&&e==null);case`script`:if(t.async&&typeof t.async!=`function`&&typeof t.async!=`symbol`&&!t.onLoad&&!t.onError&&t.src&&typeof t.src==`string`)return!0}return!1}function i5(e,t){return e===`img`&&t.src!=null&&t.src!==``&&t.onLoad==null&&t.loading!==`lazy`}function a5(e){return!(e.type===`stylesheet`&&!(e.state.loading&3))}function o5(e){return(e.width||100)*(e.height||100)*(typeof devicePixelRatio==`number`?devicePixelRatio:1)*.25}function s5(e,t){typeof t.decode==`function`&&(e.imgCount++,t.complete||(e.imgBytes+=o5(t),e.suspenseyImages.push(t)),e=p5.bind(e),t.decode().then(e,e))}function c5(e,t,n,r){if(n.type===`stylesheet`&&(typeof r.media!=`string`||!1!==matchMedia(r.media).matches)&&!(n.state.loading&4)){if(n.instance===null){var i=_x(r.href),a=t.querySelector(vx(i));if(a){typeof(t=a._p)==`object`&&t&&typeof t.then==`function`&&(e.count++,e=f5.bind(e),t.then(e,e)),n.state.loading|=4,n.instance=a,mr(a);return}a=t.ownerDocument||t,r=yx(r),(i=ux.get(i))&&Tx(r,i),a=a.createElement(`link`),mr(a);var o=a;o._p=new Promise(function(e,t){o.onload=e,o.onerror=t}),C6(a,`link`,r),n.instance=a}e.stylesheets===null&&(e.stylesheets=new Map),e.stylesheets.set(n,t),(t=n.state.preload)&&!(n.state.loading&3)&&(e.count++,n=f5.bind(e),t.addEventListener(`load`,n),t.addEventListener(`error`,n))}}var l5=0;function u5(e,t){return e.stylesheets&&e.count===0&&h5(e,e.stylesheets),0<e.count||0<e.imgCount?function(n){var r=setTimeout(function(){if(e.stylesheets&&h5(e,e.stylesheets),e.unsuspend){var t=e.unsuspend;e.unsuspend=null,t()}},6e4+t);0<e.imgBytes&&l5===0&&(l5=62500*eb());var i=setTimeout(function(){if(e.waitingForImages=!1,e.count===0&&(e.stylesheets&&h5(e,e.stylesheets),e.unsuspend)){var t=e.unsuspend;e.unsuspend=null,t()}},(e.imgBytes>l5?50:800)+t);return e.unsuspend=n,function(){e.unsuspend=null,clearTimeout(r),clearTimeout(i)}}:null}function d5(e){if(e.count===0&&(e.imgCount===0||!e.waitingForImages)){if(e.stylesheets)h5(e,e.stylesheets);else if(e.unsuspend){var t=e.unsuspend;e.unsuspend=null,t()}}}function f5(){this.count--,d5(this)}function p5(){this.imgCount--,d5(this)}var m5=null;function h5(e,t){e.stylesheets=null,e.unsuspend!==null&&(e.count++,m5=new Map,t.forEach(g5,e),m5=null,f5.call(e))}function g5(e,t){if(!(t.state.loading&4)){var n=m5.get(e);if(n)var r=n.get(null);else{n=new Map,m5.set(e,n);for(var i=e.querySelectorAll(`link[data-precedence],style[data-precedence]`),a=0;a<i.length;a++){var o=i[a];(o.nodeName===`LINK`||o.getAttribute(`media`)!==`not all`)&&(n.set(o.dataset.precedence,o),r=o)}r&&n.set(null,r)}i=t.instance,o=i.getAttribute(`data-precedence`),(a=n.get(o)||r)===r&&n.set(null,i),n.set(o,i),this.count++,r=f5.bind(this),i.addEventListener(`load`,r),i.addEventListener(`error`,r),a?a.parentNode.insertBefore(i,a.nextSibling):(e=e.nodeType===9?e.head:e).insertBefore(i,e.firstChild),t.state.loading|=4}}var _5={$$typeof:ae,Provider:null,Consumer:null,_currentValue:be,_currentValue2:be,_threadCount:0};function v5(e,t,n,r,i,a,o,s,c){this.tag=1,this.containerInfo=e,this.pingCache=this.current=this.pendingChildren=null,this.timeoutHandle=-1,this.callbackNode=this.next=this.pendingContext=this.context=this.cancelPendingCommit=null,this.callbackPriority=0,this.expirationTimes=_n(-1),this.entangledLanes=this.shellSuspendCounter=this.errorRecoveryDisabledLanes=this.expiredLanes=this.warmLanes=this.pingedLanes=this.suspendedLanes=this.pendingLanes=0,this.entanglements=_n(0),this.hiddenUpdates=_n(null),this.identifierPrefix=r,this.onUncaughtError=i,this.onCaughtError=a,this.onRecoverableError=o,this.pooledCache=null,this.pooledCacheLanes=0,this.formState=c,this.transitionTypes=null,this.incompleteTransitions=new Map}function y5(e,t,n,r,i,a,o,s,c,l,u,d){return e=new v5(e,t,n,o,c,l,u,d,s),t=1,!0===a&&(t|=24),a=ll(3,null,null,t),e.current=a,a.stateNode=e,t=cd(),t.refCount++,e.pooledCache=t,t.refCount++,a.memoizedState={element:r,isDehydrated:n,cache:t},hf(a),e}function b5(e,t,n,r,i,a){i=function(e){return e?e=sl:sl}(i),r.context===null?r.context=i:r.pendingContext=i,r=_f(t),r.payload={element:n},(a=a===void 0?null:a)!==null&&(r.callback=a),(n=vf(e,r,t))!==null&&(i4(n,e,t),yf(n,e,t))}function x5(e,t){if((e=e.memoizedState)!==null&&e.dehydrated!==null){var n=e.retryLane;e.retryLane=n!==0&&n<t?n:t}}function S5(e,t){x5(e,t),(e=e.alternate)&&x5(e,t)}function C5(e){if(e.tag===13||e.tag===31){var t=il(e,67108864);t!==null&&i4(t,e,67108864),S5(e,67108864)}}function w5(e){if(e.tag===13||e.tag===31){var t=t4();t=Cn(t);var n=il(e,t);n!==null&&i4(n,e,t),S5(e,t)}}var T5=!0;function E5(e,t,n,r){var i=O.T;O.T=null;var a=k.p;try{k.p=2,t7(e,t,n,r)}finally{k.p=a,O.T=i}}function e7(e,t,n,r){var i=O.T;O.T=null;var a=k.p;try{k.p=8,t7(e,t,n,r)}finally{k.p=a,O.T=i}}function t7(e,t,n,r){if(T5){var i=n7(r);if(i===null)p6(e,t,r,r7,n),m7(e,r);else if(g7(i,e,t,n,r))r.stopPropagation();else if(m7(e,r),t&4&&-1<p7.indexOf(e)){for(;i!==null;){var a=dr(i);if(a!==null)switch(a.tag){case 3:if((a=a.stateNode).current.memoizedState.isDehydrated){var o=dn(a.pendingLanes);if(o!==0){var s=a;for(s.pendingLanes|=2,s.entangledLanes|=2;o;){var c=1<<31-an(o);s.entanglements[1]|=c,o&=~c}x3(a),!(G&6)&&(m2=yt()+500,S3(0,!1))}}break;case 31:case 13:(s=il(a,2))!==null&&i4(s,a,2),l4(),S5(a,2)}if((a=n7(r))===null&&p6(e,t,r,r7,n),a===i)break;i=a}i!==null&&r.stopPropagation()}else p6(e,t,r,null,n)}}function n7(e){return e=wi(e),i7(e)}var r7=null;function i7(e){if(r7=null,(e=ur(e))!==null){var t=a(e);if(t===null)e=null;else{var n=t.tag;if(n===13){if((e=o(t))!==null)return e;e=null}else if(n===31){if((e=s(t))!==null)return e;e=null}else if(n===3){if(t.stateNode.current.memoizedState.isDehydrated)return t.tag===3?t.stateNode.containerInfo:null;e=null}else t!==e&&(e=null)}}return r7=e,null}function a7(e){switch(e){case`beforetoggle`:case`cancel`:case`click`:case`close`:case`contextmenu`:case`copy`:case`cut`:case`auxclick`:case`dblclick`:case`dragend`:case`dragstart`:case`drop`:case`focusin`:case`focusout`:case`input`:case`invalid`:case`keydown`:case`keypress`:case`keyup`:case`mousedown`:case`mouseup`:case`paste`:case`pause`:case`play`:case`pointercancel`:case`pointerdown`:case`pointerup`:case`ratechange`:case`reset`:case`seeked`:case`submit`:case`toggle`:case`touchcancel`:case`touchend`:case`touchstart`:case`volumechange`:case`change`:case`selectionchange`:case`textInput`:case`compositionstart`:case`compositionend`:case`compositionupdate`:case`beforeblur`:case`afterblur`:case`beforeinput`:case`blur`:case`fullscreenchange`:case`fullscreenerror`:case`focus`:case`hashchange`:case`popstate`:case`select`:case`selectstart`:return 2;case`drag`:case`dragenter`:case`dragexit`:case`dragleave`:case`dragover`:case`mousemove`:case`mouseout`:case`mouseover`:case`pointermove`:case`pointerout`:case`pointerover`:case`resize`:case`scroll`:case`touchmove`:case`wheel`:case`mouseenter`:case`mouseleave`:case`pointerenter`:case`pointerleave`:return 8;case`message`:switch(bt()){case xt:return 2;case St:return 8;case Ct:case wt:return 32;case Tt:return 268435456;default:return 32}default:return 32}}var o7=!1,s7=null,c7=null,l7=null,u7=new Map,d7=new Map,f7=[],p7=`mousedown mouseup touchcancel touchend touchstart auxclick dblclick pointercancel pointerdown pointerup dragend dragstart drop compositionend compositionstart keydown keypress keyup input textInput copy cut paste click change contextmenu reset`.split(` `);function m7(e,t){switch(e){case`focusin`:case`focusout`:s7=null;break;case`dragenter`:case`dragleave`:c7=null;break;case`mouseover`:case`mouseout`:l7=null;break;case`pointerover`:case`pointerout`:u7.delete(t.pointerId);break;case`gotpointercapture`:case`lostpointercapture`:d7.delete(t.pointerId)}}function h7(e,t,n,r,i,a){return e===null||e.nativeEvent!==a?(e={blockedOn:t,domEventName:n,eventSystemFlags:r,nativeEvent:a,targetContainers:[i]},t!==null&&(t=dr(t))!==null&&C5(t),e):(e.eventSystemFlags|=r,t=e.targetContainers,i!==null&&t.indexOf(i)===-1&&t.push(i),e)}function g7(e,t,n,r,i){switch(t){case`focusin`:return s7=h7(s7,e,t,n,r,i),!0;case`dragenter`:return c7=h7(c7,e,t,n,r,i),!0;case`mouseover`:return l7=h7(l7,e,t,n,r,i),!0;case`pointerover`:var a=i.pointerId;return u7.set(a,h7(u7.get(a)||null,e,t,n,r,i)),!0;case`gotpointercapture`:return a=i.pointerId,d7.set(a,h7(d7.get(a)||null,e,t,n,r,i)),!0}return!1}function _7(e){var t=ur(e.target);if(t!==null){var n=a(t);if(n!==null){if((t=n.tag)===13){if((t=o(n))!==null){e.blockedOn=t,Tn(e.priority,function(){w5(n)});return}}else if(t===31){if((t=s(n))!==null){e.blockedOn=t,Tn(e.priority,function(){w5(n)});return}}else if(t===3&&n.stateNode.current.memoizedState.isDehydrated){e.blockedOn=n.tag===3?n.stateNode.containerInfo:null;return}}}e.blockedOn=null}function v7(e){if(e.blockedOn!==null)return!1;for(var t=e.targetContainers;0<t.length;){var n=n7(e.nativeEvent);if(n===null){n=e.nativeEvent;var r=new n.constructor(n.type,n);Ci=r,n.target.dispatchEvent(r),Ci=null}else return(t=dr(n))!==null&&C5(t),e.blockedOn=n,!1;t.shift()}return!0}function y7(e,t,n){v7(e)&&n.delete(t)}function b7(){o7=!1,s7!==null&&v7(s7)&&(s7=null),c7!==null&&v7(c7)&&(c7=null),l7!==null&&v7(l7)&&(l7=null),u7.forEach(y7),d7.forEach(y7)}function x7(e,n){e.blockedOn===n&&(e.blockedOn=null,o7||(o7=!0,t.unstable_scheduleCallback(t.unstable_NormalPriority,b7)))}var S7=null;function C7(e){S7!==e&&(S7=e,t.unstable_scheduleCallback(t.unstable_NormalPriority,function(){S7===e&&(S7=null);for(var t=0;t<e.length;t+=3){var n=e[t],r=e[t+1],i=e[t+2];if(typeof r!=`function`){if(i7(r||n)===null)continue;break}var a=dr(n);a!==null&&(e.splice(t,3),t-=3,Eh(a,{pending:!0,data:i,method:n.method,action:r},r,i))}}))}function w7(e){function t(t){return x7(t,e)}s7!==null&&x7(s7,e),c7!==null&&x7(c7,e),l7!==null&&x7(l7,e),u7.forEach(t),d7.forEach(t);for(var n=0;n<f7.length;n++){var r=f7[n];r.blockedOn===e&&(r.blockedOn=null)}for(;0<f7.length&&(n=f7[0]).blockedOn===null;)_7(n),n.blockedOn===null&&f7.shift();if((n=(e.ownerDocument||e).$$reactFormReplay)!=null)for(r=0;r<n.length;r+=3){var i=n[r],a=n[r+1],o=i[tr]||null;if(typeof a==`function`)o||C7(n);else if(o){var s=null;if(a&&a.hasAttribute(`formAction`)){if(i=a,o=a[tr]||null)s=o.formAction;else if(i7(i)!==null)continue}else s=o.action;typeof s==`function`?n[r+1]=s:(n.splice(r,3),r-=3),C7(n)}}}function T7(){function e(e){e.canIntercept&&e.info===`react-transition`&&e.intercept({handler:function(){return new Promise(function(e){return i=e})},focusReset:`manual`,scroll:`manual`})}function t(){i!==null&&(i(),i=null),r||setTimeout(n,20)}function n(){if(!r&&!navigation.transition){var e=navigation.currentEntry;e&&e.url!=null&&navigation.navigate(e.url,{state:e.getState(),info:`react-transition`,history:`replace`})}}if(typeof navigation==`object`){var r=!1,i=null;return navigation.addEventListener(`navigate`,e),navigation.addEventListener(`navigatesuccess`,t),navigation.addEventListener(`navigateerror`,t),setTimeout(n,100),function(){r=!0,navigation.removeEventListener(`navigate`,e),navigation.removeEventListener(`navigatesuccess`,t),navigation.removeEventListener(`navigateerror`,t),i!==null&&(i(),i=null)}}}function E7(e){this._internalRoot=e}e9.prototype.render=E7.prototype.render=function(e){var t=this._internalRoot;if(t===null)throw Error(i(409));b5(t.current,t4(),e,t,null,null)},e9.prototype.unmount=E7.prototype.unmount=function(){var e=this._internalRoot;if(e!==null){this._internalRoot=null;var t=e.containerInfo;b5(e.current,2,null,e,null,null),l4(),t[nr]=null}};function e9(e){this._internalRoot=e}e9.prototype.unstable_scheduleHydration=function(e){if(e){var t=wn();e={blockedOn:null,target:e,priority:t};for(var n=0;n<f7.length&&t!==0&&t<f7[n].priority;n++);f7.splice(n,0,e),n===0&&_7(e)}};var t9=n.version;if(t9!==`19.3.1`)throw Error(i(527,t9,`19.3.1`));k.findDOMNode=function(e){var t=e._reactInternals;if(t===void 0)throw typeof e.render==`function`?Error(i(188)):(e=Object.keys(e).join(`,`),Error(i(268,e)));return e=l(t),e=e===null?null:u(e),e=e===null?null:e.stateNode};var n9={bundleType:0,version:`19.3.1`,rendererPackageName:`react-dom`,currentDispatcherRef:O,reconcilerVersion:`19.3.1`};if(typeof __REACT_DEVTOOLS_GLOBAL_HOOK__<`u`){var r9=__REACT_DEVTOOLS_GLOBAL_HOOK__;if(!r9.isDisabled&&r9.supportsFiber)try{tn=r9.inject(n9),nn=r9}catch{}}e.createRoot=function(e,t){if(!e||e.nodeType!==1&&e.nodeType!==9&&e.nodeType!==11)throw Error(i(299));var n=!1,r=``,a=Sg,o=Cg,s=wg;return t!=null&&(!0===t.unstable_strictMode&&(n=!0),t.identifierPrefix!==void 0&&(r=t.identifierPrefix),t.onUncaughtError!==void 0&&(a=t.onUncaughtError),t.onCaughtError!==void 0&&(o=t.onCaughtError),t.onRecoverableError!==void 0&&(s=t.onRecoverableError)),t=y5(e,1,!1,null,null,n,r,null,a,o,s,T7),e[nr]=t.current,d6(e),new E7(t)}})),co=o(((e,t)=>{function n(){if(typeof __REACT_DEVTOOLS_GLOBAL_HOOK__<`u`&&typeof __REACT_DEVTOOLS_GLOBAL_HOOK__.checkDCE==`function`)try{__REACT_DEVTOOLS_GLOBAL_HOOK__.checkDCE(n)}catch(e){console.error(e)}}n(),t.exports=so()}))(),lo={search:[`Search tables, columns, pages, jobs …`,`テーブル・カラム・ページ・ジョブを検索…`,`搜索表、字段、页面、作业……`],searchHint:[`Filters: type:dashboard, owner:team, tag:pii, region:eu`,`絞り込み: type:dashboard、owner:team、tag:pii、region:eu`,`筛选：type:dashboard、owner:team、tag:pii、region:eu`],noResults:[`No results for “{0}”.`,`「{0}」は見つかりません。`,`没有名为“{0}”的内容。`],copyOf:[`Static site generated {0}`,`{0} 時点の静的コピー`,`{0} 的静态副本`],needsServer:[`Impact analysis, computation steps, runs and reports need a server: headwater scan DIRECTORY`,`影響範囲、計算の手順、実行履歴、レポートにはサーバーが必要です: headwater scan DIRECTORY`,`影响分析、计算步骤、运行记录和报告需要服务器：headwater scan DIRECTORY`],missingFile:[`The file {0} is missing. Reload the page, or copy the whole directory.`,`ファイル {0} がありません。ページを再読み込みするか、フォルダー全体をコピーしてください。`,`缺少文件 {0}。请刷新页面，或复制整个文件夹。`],timesIn:[`Times are in {0}.`,`時刻は {0} です。`,`时间均为 {0}。`],setIn:[`The deadline is set in {0}.`,`期限は {0} で設定されています。`,`截止时间按 {0} 设定。`],declaredLine:[`Dash-dotted: declared manually`,`一点鎖線: 人が宣言したフロー`,`点划线：人工声明的数据流`],keys:[`Keyboard shortcuts`,`キー操作`,`快捷键`],keySearch:[`Search`,`検索`,`搜索`],keyResults:[`Show all search results`,`すべての検索結果`,`全部搜索结果`],keyMove:[`Go to a link, a card or a column, and open it`,`リンク・カード・カラムへ移動して開く`,`移到链接、卡片或字段并打开`],keyTree:[`Move in the tree, or from card to card`,`ツリー内やカード間を移動`,`在树中或卡片之间移动`],keyClear:[`Close, or clear the selection`,`閉じる、または選択を解除`,`关闭或取消选择`],dependents:[`{0} data {store|stores} downstream:`,`下流のデータ {0} 件:`,`下游数据 {0} 项：`],manyDependents:[`At least {0} data {store|stores} downstream:`,`下流のデータ {0} 件以上:`,`下游数据至少 {0} 项：`],nearNames:[`No matches. Did you mean:`,`一致するものはありません。もしかして`,`没有匹配项。您要找的是不是`],indexing:[`The search index is still being built, so results may be incomplete.`,`単語の索引を作成中です。結果が欠けている可能性があります。`,`正在建立词语索引，结果可能不完整。`],recent:[`Recently viewed`,`最近表示した項目`,`最近查看`],moreResults:[`Show all results (Shift+Enter)`,`ほかにもあります。すべて表示（Shift+Enter）`,`还有更多。显示全部（Shift+Enter）`],platformMap:[`Platform overview`,`プラットフォーム`,`平台`],platformHint:[`Hover over a group to see its edges, or click to expand it.`,`グループを指すとフローを表示し、クリックすると開きます。`,`指向分组可查看其数据流，点击可展开。`],by:[`Group by`,`グループ`,`分组`],REGION:[`region`,`リージョン`,`区域`],PLATFORM:[`system`,`システム`,`系统`],NAMESPACE:[`server`,`サーバー`,`服务器`],DATABASE:[`database`,`データベース`,`数据库`],SCHEMA:[`schema`,`スキーマ`,`模式`],regions:[`Regions`,`リージョン`,`区域`],recentChanges:[`Recent changes`,`最近の変更`,`最近变更`],noChanges:[`Nothing has changed yet.`,`変更はまだありません。`,`尚无变更。`],today:[`Today`,`今日`,`今天`],ADDED:[`new`,`新規`,`新增`],MODIFIED:[`changed`,`変更`,`变更`],DELETED:[`deleted`,`削除`,`删除`],up:[`Upstream`,`上流`,`上游`],down:[`Downstream`,`下流`,`下游`],oneMore:[`Show one more hop`,`もう1ホップ`,`再展开一级`],oneLess:[`Show one less hop`,`1ホップ戻す`,`收起一级`],all:[`All`,`すべて`,`全部`],more:[`{0} more`,`あと{0}件`,`另有 {0} 个`],moreGroups:[`{0} more {group|groups}`,`ほか{0}グループ`,`另有 {0} 个分组`],columns:[`Columns`,`カラム`,`字段`],moreColumns:[`{0} more {column|columns}`,`ほか{0}カラム`,`另有 {0} 个字段`],producers:[`Written by`,`書き込むジョブ`,`写入作业`],consumers:[`Read by`,`読み取るジョブ`,`读取作业`],reads:[`Reads`,`読み取り`,`读取`],writes:[`Writes`,`書き込み`,`写入`],owner:[`Owner`,`所有者`,`负责人`],noOwner:[`No owner`,`所有者なし`,`无负责人`],ownerOfJob:[`(owns the job that writes it)`,`（書き込むジョブの所有者）`,`（写入作业的负责人）`],tags:[`Tags`,`タグ`,`标签`],changed:[`Last change seen`,`最後に確認した変更`,`最近发现变更`],lastRun:[`Last run`,`最終実行`,`最近运行`],aliases:[`Also known as`,`別名`,`别名`],partitions:[`Latest partitions`,`最新のパーティション`,`最新分区`],namespace:[`Namespace`,`ネームスペース`,`命名空间`],kind:[`Kind`,`種類`,`类型`],name:[`Name`,`名前`,`名称`],distance:[`Hops`,`ホップ数`,`级数`],sql:[`SQL`,`SQL`,`SQL`],sqlChanged:[`What changed in the SQL`,`SQLの変更点`,`SQL 的变更`],operators:[`Operators`,`演算子`,`算子`],sqlOfColumn:[`SQL for this column`,`このカラムを作るSQL`,`生成该字段的 SQL`],assumes:[`This shortened SQL assumes: {0}`,`この短縮 SQL の前提: {0}`,`此精简 SQL 的前提：{0}`],expression:[`Computed by`,`計算式`,`计算方式`],showLineage:[`Show its lineage`,`この項目のリネージ`,`查看其血缘`],close:[`Close`,`閉じる`,`关闭`],back:[`Back`,`戻る`,`返回`],showPath:[`Show only the path to {0}`,`これと{0}の間の経路だけ`,`仅显示它与 {0} 之间的路径`],wholePicture:[`Full lineage graph`,`全体の図`,`完整视图`],noPath:[`No known lineage connects these two nodes.`,`両者の間にデータの流れはありません。`,`两者之间没有数据流。`],savePng:[`Save as PNG`,`PNGで保存`,`保存为 PNG`],pin:[`Pin`,`ピン留め`,`固定`],unpin:[`Unpin`,`ピン留めを外す`,`取消固定`],pinned:[`Pinned`,`ピン留め中`,`已固定`],pinHint:[`Keep this node in the lineage graph as you explore`,`別の項目に移っても図に残します`,`切换到其他节点时仍保留在图中`],hide:[`Hide`,`非表示`,`隐藏`],hiddenCards:[`{0} hidden. Show`,`{0}件を非表示中。表示する`,`已隐藏 {0} 个。显示`],openGroups:[`{0} {group|groups} expanded. Collapse`,`{0}グループを展開中。閉じる`,`已展开 {0} 个分组。收起`],direct:[`Values only`,`値の流れのみ`,`仅取值依赖`],directHint:[`Follow only values, and ignore filters, joins and sorting`,`フィルター・結合・並べ替えを除き、値の流れだけを表示`,`只看取值来源，不含过滤、关联和排序`],impact:[`Impact`,`影響範囲`,`影响范围`],whatIf:[`What if`,`変更の種類`,`变更类型`],changeData:[`its data changes`,`データが変わる`,`数据变化`],changeDrop:[`it is dropped`,`削除する`,`删除`],changeRename:[`it is renamed`,`名前を変える`,`重命名`],changeRetype:[`its type changes`,`型を変える`,`修改类型`],rows:[`Only in rows with`,`対象の行`,`仅限以下行`],newType:[`New type`,`新しい型`,`新类型`],invalidScope:[`Write conditions as column=value,value or column=from..to, separated by semicolons.`,`条件は column=value,value または column=from..to の形で、; で区切って入力してください。`,`条件请写成 column=value,value 或 column=from..to，并用 ; 分隔。`],nothingAffected:[`No known table, job or test is affected.`,`既知のテーブル・ジョブ・テストへの影響はありません。`,`没有已知的表、作业或测试受到影响。`],because:[`Reason`,`理由`,`原因`],inDoubt:[`In doubt: {0}`,`不確実: {0}`,`存疑：{0}`],excluded:[`Edges that do not read these rows`,`対象の行を読まない流れ`,`不读取这些行的数据流`],backfill:[`Plan a backfill`,`再実行が必要なジョブ`,`需要重跑的作业`],firstDay:[`First changed day`,`変更の開始日`,`变更起始日`],lastDay:[`Last changed day`,`変更の終了日`,`变更结束日`],nothingToRun:[`No jobs need to be rerun.`,`再実行が必要なジョブはありません。`,`没有需要重跑的作业。`],wave:[`Wave`,`順序`,`批次`],runDates:[`Dates`,`実行日`,`运行日期`],once:[`once`,`1 回`,`一次`],allDays:[`all days`,`すべての日`,`所有日期`],dayByDay:[`{0}, day by day`,`{0}（1 日ずつ順に）`,`{0}（逐日）`],unknownWindow:[`Unknown window: {0}`,`参照期間が不明: {0}`,`时间窗口未知：{0}`],sources:[`Where it comes from`,`由来`,`数据来源`],picture:[`Lineage`,`リネージ`,`血缘`],download:[`Download CSV`,`CSVをダウンロード`,`下载 CSV`],copied:[`Copied`,`コピーしました`,`已复制`],copyByHand:[`Copy this text:`,`このテキストをコピーしてください:`,`请复制以下文本：`],copyLink:[`Copy link`,`リンクをコピー`,`复制链接`],copyCommand:[`Copy as command`,`コマンドとしてコピー`,`复制为命令`],copyQuery:[`Copy as GraphQL`,`GraphQLとしてコピー`,`复制为 GraphQL`],saveImage:[`Save as SVG`,`SVGで保存`,`保存为 SVG`],share:[`Share`,`共有`,`分享`],now:[`Now`,`現在`,`现在`],asOf:[`As of`,`時点`,`时间点`],compare:[`Compare with now`,`現在と比較`,`与现在比较`],added:[`New since then`,`その後に追加`,`此后新增`],gone:[`Removed since then`,`その後に削除`,`此后消失`],differs:[`Changed since then`,`その後に変更`,`此后变更`],uncertainDifference:[`Lineage that is missing from either answer may wrongly appear as new or removed.`,`一方の時点で欠けている項目は、追加または削除として表示されます。`,`任一时间点缺失的内容会显示为新增或消失。`],failed:[`Some data could not be loaded: {0} — Try again`,`一部を読み込めませんでした: {0} — 再試行`,`部分内容加载失败：{0} — 重试`],stale:[`This may be out of date: {0} — Try again`,`最新ではない可能性があります: {0} — 再試行`,`内容可能已过期：{0} — 重试`],gap:[`Region {0} is missing: {1}`,`リージョン{0}が欠けています: {1}`,`缺少区域 {0}：{1}`],truncated:[`The result was truncated ({0}).`,`表示しきれない項目があります（{0}）。`,`内容过多，未能全部显示（{0}）。`],summedUp:[`There are too many nodes to draw, so the rest are grouped. Use search to find them.`,`多すぎるため、残りはまとめて表示しています。検索ではすべて見つかります。`,`数量过多，其余已合并显示。可通过搜索找到全部。`],pathGoesOn:[`The lineage continues. Show all`,`経路には続きがあります。すべて表示`,`路径尚未显示完。显示全部`],hopsOf:[`{0} of {1}`,`{0} / {1}`,`{0} / {1}`],copies:[`{0} {copy|copies} collapsed`,`コピー{0}件を省略`,`已折叠 {0} 个副本`],unfold:[`Show these unchanged copies:`,`これらの単純コピーを表示:`,`显示这些原样副本：`],foldedCopies:[`Double lines skip {0} unchanged {copy|copies}. Show`,`二重線は単純コピー{0}件を経由します。表示する`,`双线经过 {0} 个原样副本。显示`],omittedLines:[`{0} {edge|edges} between neighbors hidden. Show`,`隣接する項目どうしの流れ{0}件を省略。表示する`,`已省略相邻节点之间的 {0} 条数据流。显示`],foldAgain:[`Collapse the copies`,`コピーを再び省略する`,`重新折叠副本`],outside:[`Scroll to the cards outside the window`,`画面外のカードへスクロール`,`滚动到窗口外的卡片`],web:[`Web`,`ウェブ`,`Web`],services:[`Services`,`サービス`,`服务`],files:[`Files`,`ファイル`,`文件`],paneWidth:[`Details panel width`,`詳細の幅`,`详情栏宽度`],treeWidth:[`Tree width`,`ツリーの幅`,`目录树宽度`],howComputed:[`How is it computed?`,`どう計算されている？`,`它是如何计算的？`],stepsHint:[`{0} {step|steps}, from this column back to its origins.`,`カラムからソースまでさかのぼる{0}ステップです。`,`从该字段追溯到源头，共 {0} 步。`],stepNumber:[`step {0}`,`ステップ{0}`,`第 {0} 步`],isSource:[`has no known upstream lineage.`,`ソースです。ここへの流れは確認されていません。`,`源头：没有已知的数据流入。`],noInputShown:[`No input was found, but the answer is incomplete.`,`入力は見つかりませんが、結果は不完全です。`,`未找到输入，但结果不完整。`],copiedFrom:[`is copied from`,`のコピー元:`,`复制自`],madeFrom:[`from`,`入力:`,`来自`],coarseFrom:[`Only table-level lineage is known, from`,`テーブル単位でのみ判明。入力:`,`仅知表级依赖，来自`],noExpression:[`is computed by an unknown expression ({0}) from`,`は式が不明です（{0}）。入力:`,`的计算式未知（{0}），来自`],noColumnInput:[`is written by a job, but has no known upstream columns. It may hold a row count, a constant or external data, or the job could not be analyzed.`,`のテーブルはジョブが書き込みますが、他のカラムの値の流入は確認されていません。行数・定数・外部からのデータであるか、ジョブを解析できなかった可能性があります。`,`所在的表由作业写入，但没有已知的其他字段的值流入。它可能是行数、常量或外部数据，也可能是作业未能解析。`],readsNoColumn:[`is computed without the values of any known column.`,`は既知のカラムの値を使わずに計算されます。`,`的计算不使用任何已知字段的值。`],inSubquery:[`is computed in a subquery or UNION branch (see the SQL) from`,`はサブクエリまたはUNIONの一部で計算されます（SQLを参照）。入力:`,`在子查询或 UNION 的分支中计算（见 SQL），来自`],partlyInSubquery:[`Some of its values are computed in a subquery or UNION branch (see the SQL).`,`一部の値はサブクエリまたはUNIONの一部で計算されます（SQLを参照）。`,`另有部分值在子查询或 UNION 的分支中计算（见 SQL）。`],partlyNoExpression:[`Some of its values are computed by an unknown expression.`,`一部の値は式が不明です。`,`另有部分值的计算式未知。`],innerFormulas:[`Within the SQL:`,`SQL内の式:`,`SQL 中的表达式：`],keepsRows:[`The table keeps its existing rows.`,`テーブルの既存の行は引き継がれます。`,`表中已有的行会被保留。`],severalQueries:[`The SQL has several queries. Each block below is from one of them:`,`SQLには複数のクエリがあります。以下の各ブロックはそのうちの1つのものです:`,`SQL 包含多个查询，以下每一组来自其中一个查询：`],allInputs:[`All inputs, including join keys and filter columns`,`すべての入力（結合キーとフィルターを含む）`,`全部输入（含关联键和过滤字段）`],chooseColumn:[`How is a column computed?`,`カラムの計算方法を見る:`,`查看字段的计算方式：`],wayOf:[`Path of {0}`,`{0} の通り道`,`{0} 经过的算子`],wayOfTables:[`Path of the tables that {0} comes from`,`{0} の元になるテーブルの通り道`,`{0} 的来源表经过的算子`],drawnAbove:[`(its inputs are drawn above)`,`（入力は上に表示）`,`（其输入见上方）`],unimportant:[`{0} hidden by Headwater catalog filters`,`カタログのフィルターで{0}件を非表示`,`目录的过滤规则隐藏了 {0} 个`],unimportantShown:[`Apply Headwater catalog filters`,`カタログのフィルターを適用する`,`应用目录的过滤规则`],hiddenBy:[`Hidden in the lineage of other nodes: {0} ({1})`,`ほかのリネージでは非表示: {0}（{1}）`,`在其他血缘中隐藏：{0}（{1}）`],sourceList:[`Sources`,`ソース`,`数据源`],sourcesFailing:[`{0} {source is|sources are} failing`,`{0} 件のソースでエラー`,`{0} 个数据源出错`],sourceItems:[`{0} {job or table|jobs and tables}`,`ジョブとテーブル {0} 件`,`{0} 个作业和表`],sourceSent:[`sent by a client`,`クライアントから送信`,`由客户端发送`],lastSuccess:[`Last success: {0}`,`最終成功: {0}`,`上次成功：{0}`],neverRead:[`Not fully read yet.`,`まだ完全には読み込まれていません。`,`尚未完整读取。`],sourceFailed:[`Failed on {0}: {1}`,`{0} に失敗: {1}`,`{0} 失败：{1}`],problems:[`{0} {problem|problems}`,`問題 {0} 件`,`{0} 个问题`],moreProblems:[`and {0} more`,`ほか {0} 件`,`另有 {0} 个`],task:[`Job`,`ジョブ`,`作业`],file:[`File`,`ファイル`,`文件`],schedule:[`Schedule`,`スケジュール`,`调度`],deadline:[`Deadline`,`期限`,`截止时间`],priority:[`Priority`,`優先度`,`优先级`],version:[`Version`,`バージョン`,`版本`],doubt:[`Not certain: {0}`,`不確実: {0}`,`不确定：{0}`],doubtCauses:[`Not certain: {0} causes`,`不確実です（原因は {0} 件）`,`不确定，共 {0} 个原因`],causeCount:[`{1} ({0} {doubt|doubts})`,`{1}（疑義 {0} 件）`,`{1}（{0} 个疑点）`],acceptedDoubts:[`{0} accepted {doubt|doubts}`,`承認済みの疑義 {0} 件`,`{0} 个已接受的疑点`],allDoubts:[`Review all doubts`,`すべての疑義を確認`,`查看全部疑点`],doubts:[`Doubts`,`疑義`,`疑点`],incomplete:[`Its lineage may be incomplete`,`リネージが不完全な可能性があります`,`血缘可能不完整`],addedWith:[`with at least {0} more`,`ほか {0} 件以上`,`另有至少 {0} 个`],reportedBy:[`Reported by`,`報告元`,`上报来源`],"authority STATE":[`Catalog`,`カタログ`,`元数据目录`],"authority DEFINITION":[`Definition`,`定義`,`定义`],"authority RUN":[`Runs`,`実行`,`运行`],"authority OBSERVATION":[`Log`,`ログ`,`日志`],"authority DECLARATION":[`Declaration`,`宣言`,`声明`],"fact KIND":[`kind`,`種類`,`类型`],"fact COLUMNS":[`columns`,`カラム`,`字段`],"fact DESCRIPTION":[`description`,`説明`,`描述`],"fact OWNERS":[`owners`,`オーナー`,`负责人`],"fact TAGS":[`tags`,`タグ`,`标签`],"fact SQL":[`SQL`,`SQL`,`SQL`],"fact LINEAGE":[`lineage`,`リネージ`,`血缘`],"fact RUNS":[`runs`,`実行`,`运行`],reportedSince:[`since {0}`,`{0} から`,`自 {0}`],reportedUntil:[`no longer current since {0}`,`{0} 以降は履歴`,`自 {0} 起为历史`],splitOff:[`Split off`,`分離する`,`拆分`],otherWriters:[`Other jobs that write its tables`,`同じテーブルへの書き込み`,`也写入这些表`],sameJob:[`Same job`,`同じジョブ`,`同一作业`],anotherJob:[`Different job`,`別のジョブ`,`不同作业`],sameJobAs:[`{0} is {1}`,`{0} は {1} と同じ`,`{0} 即 {1}`],notSameJob:[`{0} is not {1}`,`{0} は {1} と別`,`{0} 不是 {1}`],ownJob:[`{0} is a separate job`,`{0} は独立したジョブ`,`{0} 是独立作业`],declarations:[`Manual declarations`,`手動の宣言`,`人工声明`],correct:[`Correct an edge, owner, description or tag`,`フロー・オーナー・説明・タグを修正`,`修正数据流、负责人、描述或标签`],correctProcess:[`Correct an owner, description or tag`,`オーナー・説明・タグを修正`,`修正负责人、描述或标签`],correctColumn:[`Correct an edge, description or tag`,`フロー・説明・タグを修正`,`修正数据流、描述或标签`],correction:[`Change`,`変更内容`,`更改`],"DECLARE FLOW":[`Add an incoming edge`,`ここへのフローを追加`,`添加流入的数据流`],"REMOVE FLOW":[`Remove an incoming edge`,`ここへのフローを削除`,`移除流入的数据流`],"DECLARE OWNER":[`Declare an owner`,`オーナーを宣言`,`声明负责人`],"REMOVE OWNER":[`Remove an owner`,`オーナーを削除`,`移除负责人`],"DECLARE DESCRIPTION":[`Set the description`,`説明を書く`,`编写描述`],"REMOVE DESCRIPTION":[`Remove the description`,`説明を削除`,`移除描述`],ownerHint:[`Declared owners replace the reported ones.`,`宣言したオーナーは、報告されたオーナーを置き換えます。`,`声明的负责人将取代上报的负责人。`],description:[`Description`,`説明`,`描述`],findSource:[`Find the upstream table`,`元のテーブルを検索`,`搜索来源表`],flowSource:[`From`,`フロー元`,`来源`],column:[`Column`,`カラム`,`字段`],choose:[`Choose …`,`選択…`,`请选择……`],why:[`Reason (optional)`,`理由（任意）`,`原因（可选）`],save:[`Save`,`保存`,`保存`],cancel:[`Cancel`,`キャンセル`,`取消`],withdraw:[`Withdraw`,`取り消す`,`撤回`],declaredFlow:[`Edge from {0}`,`{0} からのフロー`,`来自 {0} 的数据流`],declaredOwner:[`Owner {0}`,`オーナー {0}`,`负责人 {0}`],removedFact:[`Removed: {0}`,`削除済み: {0}`,`已移除：{0}`],noticeUntil:[`until {0}`,`{0}まで`,`截至 {0}`],temporary:[`{0} temporary {table is|tables are} hidden`,`一時テーブル{0}件を省略`,`已折叠 {0} 个临时表`],coarse:[`Dashed: a table-level edge, or possible lineage beyond one`,`破線: テーブル単位でのみ判明、またはその先の候補`,`虚线：仅知表级依赖，或其后可能的血缘`],provisional:[`Dotted: from a run in progress`,`点線: 実行中のジョブによる`,`点线：来自尚未结束的运行`],unresolved:[`Unknown tables in the SQL`,`SQL内の未報告テーブル`,`SQL 中尚未上报的表`],loading:[`Loading …`,`読み込み中…`,`加载中……`],slow:[`Headwater is taking longer than usual.`,`headwaterの応答に時間がかかっています。`,`headwater 响应比平时慢。`],notFound:[`This node was not found, or did not exist at the selected time.`,`この項目は存在しないか、その時点では存在しませんでした。`,`该项不存在，或在该时间点尚不存在。`],noNode:[`Set the attribute “node” to a name or an ID.`,`属性「node」に名前または ID を指定してください。`,`请将属性“node”设为名称或 ID。`],badAttribute:[`The attribute “{0}” cannot be “{1}”. Valid values: {2}.`,`属性「{0}」に「{1}」は指定できません。有効な値: {2}。`,`属性“{0}”不能为“{1}”。有效值：{2}。`],unreachable:[`{0} is not responding, or does not allow requests from {1}.`,`{0} が応答しないか、{1} からのリクエストを許可していません。`,`{0} 无响应，或不允许来自 {1} 的请求。`],retry:[`Try again`,`再試行`,`重试`],offline:[`Headwater is not responding. Is it running?`,`headwaterが応答しません。起動していますか？`,`headwater 无响应，请确认其正在运行。`],needsToken:[`This server requires a token.`,`このサーバーにはトークンが必要です。`,`此服务器需要令牌。`],token:[`Token`,`トークン`,`令牌`],signIn:[`Continue`,`続ける`,`继续`],nothing:[`No lineage yet`,`まだデータの流れがありません`,`尚无数据流`],stepScan:[`Scan a directory of SQL files, a dbt project or job definitions`,`SQL・dbtプロジェクト・ジョブ定義のフォルダーをスキャンする`,`扫描 SQL、dbt 项目或作业定义所在的文件夹`],stepOpenLineage:[`Send OpenLineage events from your jobs`,`ジョブの実行をOpenLineageで報告させる`,`让作业通过 OpenLineage 上报运行情况`],stepLoad:[`Load events from a file`,`イベントのファイルを読み込む`,`加载事件文件`],stepToken:[`If the server needs a token, set HEADWATER_TOKEN, or OPENLINEAGE_API_KEY for jobs.`,`トークンが必要なサーバーでは HEADWATER_TOKEN（ジョブでは OPENLINEAGE_API_KEY）を設定してください。`,`如果服务器需要令牌，请设置 HEADWATER_TOKEN（作业请设置 OPENLINEAGE_API_KEY）。`],copy:[`Copy`,`コピー`,`复制`],noFlows:[`This node has no known lineage.`,`リネージは不明です。`,`暂无已知血缘。`],theme:[`Switch theme`,`表示テーマ`,`明暗主题`],language:[`Language`,`言語`,`语言`],editor:[`GraphQL editor`,`GraphQLエディター`,`GraphQL 编辑器`],zoomIn:[`Zoom in`,`拡大`,`放大`],zoomOut:[`Zoom out`,`縮小`,`缩小`],fit:[`Show all`,`全体を表示`,`显示全部`],details:[`Details`,`詳細`,`详情`],sensitive:[`Sensitive`,`機密`,`敏感`],global:[`Part of a global table`,`グローバルテーブルの一部`,`全局表的一部分`],deleted:[`Deleted`,`削除済み`,`已删除`],dataStores:[`{0} {table or topic|tables and topics}`,`テーブル・トピック{0}件`,`{0} 个表和主题`],dashboards:[`Dashboards`,`ダッシュボード`,`仪表板`],pages:[`Pages`,`ページ`,`页面`],endpoints:[`Endpoints`,`エンドポイント`,`接口`],tracedCount:[`{0} traced`,`追跡済み {0} 件`,`已追踪 {0} 个`],possibleCount:[`{0} possible, beyond table-level edges`,`テーブル単位のフローの先に候補 {0} 件`,`表级依赖之后可能有 {0} 个`],unseenCount:[`{0} where a probe has not seen the values`,`プローブで値が確認されていないもの {0} 件`,`探测未发现这些值的有 {0} 个`],possibleFolded:[`Possible lineage in {0} data {store|stores}, beyond table-level edges. Show`,`テーブル単位のフローの先に候補 {0} 件。表示する`,`表级依赖之后可能还涉及 {0} 项数据。显示`],possibleShown:[`Dashed: possible lineage in {0} data {store|stores}. Hide`,`破線: 候補 {0} 件。非表示にする`,`虚线：可能涉及的 {0} 项数据。隐藏`],openDashboard:[`Open {0}`,`{0}を開く`,`打开{0}`],usage:[`Usage`,`利用状況`,`使用情况`],notLogged:[`Unknown: no query log covers this table.`,`不明です。対象のクエリログがありません。`,`未知：没有覆盖此表的查询日志。`],noLog:[`no log`,`ログなし`,`无日志`],loggedDays:[`A query log covers {0} of the last {1} days.`,`直近{1}日のうち{0}日分のクエリログがあります。`,`最近 {1} 天中有 {0} 天有查询日志。`],queries:[`Queries`,`クエリ数`,`查询次数`],users:[`Users`,`ユーザー数`,`用户数`],lastRead:[`Last read`,`最終参照`,`最近读取`],mostRead:[`Most read`,`よく参照されるカラム`,`最常读取`],unknownColumns:[`For {0} {query|queries}, some of the columns read are unknown.`,`{0}件のクエリは参照カラムの一部が不明です。`,`有 {0} 次查询读取的字段不完全已知。`],causes:[`Problems and their causes`,`問題とその原因`,`问题及原因`],whyLate:[`Why is it late?`,`なぜ遅れている？`,`为什么延迟？`],whyWrong:[`Check upstream for problems`,`上流の問題を調べる`,`检查上游问题`],suspects:[`Possible causes`,`考えられる原因`,`可能的原因`],examined:[`among {0} {node|nodes} upstream`,`上流の{0}件から`,`共检查上游 {0} 个节点`],noSuspect:[`No failure, delay or change was found in {0} {node|nodes} upstream.`,`上流の{0}件に失敗・遅延・変更はありません。`,`上游 {0} 个节点中未发现失败、延迟或变更。`],hopsUp:[`{0} {hop|hops} upstream`,`{0}ホップ上流`,`上游 {0} 级`],consequences:[`{0} {consequence|consequences}`,`影響 {0} 件`,`{0} 个后果`],runs:[`Recent runs`,`最近の実行`,`最近运行`],dueAt:[`Due {0}:`,`期限 {0}:`,`应于 {0} 完成：`],rowCount:[`{0} {row|rows}`,`{0} 行`,`{0} 行`],runLineage:[`Lineage of this run`,`この実行のリネージ`,`此次运行的血缘`],runInputs:[`Inputs`,`入力`,`输入`],runOutputs:[`Outputs`,`出力`,`输出`],runProducers:[`Runs that wrote its inputs`,`入力を書き込んだ実行`,`写入其输入的运行`],runConsumers:[`Runs that read its outputs`,`出力を使用した実行`,`使用其输出的运行`],ACTIVE:[`active`,`稼働中`,`活跃`],DORMANT:[`dormant`,`休止中`,`休眠`],ONE_OFF:[`one-off`,`単発`,`一次性`],ENDED:[`ended`,`終了`,`已结束`],dormantHint:[`This job is dormant: it has missed several of its usual runs.`,`このジョブは休止中です。通常の実行が数回行われていません。`,`此作业已休眠：它已错过多次例行运行。`],oneOffHint:[`This job is a one-off: it has run on only one occasion.`,`このジョブは単発で、一度しか実行されていません。`,`此作业是一次性的：它只运行过一次。`],endedHint:[`This job has ended.`,`このジョブは終了しました。`,`此作业已结束。`],successor:[`Replaced by:`,`後継ジョブ:`,`后继作业：`],variants:[`Variants`,`バリアント`,`变体`],every:[`every {0}`,`{0} ごと`,`每 {0}`],everyDays:[`every {0} days`,`{0} 日ごと`,`每 {0} 天`],firstRunAt:[`first run {0}`,`初回実行 {0}`,`首次运行 {0}`],lastRunAt:[`last run {0}`,`最終実行 {0}`,`最近运行 {0}`],environment:[`Environment`,`環境`,`环境`],fadedLine:[`Faded: dormant or one-off`,`薄い表示: 休止中または単発`,`淡色：休眠或一次性`],fadedCard:[`In this lineage graph, only inactive edges lead to this node ({0}).`,`この図では、実行されなくなったフローだけがここにつながります（{0}）。`,`在此图中，只有不再运行的数据流通向这里（{0}）。`],inactiveFolded:[`{0} data {store|stores} behind dormant or one-off edges. Show`,`休止中・単発のフローの先にデータ {0} 件。表示する`,`休眠或一次性数据流之后有 {0} 项数据。显示`],inactiveShown:[`{0} data {store|stores} behind dormant or one-off edges. Hide`,`休止中・単発のフローの先にデータ {0} 件。折りたたむ`,`休眠或一次性数据流之后有 {0} 项数据。折叠`],foreignShown:[`{0} data {store|stores} in other environments. Hide`,`他の環境のデータ {0} 件。除外する`,`其他环境的数据 {0} 项。排除`],foreignHidden:[`{0} data {store|stores} in other environments hidden. Show`,`他の環境のデータ {0} 件を除外中。表示する`,`已排除其他环境的数据 {0} 项。显示`],skippedTask:[`Skipped: {0} {1}`,`スキップ: {0} {1}`,`已跳过：{0} {1}`],runNone:[`None known`,`確認できません`,`未发现`],runReplaced:[`overwritten {0}`,`{0} に再書き込み`,`已于 {0} 重写`],runByPartition:[`same partition`,`同じパーティション`,`同一分区`],runByTime:[`inferred from timestamps`,`時刻から推定`,`根据时间推断`],runByOverlap:[`the writing run had not finished`,`書き込み側は未完了`,`写入方当时尚未完成`],runByJob:[`from the job’s lineage`,`ジョブのリネージから推定`,`根据作业血缘推断`],testsPassed:[`{1} of {0} {test|tests} passed when they last ran.`,`前回はテスト{0}件中{1}件が成功しました。`,`最近一次 {0} 个测试中 {1} 个通过。`],deadlines:[`Deadlines`,`期限`,`截止时间`],noDeadlines:[`No deadlines are set. To add one, select a table or job and open “Deadlines” under “Actions”.`,`期限はまだありません。テーブルかタスクを選び、図の横の「期限」を開いてください。`,`尚无截止时间。请选择表或任务，然后打开图旁的“截止时间”。`],notNeeded:[`No deadline depends on this node.`,`これを必要とする期限はありません。`,`没有依赖它的截止时间。`],markCore:[`Set deadline`,`期限を設定`,`设置截止时间`],timeZone:[`Time zone`,`タイムゾーン`,`时区`],criticalPath:[`Critical path`,`クリティカルパス`,`关键路径`],timeSpan:[`{0}–{1}`,`{0}〜{1}`,`{0}–{1}`],runAgain:[`rerun {0}–{1}`,`再実行 {0}〜{1}`,`重跑 {0}–{1}`],latestBy:[`needed by {0}`,`{0} までに必要`,`最晚 {0}`],timelineHint:[`The timeline shows the critical path. Dashed bars are predictions, and diamonds mark when each job must finish. The red line is the deadline, and the dotted line is the current time.`,`クリティカルパス。破線のバーは予測、ひし形は最遅完了時刻、赤線は期限、点線は現在です。`,`关键路径。虚线条为预测，菱形为最晚完成时间，红线为截止时间，点线为当前时间。`],silentTasks:[`{0} {job reports|jobs report} no runs, such as {1}. The prediction assumes that such jobs take no time.`,`{1} など{0}件のジョブは実行を報告しないため、所要時間は0とみなします。`,`{1} 等 {0} 个作业未上报运行，按不耗时计算。`],asked:[`Must finish by`,`求められる完了時刻`,`要求完成时间`],signature:[`Signature`,`承諾`,`签署`],signFor:[`Sign for {0}`,`{0} として承諾`,`代表 {0} 签署`],signedBy:[`Signed by {0}`,`{0} が承諾`,`{0} 已签署`],signedLess:[`The requirement is now stricter than what {0} signed.`,`{0} が承諾した内容より厳しくなっています。`,`当前要求超出了 {0} 签署的内容。`],watch:[`Watch`,`ウォッチ`,`关注`],unwatch:[`Stop`,`解除`,`取消`],watched:[`{0} is notified about this node.`,`{0} に通知します。`,`通知 {0}。`],watchedUpstream:[`{0} is notified about this node and everything upstream.`,`上流も含めて {0} に通知します。`,`连同上游一起通知 {0}。`],alsoUpstream:[`and everything upstream`,`上流も含む`,`包括所有上游`],receiver:[`Receiver`,`通知先`,`接收方`],noReceivers:[`No notification receivers are configured. Add one to the server settings, and restart the server:`,`メッセージの宛先が設定されていません。サーバーの設定に追加して再起動してください：`,`尚未配置消息接收方。请在服务器设置中添加并重启：`],tryWatching:[`See what would have been sent in the last week:`,`過去 1 週間に送られたはずの内容を確認：`,`查看过去一周本会发送的消息：`],starterHint:[`Rules can add the tag {0} to columns whose names suggest personal data. The tag then propagates downstream.`,`個人データらしい名前のカラムに、ルールでタグ {0} を付けられます。タグは値の流れをたどります。`,`规则可为名称像个人数据的字段加上标签 {0}，标签随后会跟随数据流动。`],starterPreview:[`Preview the rules`,`対象を確認する`,`预览将被标记的字段`],starterMatches:[`The rules would tag {0} {column|columns}.`,`{0} 件のカラムが対象です。`,`将标记 {0} 个字段。`],starterApply:[`Apply these rules`,`このルールを設定`,`启用这些规则`],tag:[`Tag`,`タグ`,`标签`],"DECLARE TAG":[`Add a tag`,`タグを追加`,`添加标签`],"REMOVE TAG":[`Add a tag exception`,`タグの例外にする`,`设为标签的例外`],tagHint:[`Enter name or name=value. The tag propagates downstream.`,`name または name=value の形で入力します。タグはデータとともに下流へ伝わります。`,`格式为 name 或 name=value。标签会随数据传播到下游。`],exceptionHint:[`The tag will no longer apply to this node or propagate from it.`,`タグはここでは適用されなくなり、下流にも伝わりません。`,`该标签在此不再适用，也不再向下游传播。`],declaredTag:[`Tag {0}`,`タグ {0}`,`标签 {0}`],tagException:[`Exception for tag {0}`,`タグ {0} の例外`,`标签 {0} 的例外`],tagPath:[`The path of {0}`,`{0} の経路`,`{0} 的路径`],possible:[`possible`,`可能性あり`,`可能`],onlyLoads:[`only loads`,`読み込みのみ`,`仅加载`],alsoLoads:[`in some of its columns, and it loads more`,`一部のカラムに含まれ、ほかの値も読み込みます`,`部分字段含有此类数据，另有一些被加载`],loadsSensitive:[`Only loads sensitive data`,`機密データの読み込みのみ`,`仅加载敏感数据`],unseenFolded:[`{0} hidden where a probe has not seen the values. Show`,`プローブで値が確認されていない {0} 件を非表示中。表示する`,`已隐藏 {0} 处探测未见到值的位置。显示`],unseenShown:[`Hide where a probe has not seen the values`,`プローブで値が確認されていない箇所を非表示にする`,`隐藏探测未见到值的位置`],unseenLine:[`Faint dashes: only loaded, as far as a probe could see`,`薄い破線: プローブで確認できた範囲では読み込みのみ`,`淡色虚线：就探测所见，仅被加载`],unseenHint:[`“Not seen” proves nothing: requests that the tests do not make may pass the values on.`,`「未検出」は証明ではありません。テストにないリクエストでは値が渡される可能性があります。`,`“未见到”并不能证明什么：测试未发出的请求仍可能传递这些值。`],probeResults:[`Probe results`,`プローブの結果`,`探测结果`],"probe SEEN":[`seen by a probe`,`プローブで検出`,`探测已见到`],"probe NOT_SEEN":[`only loaded: not seen by a probe`,`読み込みのみ: プローブで未検出`,`仅加载：探测未见到`],"probe UNDECIDED":[`only loaded: undecided`,`読み込みのみ: 判定不能`,`仅加载：无法判定`],possiblySensitive:[`Possibly sensitive`,`機密の可能性あり`,`可能敏感`],flagFlow:[`Flag wrong or missing lineage`,`フローの誤り・欠落を報告`,`反馈错误或缺失的数据流`],flagKind:[`Problem`,`問題`,`问题`],"flag WRONG":[`An incoming edge is wrong`,`ここへのフローが誤っている`,`流入的数据流有误`],"flag MISSING":[`An incoming edge is missing`,`ここへのフローが欠けている`,`缺少流入的数据流`],"flagged WRONG":[`The edge from {0} is wrong`,`{0} からのフローが誤っている`,`来自 {0} 的数据流有误`],"flagged MISSING":[`An edge from {0} is missing`,`{0} からのフローが欠けている`,`缺少来自 {0} 的数据流`],flowSourceIfKnown:[`From (if known)`,`フロー元（わかる場合）`,`来源（如已知）`],sendFlag:[`Send`,`送信`,`提交`],flagSent:[`Flagged. The lineage will change if an editor accepts your flag.`,`報告しました。編集者が承認するとリネージに反映されます。`,`已提交。编辑者接受后血缘才会改变。`],openFlags:[`Flagged by readers`,`閲覧者からの報告`,`读者的反馈`],accept:[`Accept`,`承認`,`接受`],reject:[`Reject`,`却下`,`驳回`],"accept WRONG":[`Removes the edge`,`フローを削除します`,`将移除该数据流`],"accept MISSING":[`Adds the edge`,`フローを追加します`,`将添加该数据流`],acceptOnly:[`Closes the flag. The flag names no upstream node, so you need to add the edge yourself.`,`報告を閉じます。フロー元の指定がないため、フローは手動で追加してください。`,`将关闭该反馈。其中未指明来源，请自行添加数据流。`],restricted:[`Restricted`,`閲覧制限`,`受限`],restrictedHint:[`Access to this node is restricted by a tag. You can see only its position in the lineage graph.`,`閲覧権限のないタグが付いているため、リネージ上の位置だけを表示しています。`,`它带有您无权查看的标签，因此仅显示其在血缘中的位置。`],withheld:[`Hidden because it may reveal restricted data`,`閲覧制限のあるデータに関わるため非表示`,`可能涉及受限数据，不予显示`],forbidden:[`You do not have permission to do this.`,`この操作の権限がありません。`,`您没有执行此操作的权限。`],otherToken:[`Use another token`,`別のトークンを使う`,`使用其他令牌`],operations:[`Operations`,`運用`,`运维`],readsTab:[`Reads`,`読み取り`,`读取记录`],"report owners":[`Owners`,`所有者`,`负责人`],"question owners":[`Which tables have no owner?`,`所有者のいないテーブルは？`,`哪些表没有负责人？`],reports:[`Reports`,`レポート`,`报告`],"report security":[`Security`,`セキュリティ`,`安全`],"report drift":[`Drift`,`ドリフト`,`漂移`],"report connections":[`Connections`,`接続`,`连接`],"report quality":[`Quality`,`品質`,`质量`],"report heat":[`Heat`,`重要度`,`热度`],"report cost":[`Cost`,`コスト`,`成本`],"report unused":[`Unused`,`未使用`,`未使用`],"report layers":[`Layers`,`レイヤー`,`分层`],"question security":[`Where does sensitive data end up?`,`機密データはどこへ流れる？`,`敏感数据流向了哪里？`],"question drift":[`Do the repository, the database and the runs agree?`,`リポジトリ・データベース・実行は一致している？`,`代码库、数据库与运行是否一致？`],"question connections":[`Where does lineage break between sources?`,`つながっていないソースは？`,`哪些来源没有对上？`],"question quality":[`Can I trust this lineage?`,`このリネージは信頼できる？`,`血缘可信吗？`],"question heat":[`Which tables and jobs matter most?`,`最も依存されているのは？`,`什么被依赖得最多？`],"question cost":[`What does each table and job cost?`,`テーブルやジョブのコストは？`,`各表和作业的成本是多少？`],"question unused":[`What is no longer used?`,`止められるものは？`,`哪些可以下线？`],"question layers":[`Which edges break the warehouse’s layer rules?`,`レイヤー構成に反する箇所は？`,`哪里违反了数仓分层？`],noReport:[`This server has no such report.`,`このサーバーにそのレポートはありません。`,`此服务器没有该报告。`],computing:[`Still computing. The report appears here when it is ready.`,`計算中です。完了するとここに表示されます。`,`仍在计算，完成后将显示在此处。`],computingNewer:[`a newer result is being computed`,`新しい結果を計算中`,`正在计算新结果`],reportAge:[`as of {0} ({1} old)`,`{0} 時点（{1} 前）`,`截至 {0}（{1} 前）`],findings:[`{0} {finding|findings}`,`指摘 {0} 件`,`{0} 个问题`],omittedRows:[`{0} more {row is|rows are} not listed.`,`ほか {0} 行は表示されていません。`,`另有 {0} 行未列出。`],incompleteReport:[`This report is incomplete, so rows may be missing.`,`このレポートは不完全です。行がなくても問題がないとは限りません。`,`此报告不完整：未列出不代表没有问题。`],onlyOwner:[`Show only this owner’s rows`,`この所有者の行だけを表示`,`仅显示该负责人的行`],allResults:[`Show as a list (Shift+Enter)`,`一覧で表示（Shift+Enter）`,`以列表显示（Shift+Enter）`],searchResults:[`Search results`,`検索結果`,`搜索结果`],words:[`Search terms`,`キーワード`,`关键词`],matches:[`{0} {match|matches}`,`{0} 件`,`{0} 个结果`],atLeastMatches:[`At least {0} {match|matches}`,`{0} 件以上`,`至少 {0} 个结果`],onlyProblems:[`Only with problems`,`問題のあるもののみ`,`仅显示有问题的`],checkedFirst:[`Only the first {0} matches were checked for problems.`,`問題を確認したのは最初の {0} 件だけです。`,`仅检查了前 {0} 个结果是否有问题。`],narrowDown:[`There are too many results to list. Use search to narrow them down.`,`一覧に表示しきれません。検索で絞り込んでください。`,`数量超出列表上限，请用搜索缩小范围。`],showMore:[`Show more`,`さらに表示`,`显示更多`],showAll:[`Read more`,`すべて読む`,`展开全部`],showLess:[`Show less`,`折りたたむ`,`收起`],browse:[`Browse`,`一覧`,`浏览`],"tree DATASTORE":[`Data`,`データ`,`数据`],"tree PROCESS":[`Jobs`,`ジョブ`,`作业`],skipTree:[`Skip the tree`,`ツリーをスキップ`,`跳过目录树`],emptyFolder:[`There is nothing here.`,`ここには何もありません。`,`这里没有内容。`],job:[`job`,`ジョブ`,`作业`],columnCount:[`{0} {column|columns}`,`{0} カラム`,`{0} 个字段`],openPage:[`Open its page`,`ページを開く`,`打开详情页`],lineage:[`Lineage`,`リネージ`,`血缘`],actions:[`Actions`,`操作`,`操作`],lastWritten:[`Last written`,`最終書き込み`,`最近写入`],due:[`Due`,`期限`,`应到时间`],link:[`Link`,`リンク`,`链接`],type:[`Type`,`型`,`类型`],brokenTests:[`Tests that break`,`実行できなくなるテスト`,`将无法运行的测试`],fieldsOf:[`Fields of {0}`,`{0} のフィールド`,`{0} 的子字段`],filterColumns:[`Filter the columns`,`カラムを絞り込む`,`筛选字段`],tests:[`Tests`,`テスト`,`测试`],"test passed":[`passed`,`成功`,`通过`],"test failed":[`failed`,`失敗`,`未通过`],"test unknown":[`no known result`,`結果は不明`,`结果未知`],whatBreaks:[`What breaks?`,`何が壊れる？`,`会影响什么？`],noSql:[`This job has no known SQL.`,`このジョブの SQL は不明です。`,`此作业没有已知的 SQL。`],inputsAndReaders:[`Inputs and readers`,`入力と利用先`,`输入与使用方`],readsAndWrites:[`Reads and writes`,`読み書き`,`读写`],madeOf:[`Directly upstream`,`入力`,`来源`],feeds:[`Directly downstream`,`出力先`,`流向`],runsTab:[`Runs`,`実行`,`运行`],history:[`History`,`履歴`,`历史`],compareDays:[`Compare with {0} {day|days} ago`,`{0} 日前と比較`,`与 {0} 天前比较`],changesUpstream:[`SQL and table schema changes in the last {0} days, here and upstream`,`過去 {0} 日間の SQL とスキーマの変更（ここと上流）`,`近 {0} 天此处及上游的 SQL 与表结构变更`],moreChanges:[`There may be more changes than are listed.`,`表示されていない変更がある可能性があります。`,`可能还有未列出的变更。`],noneKnown:[`None known.`,`確認されていません。`,`没有已知的。`],incidents:[`Incidents`,`インシデント`,`故障`],wrongNow:[`What is wrong now?`,`いま何が問題？`,`现在有什么问题？`],noIncident:[`Nothing is failing or late.`,`失敗も遅延もありません。`,`没有失败或延迟。`],noIncidentKnown:[`There are no known incidents, but not everything could be checked.`,`既知のインシデントはありませんが、すべては確認できていません。`,`没有已知故障，但未能检查全部内容。`],lasting:[`For {0}`,`{0} 継続中`,`已持续 {0}`],endangers:[`Puts at risk`,`影響を受ける期限`,`危及`],heldUpBy:[`Held up by`,`遅延の原因：`,`受阻于`],options:[`Options`,`オプション`,`选项`],line:[`line {0}`,`{0} 行目`,`第 {0} 行`],indirect:[`+{0} indirect`,`間接 +{0}`,`间接 +{0}`],indirectDown:[`{0} more {table depends|tables depend} on it through filters or joins. Show`,`ほか {0} テーブルがフィルターや結合を通じて依存しています。表示する`,`另有 {0} 张表通过过滤或关联依赖它。显示`],indirectUp:[`{0} more {table affects|tables affect} its rows. Show`,`ほか {0} テーブルが行を左右します。表示する`,`另有 {0} 张表决定其行。显示`],withHidden:[`(including {0} that you hid)`,`（非表示の {0} 件を含む）`,`（含已隐藏的 {0} 个）`],ifDropped:[`If it is dropped: {0}`,`削除した場合: {0}`,`如果删除：{0}`],dropNeedsServer:[`Tests and SQL can depend on a column that has no downstream lineage. Before you drop it, run: headwater affected --drop`,`フローがなくても、テストや SQL がカラムを必要とする場合があります。削除前に実行してください: headwater affected --drop`,`即使没有数据流，测试和 SQL 也可能需要该字段。删除前请运行：headwater affected --drop`],"count breaks":[`{0} {dependent breaks|dependents break}`,`{0} 件が壊れる`,`{0} 个中断`],"count tests":[`{0} {test breaks|tests break}`,`テスト {0} 件が壊れる`,`{0} 个测试无法运行`],"count stale":[`{0} {goes|go} stale`,`{0} 件が更新されなくなる`,`{0} 个不再更新`],"count changes":[`{0} {changes|change}`,`{0} 件が変わる`,`{0} 个变化`],"count inactive":[`{0} affected only through inactive edges`,`{0} 件は停止中のフロー経由のみ`,`{0} 个仅经由不再运行的数据流`],"count fixes":[`{0} to fix`,`要修正 {0} 件`,`{0} 个需修改`],filesToEdit:[`{0} {file|files} to edit`,`編集するファイル {0} 件`,`需修改 {0} 个文件`],placesToFix:[`{0} {place|places} to fix`,`修正箇所 {0} 件`,`需修改 {0} 处`],workFirst:[`{0}, {1} of them first`,`{0}（うち {1} 件を先に）`,`{0}，其中 {1} 项需先处理`],shownOf:[`Showing {0} of {1} affected`,`影響を受ける {1} 件中 {0} 件を表示`,`显示 {1} 个受影响项中的 {0} 个`],inLoggedDays:[`in {0} logged {day|days}`,`（ログ {0} 日分）`,`（{0} 天的日志）`],"stage FIRST":[`Fix first`,`最初に修正`,`先修改`],"stage LATER":[`Then fix`,`次に修正`,`再修改`],"need JOB":[`Job`,`ジョブ`,`作业`],"need ENDPOINT":[`Endpoint`,`エンドポイント`,`接口`],"need PAGE":[`Page`,`ページ`,`页面`],"need TASK":[`Job`,`ジョブ`,`作业`],"need TEST":[`Test`,`テスト`,`测试`],"need FOREIGN_KEY":[`Foreign key`,`外部キー`,`外键`],"need GENERATED_COLUMN":[`Generated column`,`生成カラム`,`生成字段`],"need POLICY":[`Row policy`,`行ポリシー`,`行级策略`],"need TRIGGER":[`Trigger`,`トリガー`,`触发器`],"need DATABASE_OBJECT":[`Database object`,`データベースオブジェクト`,`数据库对象`],statement:[`Statement`,`SQL 文`,`语句`],callsPerDay:[`Calls a day: {0} (days observed: {1})`,`1 日あたり {0} 回 (観測日数: {1})`,`每天 {0} 次（观测 {1} 天）`],runsPerDay:[`Runs a day: {0}`,`1 日あたり {0} 回実行`,`每天运行 {0} 次`],lastUsed:[`Last used: {0}`,`最終使用: {0}`,`最近使用：{0}`],inVersion:[`Version {0}`,`バージョン {0}`,`版本 {0}`],loggedReads:[`Logged queries: {0} (days covered: {1})`,`ログ上のクエリ: {0} 件 (対象日数: {1})`,`日志中的查询：{0} 次（覆盖 {1} 天）`],tracedDays:[`Days covered by traces: {0}`,`トレースの対象日数: {0}`,`链路追踪覆盖 {0} 天`],tracedUse:[`Traced services`,`トレース対象のサービス`,`被追踪的服务`],neededTables:[`Tables that it needs`,`必要なテーブル`,`所需的表`],"outcome breaks":[`Breaks`,`壊れる`,`中断`],"outcome stale":[`Goes stale`,`更新されなくなる`,`不再更新`],"outcome changes":[`Changes`,`変わる`,`变化`],"outcome inactive":[`Only through dormant or one-off edges`,`休止中・単発のフロー経由のみ`,`仅经由休眠或一次性数据流`],noValueAffected:[`No values change, but rows do.`,`値は変わりませんが、行が変わります。`,`取值不变，但行会变化。`],nothingKnownAffected:[`No effect was found, but that is not certain.`,`影響は見つかりませんが、確実ではありません。`,`未发现影响，但并不确定。`],notCertain:[`(not certain)`,`（不確実）`,`（不确定）`],seeDoubt:[`In doubt [{0}]`,`不確実 [{0}]`,`存疑 [{0}]`],ownersToTell:[`Owners to notify: {0}`,`連絡する所有者: {0}`,`需通知的负责人：{0}`],allRows:[`Common to all: {0}`,`すべて共通: {0}`,`全部均为：{0}`],otherConditions:[`{0} more {condition does|conditions do} not affect this column`,`このカラムに影響しない条件がほかに {0} 件`,`另有 {0} 个条件不影响该字段`],FILTER:[`Filter:`,`絞り込み条件:`,`过滤条件：`],GROUP_BY:[`Grouped by:`,`集計単位:`,`分组依据：`],"FILTER in":[`Filter in {0}:`,`{0} の絞り込み条件:`,`{0} 中的过滤条件：`],"GROUP_BY in":[`{0} is grouped by:`,`{0} の集計単位:`,`{0} 的分组依据：`],tableCount:[`{0} {table|tables}`,`{0} テーブル`,`{0} 张表`],filterTables:[`Filter the tables`,`テーブルを絞り込む`,`筛选表`],dotLegend:[`Sensitive data (a ring means possibly sensitive)`,`機密データ（輪は可能性のみ）`,`敏感数据（空心表示仅为可能）`],legend:[`Legend`,`凡例`,`图例`],keyDetails:[`Go to the details panel`,`詳細へ移動`,`移到详情`],keyGraph:[`Go to the lineage graph`,`リネージ図へ移動`,`移到血缘图`],findInCode:[`Find in the code`,`コード内を検索`,`在代码中查找`],code:[`Code`,`コード`,`代码`],sourceCode:[`Source`,`ソース`,`源代码`],compiledSql:[`Compiled SQL`,`コンパイル済み SQL`,`编译后的 SQL`],arguments:[`Arguments`,`引数`,`参数`],inTables:[`in {0} tables`,`{0} テーブルにあり`,`见于 {0} 张表`],otherNames:[`{0} more {column has|columns have} a different name. Show`,`名前の異なるカラムがほかに {0} 件。表示する`,`另有 {0} 个其他名称的字段。显示`],withFlows:[`{0} with lineage`,`リネージあり {0} 件`,`{0} 个有血缘`],withoutInputs:[`Origins (no known inputs)`,`ソース（既知の入力なし）`,`源头（无已知输入）`],otherInputs:[`Intermediate nodes`,`途中`,`中间环节`],noSuspectWithoutRuns:[`No SQL or table schema changes were found in {0} {node|nodes} upstream. Failures and delays are unknown because the jobs report no runs.`,`上流の{0}件に SQL やスキーマの変更はありません。ジョブが実行を報告しないため、失敗や遅延は不明です。`,`上游 {0} 个节点中未发现 SQL 或表结构变更。作业未上报运行，因此失败和延迟未知。`],compiledLine:[`compiled line {0}`,`コンパイル後の {0} 行目`,`编译后第 {0} 行`],notKnown:[`Unknown`,`不明`,`未知`],notAllChecked:[`Not everything upstream could be checked, so a cause may have been missed.`,`上流をすべては確認できなかったため、原因を見落としている可能性があります。`,`未能检查全部上游，可能遗漏了原因。`],sourceProblems:[`Sources: {0} {problem|problems}`,`ソース: 問題 {0} 件`,`数据源：{0} 个问题`],rowsToReview:[`{0} {row|rows} to review`,`確認が必要な行 {0} 件`,`{0} 行待查看`],nothingToReview:[`Inconclusive: see the notes below`,`判断できません。下の注記を参照してください`,`尚无结论：请查看下方说明`],unseenReaders:[`People and unconnected tools may still query this data. Connect a query log to find out.`,`人や未接続のツールが参照している可能性はあります。確認にはクエリログが必要です。`,`用户或未接入的工具仍可能查询它，只有查询日志才能确认。`],noTestResults:[`These tests have no known results.`,`これらのテストの結果は不明です。`,`这些测试的结果未知。`]},uo={FAILED_RUN:[`実行失敗`,`运行失败`],MISSING_RUN:[`未完了の実行`,`运行缺失`],LATE_PARTITION:[`パーティション遅延`,`分区延迟`],FAILED_TEST:[`テスト失敗`,`测试失败`],ROW_DROP:[`行数の急減`,`行数骤降`],CHANGED_SQL:[`SQLの変更`,`SQL 变更`],CHANGED_SCHEMA:[`スキーマの変更`,`结构变更`],SAFE:[`順調`,`安全`],AT_RISK:[`危険`,`有风险`],MISSED:[`超過`,`已超时`],WAITING:[`待機中`,`等待中`],DONE:[`完了`,`已完成`],FAILED:[`失敗`,`失败`],STALE:[`再実行が必要`,`需重跑`],TABLE:[`テーブル`,`表`],VIEW:[`ビュー`,`视图`],MATERIALIZED_VIEW:[`マテリアライズドビュー`,`物化视图`],COLUMN:[`カラム`,`字段`],TOPIC:[`トピック`,`主题`],STREAM:[`ストリーム`,`流`],KEY_VALUE:[`キーバリュー`,`键值存储`],FILE:[`ファイル`,`文件`],ENDPOINT:[`エンドポイント`,`接口`],PAGE:[`ページ`,`页面`],EVENT:[`イベント`,`事件`],DASHBOARD:[`ダッシュボード`,`仪表板`],CHART:[`チャート`,`图表`],REPORT:[`レポート`,`报表`],METRIC:[`指標`,`指标`],MODEL:[`モデル`,`模型`],SERVICE:[`サービス`,`服务`],APPLICATION:[`アプリケーション`,`应用`],SYNC:[`同期`,`同步`],SCRIPT:[`スクリプト`,`脚本`],QUERY:[`クエリ`,`查询`],UNKNOWN:[`不明`,`未知`],IDENTITY:[`そのまま`,`直接复制`],TRANSFORMATION:[`変換`,`转换`],AGGREGATION:[`集計`,`聚合`],JOIN:[`結合`,`关联`],FILTER:[`フィルター`,`过滤`],GROUP_BY:[`グループ化`,`分组`],SORT:[`並べ替え`,`排序`],WINDOW:[`ウィンドウ`,`窗口`],SCAN:[`読み取り`,`扫描`],PROJECT:[`射影`,`投影`],AGGREGATE:[`集計`,`聚合`],WRITE:[`書き込み`,`写入`],SET:[`集合演算`,`集合运算`],CONDITIONAL:[`条件`,`条件`],OTHER:[`その他`,`其他`],START:[`開始`,`已开始`],RUNNING:[`実行中`,`运行中`],COMPLETE:[`完了`,`已完成`],FAIL:[`失敗`,`失败`],ABORT:[`中止`,`已中止`],LIMIT:[`件数の上限`,`数量上限`],DEADLINE:[`時間切れ`,`超时`],EDGES:[`線の数の上限`,`连线数量上限`]},fo={en:`English`,ja:`日本語`,zh:`中文`},po=[(()=>{try{return localStorage.getItem(`language`)}catch{return null}})()??``,...navigator.languages].map(e=>e.slice(0,2)).find(e=>e in fo)??`en`;document.documentElement.lang=po;var mo=Object.keys(fo).indexOf(po),ho=new Intl.NumberFormat(po);function go(e){return(t,...n)=>e[t][mo].replace(/\{([a-z ]+)\|([a-z ]+)\}/g,n[0]===1?`$1`:`$2`).replace(/\{(\d)\}/g,(e,t)=>{let r=n[Number(t)];return typeof r==`number`?ho.format(r):r??``})}var M=go(lo),_o=e=>uo[e]?.[mo-1]??e.toLowerCase().replaceAll(`_`,` `),vo=e=>new Date(e).toLocaleString(po,{month:`short`,day:`numeric`,hour:`2-digit`,minute:`2-digit`,hourCycle:`h23`,...e.slice(0,4)!==String(new Date().getFullYear())&&{year:`numeric`}}),yo=vo,bo=({activity:e,lastRunAt:t})=>M(e)+(t?` · ${M(`lastRunAt`,vo(t))}`:``),xo=e=>new Date(e).toLocaleTimeString(po,{hour:`2-digit`,minute:`2-digit`,hourCycle:`h23`}),So=Intl.DateTimeFormat().resolvedOptions().timeZone,Co={get:()=>sessionStorage.getItem(`token`)??``,set:e=>sessionStorage.setItem(`token`,e)},wo=()=>Co.get()?{Authorization:`Bearer ${Co.get()}`}:{},To=15,Eo=1/0,es;async function ts(){let e=await fetch(`auth/session`,{headers:wo(),signal:AbortSignal.timeout(3e4)});if(!e.ok)throw Error(`HTTP ${e.status}`);let t=await e.json();return Eo=Date.now()+((t.expiresIn??1/0)-To)*1e3,t}function ns(){return es??=(window.isSecureContext?navigator.locks.request(`session`,ts):ts()).finally(()=>es=void 0)}var rs=!0;async function is(){!rs&&!es&&Date.now()<Eo||(rs=!1,await ns().catch(()=>void 0))}var as=new BroadcastChannel(`signed-out`);as&&(as.onmessage=()=>location.reload());async function os(){if(Co.get()){Co.set(``),location.reload();return}let e=await fetch(`auth/logout`,{method:`POST`});if(!e.ok)throw Error(`HTTP ${e.status}`);let{next:t}=await e.json();as?.postMessage(null),location.assign(t)}var ss=class extends Error{code;constructor(e,t){super(t),this.code=e}},N=class extends String{__apiType;value;__meta__;constructor(e,t){super(e),this.value=e,this.__meta__=t}toString(){return this.value}};new N(`
+    fragment TagMark on Tag {
+  name
+  value
+  possible
+  level
+  exposure
+  probe
+}
+    `,{fragmentName:`TagMark`}),new N(`
+    fragment NodeSummary on Node {
+  __typename
+  id
+  region
+  namespace
+  name
+  owners
+  restricted
+  tags {
+    ...TagMark
+  }
+  deletedAt
+  notices {
+    text
+  }
+  ... on DataStore {
+    storeKind: kind
+    platform
+    environment
+    columnTags {
+      ...TagMark
+    }
+  }
+  ... on Process {
+    processKind: kind
+    environment
+  }
+  ... on Column {
+    path
+    type
+  }
+}
+    fragment TagMark on Tag {
+  name
+  value
+  possible
+  level
+  exposure
+  probe
+}`,{fragmentName:`NodeSummary`}),new N(`
+    fragment Listed on Node {
+  ...NodeSummary
+  description
+  ... on Column {
+    dataStore {
+      id
+    }
+  }
+  ... on DataStore {
+    columns(first: 1) {
+      totalCount
+    }
+  }
+}
+    fragment TagMark on Tag {
+  name
+  value
+  possible
+  level
+  exposure
+  probe
+}
+fragment NodeSummary on Node {
+  __typename
+  id
+  region
+  namespace
+  name
+  owners
+  restricted
+  tags {
+    ...TagMark
+  }
+  deletedAt
+  notices {
+    text
+  }
+  ... on DataStore {
+    storeKind: kind
+    platform
+    environment
+    columnTags {
+      ...TagMark
+    }
+  }
+  ... on Process {
+    processKind: kind
+    environment
+  }
+  ... on Column {
+    path
+    type
+  }
+}`,{fragmentName:`Listed`}),new N(`
+    fragment Defined on DefinedTest {
+  name
+  kind
+  column
+  columns
+  arguments {
+    name
+    value
+  }
+  sql
+}
+    `,{fragmentName:`Defined`}),new N(`
+    fragment ReportedSource on NodeSource {
+  origin
+  authority
+  name {
+    id
+    region
+    namespace
+    name
+  }
+  evidence
+  facts
+  overruled
+  since
+  until
+}
+    `,{fragmentName:`ReportedSource`}),new N(`
+    fragment Reporters on Node {
+  __typename
+  ... on DataStore {
+    reportedBy {
+      ...ReportedSource
+    }
+  }
+  ... on Process {
+    reportedBy {
+      ...ReportedSource
+    }
+    writes {
+      producers {
+        id
+        region
+        namespace
+        name
+      }
+    }
+  }
+}
+    fragment ReportedSource on NodeSource {
+  origin
+  authority
+  name {
+    id
+    region
+    namespace
+    name
+  }
+  evidence
+  facts
+  overruled
+  since
+  until
+}`,{fragmentName:`Reporters`}),new N(`
+    fragment PathNode on Node {
+  __typename
+  id
+  name
+  restricted
+  ... on DataStore {
+    storeKind: kind
+  }
+  ... on Process {
+    processKind: kind
+  }
+  ... on Column {
+    path
+    dataStore {
+      id
+    }
+  }
+}
+    `,{fragmentName:`PathNode`}),new N(`
+    fragment ReportValue on ReportValue {
+  text
+  number
+  estimated
+}
+    `,{fragmentName:`ReportValue`}),new N(`
+    fragment StarterRule on TagRule {
+  name
+  tag
+  value
+  column
+  except
+  type
+  description
+}
+    `,{fragmentName:`StarterRule`}),new N(`
+    fragment StarterMatches on TagRuleDryRun {
+  matches {
+    rule
+    node {
+      id
+      region
+      namespace
+      name
+      description
+      tags {
+        ...TagMark
+      }
+      ... on Column {
+        path
+      }
+    }
+  }
+  totalCount
+  complete
+  gaps {
+    region
+    reason
+  }
+}
+    fragment TagMark on Tag {
+  name
+  value
+  possible
+  level
+  exposure
+  probe
+}`,{fragmentName:`StarterMatches`}),new N(`
+    fragment Problem on Finding {
+  kind
+  since
+  until
+  evidence: evidencePhrase
+  node {
+    __typename
+    id
+    name
+    owners
+  }
+}
+    `,{fragmentName:`Problem`}),new N(`
+    fragment RunData on RunData {
+  nodeId
+  name
+  partitions
+  basis
+  replacedAt
+}
+    `,{fragmentName:`RunData`}),new N(`
+    fragment LinkedRun on LineageRun {
+  process {
+    id
+    name
+  }
+  runId
+  state
+  startedAt
+}
+    `,{fragmentName:`LinkedRun`}),new N(`
+    fragment NeedDetails on Need {
+  kind
+  name
+  statement
+  file
+  line
+  doubt: doubtPhrase
+  callsPerDay
+  observedDays
+  lastUsedAt
+  version
+}
+    `,{fragmentName:`NeedDetails`}),new N(`
+    fragment Alert on Notification {
+  time
+  title
+  lines
+  receiver
+}
+    `,{fragmentName:`Alert`}),new N(`
+    fragment ReadStore on ReportedName {
+  id
+  region
+  namespace
+  name
+}
+    `,{fragmentName:`ReadStore`}),new N(`
+    fragment PlanOperator on PlanNode {
+  number
+  operator
+  inputs
+  snippet
+}
+    `,{fragmentName:`PlanOperator`}),new N(`
+    fragment NodeDetails on Node {
+  ...NodeSummary
+  description
+  updatedAt
+  tags {
+    from
+    why
+  }
+  notices {
+    name
+    owner
+    until
+  }
+  hiddenBy {
+    reason
+    owner
+  }
+  declarations {
+    kind
+    removed
+    of {
+      region
+      namespace
+      name
+    }
+    column
+    from {
+      region
+      namespace
+      name
+    }
+    fromColumn
+    value
+    who
+    time
+    why
+  }
+  ... on Column {
+    dataStore {
+      id
+    }
+  }
+  ... on DataStore {
+    url
+    aliases
+    producers {
+      id
+      name
+      processKind: kind
+      owners
+    }
+    consumers {
+      id
+      name
+      processKind: kind
+      owners
+    }
+    partitions(first: 3) {
+      nodes {
+        name
+        createdAt
+        expectedBy
+      }
+    }
+  }
+  ... on Process {
+    sql
+    source {
+      text
+      language
+    }
+    dialect
+    unresolved
+    provisional
+    lastRun {
+      state
+      startedAt
+      endedAt
+    }
+    plan {
+      ...PlanOperator
+    }
+    reads {
+      id
+      namespace
+      name
+    }
+    writes {
+      id
+      namespace
+      name
+    }
+  }
+}
+    fragment PlanOperator on PlanNode {
+  number
+  operator
+  inputs
+  snippet
+}
+fragment TagMark on Tag {
+  name
+  value
+  possible
+  level
+  exposure
+  probe
+}
+fragment NodeSummary on Node {
+  __typename
+  id
+  region
+  namespace
+  name
+  owners
+  restricted
+  tags {
+    ...TagMark
+  }
+  deletedAt
+  notices {
+    text
+  }
+  ... on DataStore {
+    storeKind: kind
+    platform
+    environment
+    columnTags {
+      ...TagMark
+    }
+  }
+  ... on Process {
+    processKind: kind
+    environment
+  }
+  ... on Column {
+    path
+    type
+  }
+}`,{fragmentName:`NodeDetails`}),new N(`
+    fragment Destination on DataStore {
+  id
+  namespace
+  name
+  kind
+  owners
+  url
+  producers {
+    owners
+  }
+}
+    `,{fragmentName:`Destination`}),new N(`
+    fragment Distances on Lineage {
+  nodes {
+    distance
+    node {
+      id
+    }
+  }
+}
+    `,{fragmentName:`Distances`}),new N(`
+    fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}
+    `,{fragmentName:`DoubtCause`}),new N(`
+    fragment Doubt on Doubt {
+  stableId
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+    fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}`,{fragmentName:`Doubt`}),new N(`
+    fragment Hop on Lineage {
+  edges {
+    from
+    to
+    kinds
+    coarse
+    activity
+    lastRunAt
+    sources {
+      kinds
+      origin
+      provisional
+      expression
+      process {
+        region
+        namespace
+        restricted
+        id
+      }
+    }
+  }
+  complete
+  doubts {
+    ...Doubt
+  }
+  hidden {
+    temporary
+  }
+}
+    fragment Doubt on Doubt {
+  stableId
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}`,{fragmentName:`Hop`});var cs=new N(`
+    query Branches($kind: NodeKind!, $path: [String!]!, $first: Int!) {
+  browse(kind: $kind, path: $path, first: $first) {
+    nodes {
+      name
+      count
+      node {
+        __typename
+        id
+        region
+        ... on DataStore {
+          storeKind: kind
+        }
+      }
+    }
+    totalCount
+    complete
+    doubts {
+      ...Doubt
+    }
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    fragment Doubt on Doubt {
+  stableId
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}`),ls=new N(`
+    query Folder($kind: NodeKind!, $path: [String!]!, $first: Int!) {
+  browse(kind: $kind, path: $path, first: $first) {
+    nodes {
+      name
+      count
+      node {
+        ...Listed
+      }
+    }
+    totalCount
+    complete
+    doubts {
+      ...Doubt
+    }
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    fragment Listed on Node {
+  ...NodeSummary
+  description
+  ... on Column {
+    dataStore {
+      id
+    }
+  }
+  ... on DataStore {
+    columns(first: 1) {
+      totalCount
+    }
+  }
+}
+fragment Doubt on Doubt {
+  stableId
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}
+fragment TagMark on Tag {
+  name
+  value
+  possible
+  level
+  exposure
+  probe
+}
+fragment NodeSummary on Node {
+  __typename
+  id
+  region
+  namespace
+  name
+  owners
+  restricted
+  tags {
+    ...TagMark
+  }
+  deletedAt
+  notices {
+    text
+  }
+  ... on DataStore {
+    storeKind: kind
+    platform
+    environment
+    columnTags {
+      ...TagMark
+    }
+  }
+  ... on Process {
+    processKind: kind
+    environment
+  }
+  ... on Column {
+    path
+    type
+  }
+}`),us=new N(`
+    query Results($text: String!, $kinds: [NodeKind!], $type: String, $owner: String, $tag: String, $region: String, $first: Int!, $counted: Boolean! = false) {
+  search(
+    query: $text
+    kinds: $kinds
+    type: $type
+    owner: $owner
+    tag: $tag
+    region: $region
+    first: $first
+    order: RELEVANCE
+  ) {
+    edges {
+      namesakes
+      node {
+        ...Listed
+      }
+    }
+    similar {
+      ...Listed
+    }
+    totalCount @include(if: $counted)
+    indexing
+    pageInfo {
+      hasNextPage
+    }
+  }
+}
+    fragment Listed on Node {
+  ...NodeSummary
+  description
+  ... on Column {
+    dataStore {
+      id
+    }
+  }
+  ... on DataStore {
+    columns(first: 1) {
+      totalCount
+    }
+  }
+}
+fragment TagMark on Tag {
+  name
+  value
+  possible
+  level
+  exposure
+  probe
+}
+fragment NodeSummary on Node {
+  __typename
+  id
+  region
+  namespace
+  name
+  owners
+  restricted
+  tags {
+    ...TagMark
+  }
+  deletedAt
+  notices {
+    text
+  }
+  ... on DataStore {
+    storeKind: kind
+    platform
+    environment
+    columnTags {
+      ...TagMark
+    }
+  }
+  ... on Process {
+    processKind: kind
+    environment
+  }
+  ... on Column {
+    path
+    type
+  }
+}`),ds=new N(`
+    query Resolve($name: String!) {
+  lineage(of: {name: $name}, granularity: COLUMN, depth: 0, limit: 1) {
+    root {
+      id
+    }
+  }
+}
+    `),fs=new N(`
+    query RegionNames {
+  regions {
+    name
+  }
+}
+    `),ps=new N(`
+    query Columns($of: NodeRef!) {
+  node(of: $of) {
+    ... on DataStore {
+      tests {
+        ...Defined
+      }
+      columns(first: 10000, nested: true) {
+        totalCount
+        nodes {
+          id
+          path
+          type
+          description
+          restricted
+          tags {
+            ...TagMark
+          }
+        }
+      }
+    }
+  }
+}
+    fragment Defined on DefinedTest {
+  name
+  kind
+  column
+  columns
+  arguments {
+    name
+    value
+  }
+  sql
+}
+fragment TagMark on Tag {
+  name
+  value
+  possible
+  level
+  exposure
+  probe
+}`),ms=new N(`
+    query TestResults($of: NodeRef!) {
+  runs(of: $of, first: 1) {
+    tests {
+      name
+      column
+      passed
+      warning
+    }
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    `),hs=new N(`
+    query Neighbours($of: NodeRef!) {
+  lineage(of: $of, depth: 1, limit: 1000, filter: {showUnimportant: true}) {
+    nodes {
+      upstream
+      downstream
+      node {
+        ...Listed
+      }
+    }
+    edges {
+      from
+      to
+      probe
+    }
+    complete
+    doubts {
+      ...Doubt
+    }
+    truncated {
+      reason
+    }
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    fragment Listed on Node {
+  ...NodeSummary
+  description
+  ... on Column {
+    dataStore {
+      id
+    }
+  }
+  ... on DataStore {
+    columns(first: 1) {
+      totalCount
+    }
+  }
+}
+fragment Doubt on Doubt {
+  stableId
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}
+fragment TagMark on Tag {
+  name
+  value
+  possible
+  level
+  exposure
+  probe
+}
+fragment NodeSummary on Node {
+  __typename
+  id
+  region
+  namespace
+  name
+  owners
+  restricted
+  tags {
+    ...TagMark
+  }
+  deletedAt
+  notices {
+    text
+  }
+  ... on DataStore {
+    storeKind: kind
+    platform
+    environment
+    columnTags {
+      ...TagMark
+    }
+  }
+  ... on Process {
+    processKind: kind
+    environment
+  }
+  ... on Column {
+    path
+    type
+  }
+}`),gs=new N(`
+    query History($of: NodeRef!, $since: DateTime) {
+  rootCause(of: $of, symptom: WRONG, since: $since, first: 100) {
+    suspects {
+      cause {
+        ...Problem
+      }
+      consequences {
+        ...Problem
+      }
+      consequenceCount
+    }
+    suspectCount
+    complete
+    truncated {
+      reason
+    }
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    fragment Problem on Finding {
+  kind
+  since
+  until
+  evidence: evidencePhrase
+  node {
+    __typename
+    id
+    name
+    owners
+  }
+}`),_s=new N(`
+    mutation AcknowledgeIncident($incident: ID!, $acknowledged: Boolean!, $note: String) {
+  acknowledgeIncident(
+    incident: $incident
+    acknowledged: $acknowledged
+    note: $note
+  ) {
+    version
+  }
+}
+    `),vs=new N(`
+    mutation AssignIncident($incident: ID!, $to: String, $note: String) {
+  assignIncident(incident: $incident, to: $to, note: $note) {
+    version
+  }
+}
+    `),ys=new N(`
+    mutation MuteIncident($incident: ID!, $until: DateTime, $note: String) {
+  muteIncident(incident: $incident, until: $until, note: $note) {
+    version
+  }
+}
+    `),bs=new N(`
+    query Incidents($first: Int!, $since: DateTime, $filter: IncidentFilter) {
+  incidents(first: $first, since: $since, filter: $filter) {
+    nodes {
+      id
+      state
+      assignee
+      acknowledgement {
+        who
+        note
+      }
+      mute {
+        until
+      }
+      actions {
+        kind
+        who
+        at
+        note
+        assignee
+        until
+      }
+      cause {
+        ...Problem
+      }
+      consequences {
+        ...Problem
+      }
+      consequenceCount
+      deadlines {
+        name
+        priority
+        state
+        reason: reasonPhrase
+        node {
+          id
+          name
+        }
+      }
+    }
+    totalCount
+    complete
+    doubts {
+      ...Doubt
+    }
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    fragment Doubt on Doubt {
+  stableId
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}
+fragment Problem on Finding {
+  kind
+  since
+  until
+  evidence: evidencePhrase
+  node {
+    __typename
+    id
+    name
+    owners
+  }
+}`),xs=new N(`
+    query ProblemsOf($of: [ID!]!, $withDoubts: Boolean!) {
+  health(of: $of) {
+    unhealthy {
+      id
+      problems {
+        ...Problem
+      }
+    }
+    complete
+    doubts @include(if: $withDoubts) {
+      ...Doubt
+    }
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    fragment Doubt on Doubt {
+  stableId
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}
+fragment Problem on Finding {
+  kind
+  since
+  until
+  evidence: evidencePhrase
+  node {
+    __typename
+    id
+    name
+    owners
+  }
+}`),Ss=new N(`
+    query Dependents($of: NodeRef!) {
+  lineage(of: $of, direction: DOWNSTREAM, depth: 100, limit: 500) {
+    nodes {
+      node {
+        __typename
+        id
+        name
+      }
+    }
+    complete
+  }
+}
+    `);new N(`
+    query ComponentRoot($of: NodeRef!) {
+  lineage(of: $of, granularity: COLUMN, depth: 0, limit: 1) {
+    root {
+      __typename
+      id
+      ... on Column {
+        dataStore {
+          id
+        }
+      }
+    }
+  }
+}
+    `);var Cs=new N(`
+    query Computation($of: NodeRef!, $asOf: DateTime, $dependencies: [DependencyKind!]!) {
+  lineage(
+    of: $of
+    direction: UPSTREAM
+    granularity: COLUMN
+    depth: 100
+    limit: 500
+    asOf: $asOf
+    dependencies: $dependencies
+    filter: {showUnimportant: true}
+  ) {
+    nodes {
+      node {
+        ...NodeSummary
+        ... on Column {
+          dataStore {
+            ...NodeSummary
+            producers {
+              id
+              name
+            }
+          }
+        }
+      }
+    }
+    edges {
+      from
+      to
+      kinds
+      coarse
+      sources {
+        expression
+        kinds
+        process {
+          id
+          name
+          tags {
+            name
+          }
+        }
+      }
+    }
+    complete
+    doubts {
+      ...Doubt
+    }
+    truncated {
+      reason
+    }
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    fragment Doubt on Doubt {
+  stableId
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}
+fragment TagMark on Tag {
+  name
+  value
+  possible
+  level
+  exposure
+  probe
+}
+fragment NodeSummary on Node {
+  __typename
+  id
+  region
+  namespace
+  name
+  owners
+  restricted
+  tags {
+    ...TagMark
+  }
+  deletedAt
+  notices {
+    text
+  }
+  ... on DataStore {
+    storeKind: kind
+    platform
+    environment
+    columnTags {
+      ...TagMark
+    }
+  }
+  ... on Process {
+    processKind: kind
+    environment
+  }
+  ... on Column {
+    path
+    type
+  }
+}`),ws=new N(`
+    query InputsOfColumn($of: NodeRef!, $asOf: DateTime, $dependencies: [DependencyKind!]!) {
+  lineage(
+    of: $of
+    direction: UPSTREAM
+    granularity: COLUMN
+    depth: 1
+    asOf: $asOf
+    dependencies: $dependencies
+    filter: {showUnimportant: true}
+  ) {
+    nodes {
+      node {
+        id
+        name
+        ... on Column {
+          path
+        }
+      }
+    }
+    edges {
+      from
+      to
+      sources {
+        process {
+          id
+        }
+        operators {
+          kind
+          snippet
+        }
+      }
+    }
+    complete
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    `),Ts=new N(`
+    query Inputs($of: NodeRef!, $granularity: Granularity!) {
+  lineage(
+    of: $of
+    direction: UPSTREAM
+    granularity: $granularity
+    depth: 1
+    filter: {showUnimportant: true}
+  ) {
+    nodes {
+      node {
+        ...NodeSummary
+      }
+    }
+    edges {
+      from
+      to
+    }
+  }
+}
+    fragment TagMark on Tag {
+  name
+  value
+  possible
+  level
+  exposure
+  probe
+}
+fragment NodeSummary on Node {
+  __typename
+  id
+  region
+  namespace
+  name
+  owners
+  restricted
+  tags {
+    ...TagMark
+  }
+  deletedAt
+  notices {
+    text
+  }
+  ... on DataStore {
+    storeKind: kind
+    platform
+    environment
+    columnTags {
+      ...TagMark
+    }
+  }
+  ... on Process {
+    processKind: kind
+    environment
+  }
+  ... on Column {
+    path
+    type
+  }
+}`),Es=new N(`
+    mutation Declare($change: DeclarationInput!) {
+  declare(changes: [$change]) {
+    position
+  }
+}
+    `),ec=new N(`
+    query ReportedBy($of: NodeRef!) {
+  node(of: $of) {
+    ...Reporters
+  }
+}
+    fragment ReportedSource on NodeSource {
+  origin
+  authority
+  name {
+    id
+    region
+    namespace
+    name
+  }
+  evidence
+  facts
+  overruled
+  since
+  until
+}
+fragment Reporters on Node {
+  __typename
+  ... on DataStore {
+    reportedBy {
+      ...ReportedSource
+    }
+  }
+  ... on Process {
+    reportedBy {
+      ...ReportedSource
+    }
+    writes {
+      producers {
+        id
+        region
+        namespace
+        name
+      }
+    }
+  }
+}`),tc=new N(`
+    query DoubtCauses($first: Int!) {
+  doubtCauses(first: $first) {
+    causes {
+      cause {
+        ...DoubtCause
+      }
+      affectedCount
+      places {
+        stableId
+        checksum
+        label
+        reason: reasonPhrase
+        tables
+        file {
+          source
+        }
+        acceptance {
+          reason
+          by
+          at
+          source
+        }
+        acceptanceExpired
+      }
+    }
+    totalCount
+    complete
+    doubts {
+      ...Doubt
+    }
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    fragment Doubt on Doubt {
+  stableId
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}`),nc=new N(`
+    mutation AcceptDoubts($doubts: [DoubtInput!]!, $reason: String!) {
+  acceptDoubts(doubts: $doubts, reason: $reason) {
+    __typename
+  }
+}
+    `),rc=new N(`
+    mutation ReopenDoubts($stableIds: [String!]!) {
+  reopenDoubts(stableIds: $stableIds) {
+    __typename
+  }
+}
+    `),ic=new N(`
+    query ReportList {
+  reports {
+    name
+    title
+    description
+    options {
+      name
+      description
+      default
+      choices
+    }
+  }
+}
+    `),ac=new N(`
+    query Report($name: String!, $options: [ReportOptionInput!]!, $kinds: [String!], $owner: String, $namespace: String, $tag: String, $sort: String, $descending: Boolean!, $first: Int!) {
+  report(
+    name: $name
+    options: $options
+    kinds: $kinds
+    owner: $owner
+    namespace: $namespace
+    tag: $tag
+    sort: $sort
+    descending: $descending
+    first: $first
+  ) {
+    ready
+    computing
+    time
+    ageSeconds
+    summary {
+      label
+      type
+      value {
+        ...ReportValue
+      }
+    }
+    headline
+    notes
+    kinds {
+      name
+      description
+      finding
+    }
+    columns {
+      key
+      title
+      type
+    }
+    rows {
+      kind
+      name
+      namespace
+      reason
+      node {
+        ...PathNode
+        owners
+      }
+      path {
+        ...PathNode
+      }
+      cells {
+        ...ReportValue
+      }
+    }
+    totalCount
+    omittedCount
+    findingCount
+    complete
+    doubts {
+      ...Doubt
+    }
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    fragment Doubt on Doubt {
+  stableId
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}
+fragment PathNode on Node {
+  __typename
+  id
+  name
+  restricted
+  ... on DataStore {
+    storeKind: kind
+  }
+  ... on Process {
+    processKind: kind
+  }
+  ... on Column {
+    path
+    dataStore {
+      id
+    }
+  }
+}
+fragment ReportValue on ReportValue {
+  text
+  number
+  estimated
+}`),oc=new N(`
+    query TagSettings {
+  tagSettings {
+    levels
+    definitions {
+      name
+    }
+  }
+}
+    `),sc=new N(`
+    query TagPaths($of: NodeRef!, $tag: String) {
+  tagged(of: $of, tag: $tag, first: 1000) {
+    places {
+      node {
+        id
+      }
+      path {
+        ...PathNode
+      }
+    }
+    complete
+    doubts {
+      ...Doubt
+    }
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    fragment Doubt on Doubt {
+  stableId
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}
+fragment PathNode on Node {
+  __typename
+  id
+  name
+  restricted
+  ... on DataStore {
+    storeKind: kind
+  }
+  ... on Process {
+    processKind: kind
+  }
+  ... on Column {
+    path
+    dataStore {
+      id
+    }
+  }
+}`),cc=new N(`
+    query AwaitTags($of: NodeRef!) {
+  tagged(of: $of, first: 1) {
+    complete
+  }
+}
+    `),lc=new N(`
+    query Flags($of: NodeRef!) {
+  flowFlags(of: $of) {
+    number
+    kind
+    from {
+      name
+    }
+    fromColumn
+    toColumn
+    why
+    who
+    at
+  }
+}
+    `),uc=new N(`
+    mutation FlagFlow($kind: FlowFlagKind!, $from: NodeRef, $to: NodeRef!, $why: String) {
+  flagFlow(kind: $kind, from: $from, to: $to, why: $why) {
+    version
+  }
+}
+    `),dc=new N(`
+    mutation ResolveFlag($number: Int!, $accept: Boolean!) {
+  resolveFlag(number: $number, accept: $accept) {
+    version
+  }
+}
+    `),fc=new N(`
+    query StarterRules {
+  tagSettings {
+    starterRules {
+      ...StarterRule
+    }
+    suggestionRules {
+      ...StarterRule
+    }
+  }
+}
+    fragment StarterRule on TagRule {
+  name
+  tag
+  value
+  column
+  except
+  type
+  description
+}`),pc=new N(`
+    query StarterPreview($rules: [TagRuleInput!]!, $suggestionRules: [TagRuleInput!]!) {
+  tagSettings {
+    rules {
+      name
+    }
+  }
+  byRules: tagRuleDryRun(rules: $rules, first: 1000) {
+    ...StarterMatches
+  }
+  suggested: tagRuleDryRun(rules: $suggestionRules, first: 1000) {
+    ...StarterMatches
+  }
+}
+    fragment StarterMatches on TagRuleDryRun {
+  matches {
+    rule
+    node {
+      id
+      region
+      namespace
+      name
+      description
+      tags {
+        ...TagMark
+      }
+      ... on Column {
+        path
+      }
+    }
+  }
+  totalCount
+  complete
+  gaps {
+    region
+    reason
+  }
+}
+fragment TagMark on Tag {
+  name
+  value
+  possible
+  level
+  exposure
+  probe
+}`),mc=new N(`
+    mutation DefineStarterTag($tag: String!, $level: String) {
+  defineTag(name: $tag, level: $level, why: "personal data") {
+    changed
+  }
+}
+    `),hc=new N(`
+    mutation DeclareTags($changes: [DeclarationInput!]!) {
+  declare(changes: $changes) {
+    position
+  }
+}
+    `),gc=new N(`
+    mutation SetStarterRules($rules: [TagRuleInput!]!) {
+  setTagRules(rules: $rules) {
+    changed
+  }
+}
+    `),_c=new N(`
+    query Health($of: [ID!]!, $at: DateTime) {
+  health(of: $of, at: $at) {
+    unhealthy {
+      id
+      problems {
+        ...Problem
+      }
+    }
+    complete
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    fragment Problem on Finding {
+  kind
+  since
+  until
+  evidence: evidencePhrase
+  node {
+    __typename
+    id
+    name
+    owners
+  }
+}`),vc=new N(`
+    query RootCause($of: NodeRef!, $symptom: Symptom, $at: DateTime) {
+  rootCause(of: $of, symptom: $symptom, at: $at, first: 5) {
+    suspects {
+      cause {
+        ...Problem
+      }
+      why: whyPhrases
+      hops
+      path {
+        __typename
+        id
+      }
+      consequences {
+        ...Problem
+      }
+      consequenceCount
+    }
+    suspectCount
+    examined
+    complete
+    doubts {
+      ...Doubt
+    }
+    truncated {
+      reason
+    }
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    fragment Doubt on Doubt {
+  stableId
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}
+fragment Problem on Finding {
+  kind
+  since
+  until
+  evidence: evidencePhrase
+  node {
+    __typename
+    id
+    name
+    owners
+  }
+}`),yc=new N(`
+    query Runs($of: NodeRef!, $at: DateTime, $first: Int! = 7) {
+  runs(of: $of, at: $at, first: $first) {
+    next
+    due {
+      time
+      why: whyPhrase
+    }
+    runs {
+      runId
+      state
+      startedAt
+      endedAt
+      error
+      rows
+    }
+    writes {
+      time
+      partitions
+      rows
+    }
+    tests {
+      passed
+    }
+    complete
+    doubts {
+      ...Doubt
+    }
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    fragment Doubt on Doubt {
+  stableId
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}`),bc=new N(`
+    query DeadlineList($through: NodeRef, $at: DateTime) {
+  deadlines(through: $through, at: $at) {
+    deadlines {
+      name
+      priority
+      state
+      reason: reasonPhrase
+      node {
+        id
+        name
+      }
+    }
+    totalCount
+    complete
+    doubts {
+      ...Doubt
+    }
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    fragment Doubt on Doubt {
+  stableId
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}`),xc=new N(`
+    query Deadline($name: String!) {
+  deadlines(name: $name) {
+    deadlines {
+      name
+      why
+      timeZone
+      due
+      node {
+        id
+        name
+      }
+      blame {
+        process {
+          id
+          name
+          owners
+        }
+        error
+      }
+      criticalPath {
+        process {
+          id
+          name
+        }
+        state
+        error
+        start
+        finish
+        latestFinish
+      }
+      silent {
+        name
+      }
+      failedTests {
+        ...Problem
+      }
+      owners {
+        name
+        signed
+        signedBy
+        tasks {
+          process {
+            id
+            name
+          }
+          latestFinish
+        }
+      }
+    }
+    complete
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    fragment Problem on Finding {
+  kind
+  since
+  until
+  evidence: evidencePhrase
+  node {
+    __typename
+    id
+    name
+    owners
+  }
+}`),Sc=new N(`
+    mutation SignDeadline($name: String!, $owner: String!) {
+  signDeadline(name: $name, owner: $owner) {
+    version
+  }
+}
+    `),Cc=new N(`
+    mutation SetDeadline($name: String!, $of: NodeRef!, $at: String, $timeZone: String!, $priority: String!) {
+  setDeadline(
+    name: $name
+    of: $of
+    at: $at
+    timeZone: $timeZone
+    priority: $priority
+  ) {
+    version
+  }
+}
+    `),wc=new N(`
+    query Watches($of: NodeRef!) {
+  notificationRules(of: $of) {
+    name
+    receiver
+    upstream
+  }
+  notificationReceivers {
+    name
+  }
+}
+    `),Tc=new N(`
+    mutation Watch($rule: NotificationRuleInput!) {
+  setNotificationRule(rule: $rule) {
+    version
+  }
+}
+    `),Ec=new N(`
+    mutation Unwatch($name: String!) {
+  removeNotificationRule(name: $name) {
+    version
+  }
+}
+    `),el=new N(`
+    query RunLineage($of: NodeRef!, $runId: String!) {
+  runLineage(of: $of, runId: $runId, limit: 100) {
+    run {
+      inputs {
+        ...RunData
+      }
+      outputs {
+        ...RunData
+      }
+    }
+    producers {
+      writer {
+        ...LinkedRun
+      }
+      through {
+        ...RunData
+      }
+      evidence
+    }
+    consumers {
+      reader {
+        ...LinkedRun
+        outputs {
+          ...RunData
+        }
+      }
+      evidence
+    }
+    complete
+    truncated {
+      reason
+    }
+    doubts {
+      ...Doubt
+    }
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    fragment Doubt on Doubt {
+  stableId
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}
+fragment RunData on RunData {
+  nodeId
+  name
+  partitions
+  basis
+  replacedAt
+}
+fragment LinkedRun on LineageRun {
+  process {
+    id
+    name
+  }
+  runId
+  state
+  startedAt
+}`),tl=new N(`
+    query JobActivity($of: NodeRef!) {
+  node(of: $of) {
+    __typename
+    ... on Process {
+      activity
+      successor {
+        id
+        name
+      }
+      variants {
+        reads {
+          id
+          name
+        }
+        writes {
+          id
+          name
+        }
+        firstSeen
+        lastSeen
+        intervalSeconds
+        activity
+      }
+    }
+  }
+}
+    `),nl=new N(`
+    query Affected($of: NodeRef!, $change: ImpactChange!, $to: String, $dependencies: [DependencyKind!], $scope: [RowCondition!], $asOf: DateTime) {
+  impact(
+    of: $of
+    change: $change
+    to: $to
+    dependencies: $dependencies
+    scope: $scope
+    asOf: $asOf
+    limit: 10000
+  ) {
+    root {
+      ...NodeSummary
+    }
+    fixes {
+      stage
+      node {
+        ...NodeSummary
+      }
+      process {
+        processKind: kind
+        id
+        name
+      }
+      reason: reasonPhrase
+      doubt: doubtPhrase
+      owners
+      active
+      needs {
+        ...NeedDetails
+      }
+    }
+    rootUsage {
+      reads
+      loggedDays
+    }
+    tracedDays
+    affected {
+      node {
+        ...NodeSummary
+      }
+      effect
+      cause
+      owners
+      lines {
+        number
+        text
+      }
+      activity
+      lastRunAt
+      reason: reasonPhrase
+      doubt: doubtPhrase
+      distance
+      priority
+      process {
+        processKind: kind
+        id
+        name
+        owners
+      }
+      columns {
+        path
+      }
+      usage {
+        reads
+        loggedDays
+      }
+    }
+    owners {
+      owner
+      breaks
+      changes
+    }
+    certain
+    tests {
+      dataStore
+      name
+      reason: reasonPhrase
+      doubt: doubtPhrase
+    }
+    excluded {
+      from {
+        name
+      }
+      to {
+        name
+      }
+      reason
+    }
+    complete
+    doubts {
+      ...Doubt
+    }
+    truncated {
+      reason
+    }
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    fragment Doubt on Doubt {
+  stableId
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}
+fragment NeedDetails on Need {
+  kind
+  name
+  statement
+  file
+  line
+  doubt: doubtPhrase
+  callsPerDay
+  observedDays
+  lastUsedAt
+  version
+}
+fragment TagMark on Tag {
+  name
+  value
+  possible
+  level
+  exposure
+  probe
+}
+fragment NodeSummary on Node {
+  __typename
+  id
+  region
+  namespace
+  name
+  owners
+  restricted
+  tags {
+    ...TagMark
+  }
+  deletedAt
+  notices {
+    text
+  }
+  ... on DataStore {
+    storeKind: kind
+    platform
+    environment
+    columnTags {
+      ...TagMark
+    }
+  }
+  ... on Process {
+    processKind: kind
+    environment
+  }
+  ... on Column {
+    path
+    type
+  }
+}`),rl=new N(`
+    query IfDropped($of: NodeRef!, $asOf: DateTime) {
+  impact(of: $of, change: DROP, asOf: $asOf, limit: 10000) {
+    affected {
+      effect
+      cause
+      activity
+    }
+    tests {
+      name
+    }
+    fixes {
+      active
+    }
+    certain
+  }
+}
+    `),il=new N(`
+    query Backfill($of: NodeRef!, $from: String, $to: String, $dependencies: [DependencyKind!]) {
+  backfill(of: [$of], from: $from, to: $to, dependencies: $dependencies) {
+    skipped {
+      task {
+        id
+        name
+      }
+      reason
+    }
+    steps {
+      wave
+      task {
+        id
+        name
+      }
+      runs {
+        from
+        to
+      }
+      sequential
+      reason
+      unknownWindow
+      doubt
+    }
+    complete
+    doubts {
+      ...Doubt
+    }
+    truncated {
+      reason
+    }
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    fragment Doubt on Doubt {
+  stableId
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}`),al=new N(`
+    query Needs($of: NodeRef!) {
+  needs(of: $of, direction: UPSTREAM) {
+    needs {
+      ...NeedDetails
+      dataStore {
+        id
+        name
+      }
+    }
+    complete
+    truncated {
+      reason
+    }
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    fragment NeedDetails on Need {
+  kind
+  name
+  statement
+  file
+  line
+  doubt: doubtPhrase
+  callsPerDay
+  observedDays
+  lastUsedAt
+  version
+}`),ol=new N(`
+    query RegionStates {
+  regions {
+    name
+    healthy
+    problem
+    position
+    lagSeconds
+  }
+}
+    `),sl=new N(`
+    query RegionCopies {
+  regionCopies {
+    copies {
+      region
+      address
+      primary
+      connected
+      lastContact
+      entriesBehind
+    }
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    `),cl=new N(`
+    query Gateways {
+  catalog {
+    leader
+    gateways {
+      name
+      url
+      leads
+    }
+    cluster {
+      problems {
+        gateway
+        message
+      }
+    }
+  }
+}
+    `),ll=new N(`
+    query DeadLetters($first: Int!) {
+  deadLetters(first: $first) {
+    letters {
+      region
+      key
+      at
+      subject
+      reason
+    }
+    hasMore
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    `),ul=new N(`
+    mutation ReplayDeadLetter($region: String!, $key: String!) {
+  replayDeadLetter(region: $region, key: $key)
+}
+    `),dl=new N(`
+    mutation DropDeadLetter($region: String!, $key: String!) {
+  dropDeadLetter(region: $region, key: $key)
+}
+    `),fl=new N(`
+    mutation Retract($source: String, $token: String, $namespace: String, $since: DateTime!, $until: DateTime!, $region: String, $apply: Boolean!, $why: String!) {
+  retract(
+    source: $source
+    token: $token
+    namespace: $namespace
+    since: $since
+    until: $until
+    region: $region
+    apply: $apply
+    why: $why
+  ) {
+    applied
+    reports
+    estimated
+    added
+    changed
+    deleted
+    caveats
+    senders {
+      region
+      client
+      source
+      reports
+      firstArrival
+      lastArrival
+    }
+    changes {
+      effect
+      region
+      namespace
+      name
+      details
+    }
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    `),pl=new N(`
+    query Receivers {
+  notificationReceivers {
+    name
+    kind
+    pending
+    lastSuccess
+    lastFailure
+  }
+  notificationRules {
+    name
+    of {
+      name
+    }
+    receiver
+  }
+}
+    `),ml=new N(`
+    query SentAlerts($first: Int!) {
+  notifications(first: $first) {
+    state
+    queuedAt
+    attempts
+    error
+    message {
+      ...Alert
+    }
+  }
+  notificationReceivers {
+    name
+    lastError
+  }
+}
+    fragment Alert on Notification {
+  time
+  title
+  lines
+  receiver
+}`),hl=new N(`
+    query AlertPreview($name: String!) {
+  notificationDryRun(name: $name) {
+    totalCount
+    messages {
+      ...Alert
+    }
+    complete
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    fragment Alert on Notification {
+  time
+  title
+  lines
+  receiver
+}`),gl=new N(`
+    query Reads($user: String, $of: NodeRef, $tag: String, $from: DateTime, $first: Int!) {
+  reads(user: $user, of: $of, tag: $tag, from: $from, first: $first) {
+    from
+    next
+    readers {
+      user
+      dataStore {
+        ...ReadStore
+      }
+      tags
+      reads
+      lastRead
+    }
+    reads {
+      time
+      user
+      dataStore {
+        ...ReadStore
+      }
+      through
+      columns
+      allColumnsKnown
+      statement
+    }
+    complete
+    doubts {
+      ...Doubt
+    }
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    fragment Doubt on Doubt {
+  stableId
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}
+fragment ReadStore on ReportedName {
+  id
+  region
+  namespace
+  name
+}`),_l=new N(`
+    query SearchColumns($text: String!, $tag: String, $owner: String, $type: String, $region: String) {
+  search(
+    query: $text
+    kinds: [DATASTORE]
+    tag: $tag
+    owner: $owner
+    type: $type
+    region: $region
+    first: 20
+  ) {
+    nodes {
+      ...NodeSummary
+      ... on DataStore {
+        columns(first: 1000, nested: true) {
+          nodes {
+            id
+            path
+          }
+        }
+      }
+    }
+    pageInfo {
+      hasNextPage
+    }
+  }
+}
+    fragment TagMark on Tag {
+  name
+  value
+  possible
+  level
+  exposure
+  probe
+}
+fragment NodeSummary on Node {
+  __typename
+  id
+  region
+  namespace
+  name
+  owners
+  restricted
+  tags {
+    ...TagMark
+  }
+  deletedAt
+  notices {
+    text
+  }
+  ... on DataStore {
+    storeKind: kind
+    platform
+    environment
+    columnTags {
+      ...TagMark
+    }
+  }
+  ... on Process {
+    processKind: kind
+    environment
+  }
+  ... on Column {
+    path
+    type
+  }
+}`),vl=new N(`
+    query Find($of: NodeRef!) {
+  node(of: $of) {
+    ...NodeSummary
+    ... on Column {
+      dataStore {
+        id
+      }
+    }
+  }
+}
+    fragment TagMark on Tag {
+  name
+  value
+  possible
+  level
+  exposure
+  probe
+}
+fragment NodeSummary on Node {
+  __typename
+  id
+  region
+  namespace
+  name
+  owners
+  restricted
+  tags {
+    ...TagMark
+  }
+  deletedAt
+  notices {
+    text
+  }
+  ... on DataStore {
+    storeKind: kind
+    platform
+    environment
+    columnTags {
+      ...TagMark
+    }
+  }
+  ... on Process {
+    processKind: kind
+    environment
+  }
+  ... on Column {
+    path
+    type
+  }
+}`),yl=new N(`
+    query Lineage($of: NodeRef!, $direction: Direction!, $depth: Int!, $limit: Int!, $asOf: DateTime, $unimportant: Boolean!, $skipUnseen: Boolean!, $columns: Int! = 200) {
+  lineage(
+    of: $of
+    direction: $direction
+    depth: $depth
+    limit: $limit
+    asOf: $asOf
+    filter: {showUnimportant: $unimportant, skipUnseen: $skipUnseen}
+  ) {
+    root {
+      id
+    }
+    nodes {
+      upstream
+      downstream
+      node {
+        ...NodeSummary
+        ... on DataStore {
+          columns(first: $columns, nested: true) {
+            totalCount
+            nodes {
+              id
+              path
+              type
+              restricted
+              tags {
+                ...TagMark
+              }
+            }
+          }
+        }
+      }
+    }
+    edges {
+      from
+      to
+      kinds
+      coarse
+      activity
+      lastRunAt
+      crossRegion
+      viaGlobal
+      probe
+      sources {
+        origin
+        provisional
+        process {
+          id
+          region
+          namespace
+          name
+          restricted
+          processKind: kind
+          tags {
+            name
+          }
+        }
+      }
+    }
+    complete
+    doubts {
+      ...Doubt
+    }
+    truncated {
+      reason
+      after
+    }
+    gaps {
+      region
+      reason
+    }
+    hidden {
+      temporary
+      unimportant
+      filtered
+      unseen
+    }
+  }
+}
+    fragment Doubt on Doubt {
+  stableId
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}
+fragment TagMark on Tag {
+  name
+  value
+  possible
+  level
+  exposure
+  probe
+}
+fragment NodeSummary on Node {
+  __typename
+  id
+  region
+  namespace
+  name
+  owners
+  restricted
+  tags {
+    ...TagMark
+  }
+  deletedAt
+  notices {
+    text
+  }
+  ... on DataStore {
+    storeKind: kind
+    platform
+    environment
+    columnTags {
+      ...TagMark
+    }
+  }
+  ... on Process {
+    processKind: kind
+    environment
+  }
+  ... on Column {
+    path
+    type
+  }
+}`),bl=new N(`
+    query ColumnLineage($of: NodeRef!, $asOf: DateTime, $dependencies: [DependencyKind!], $unimportant: Boolean!, $skipUnseen: Boolean!) {
+  lineage(
+    of: $of
+    granularity: COLUMN
+    depth: 100
+    limit: 2000
+    asOf: $asOf
+    dependencies: $dependencies
+    filter: {showUnimportant: $unimportant, skipUnseen: $skipUnseen}
+  ) {
+    hidden {
+      unimportant
+      unseen
+    }
+    nodes {
+      upstream
+      downstream
+      node {
+        ...NodeSummary
+        ... on Column {
+          dataStore {
+            ...NodeSummary
+          }
+        }
+      }
+    }
+    edges {
+      from
+      to
+      kinds
+      coarse
+      activity
+      lastRunAt
+      probe
+      sources {
+        origin
+        provisional
+        expression
+        process {
+          id
+          region
+          namespace
+          name
+          restricted
+          tags {
+            name
+          }
+        }
+      }
+    }
+    complete
+    doubts {
+      ...Doubt
+    }
+    truncated {
+      reason
+    }
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    fragment Doubt on Doubt {
+  stableId
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}
+fragment TagMark on Tag {
+  name
+  value
+  possible
+  level
+  exposure
+  probe
+}
+fragment NodeSummary on Node {
+  __typename
+  id
+  region
+  namespace
+  name
+  owners
+  restricted
+  tags {
+    ...TagMark
+  }
+  deletedAt
+  notices {
+    text
+  }
+  ... on DataStore {
+    storeKind: kind
+    platform
+    environment
+    columnTags {
+      ...TagMark
+    }
+  }
+  ... on Process {
+    processKind: kind
+    environment
+  }
+  ... on Column {
+    path
+    type
+  }
+}`),xl=new N(`
+    query Overview($by: GroupBy!, $open: [ID!]!) {
+  overview(by: $by, open: $open) {
+    groups {
+      id
+      name
+      region
+      platform
+      namespace
+      path
+      count
+      open
+    }
+    dataStores {
+      ...NodeSummary
+    }
+    flows {
+      from
+      to
+      count
+    }
+    complete
+    gaps {
+      region
+      reason
+    }
+  }
+  regions {
+    name
+    healthy
+    problem
+    lagSeconds
+  }
+}
+    fragment TagMark on Tag {
+  name
+  value
+  possible
+  level
+  exposure
+  probe
+}
+fragment NodeSummary on Node {
+  __typename
+  id
+  region
+  namespace
+  name
+  owners
+  restricted
+  tags {
+    ...TagMark
+  }
+  deletedAt
+  notices {
+    text
+  }
+  ... on DataStore {
+    storeKind: kind
+    platform
+    environment
+    columnTags {
+      ...TagMark
+    }
+  }
+  ... on Process {
+    processKind: kind
+    environment
+  }
+  ... on Column {
+    path
+    type
+  }
+}`),Sl=new N(`
+    query RecentChanges {
+  recentChanges(first: 40, meaningful: true) {
+    changes {
+      time
+      kind
+      others
+      node {
+        ...NodeSummary
+        ... on Process {
+          writes {
+            name
+            storeKind: kind
+            restricted
+          }
+        }
+      }
+    }
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    fragment TagMark on Tag {
+  name
+  value
+  possible
+  level
+  exposure
+  probe
+}
+fragment NodeSummary on Node {
+  __typename
+  id
+  region
+  namespace
+  name
+  owners
+  restricted
+  tags {
+    ...TagMark
+  }
+  deletedAt
+  notices {
+    text
+  }
+  ... on DataStore {
+    storeKind: kind
+    platform
+    environment
+    columnTags {
+      ...TagMark
+    }
+  }
+  ... on Process {
+    processKind: kind
+    environment
+  }
+  ... on Column {
+    path
+    type
+  }
+}`),Cl=new N(`
+    query Details($of: NodeRef!) {
+  node(of: $of) {
+    ...NodeDetails
+    ... on DataStore {
+      columns(first: 10000, nested: true) {
+        totalCount
+        nodes {
+          id
+          path
+          type
+          description
+          restricted
+          tags {
+            ...TagMark
+          }
+        }
+      }
+    }
+  }
+}
+    fragment PlanOperator on PlanNode {
+  number
+  operator
+  inputs
+  snippet
+}
+fragment TagMark on Tag {
+  name
+  value
+  possible
+  level
+  exposure
+  probe
+}
+fragment NodeSummary on Node {
+  __typename
+  id
+  region
+  namespace
+  name
+  owners
+  restricted
+  tags {
+    ...TagMark
+  }
+  deletedAt
+  notices {
+    text
+  }
+  ... on DataStore {
+    storeKind: kind
+    platform
+    environment
+    columnTags {
+      ...TagMark
+    }
+  }
+  ... on Process {
+    processKind: kind
+    environment
+  }
+  ... on Column {
+    path
+    type
+  }
+}
+fragment NodeDetails on Node {
+  ...NodeSummary
+  description
+  updatedAt
+  tags {
+    from
+    why
+  }
+  notices {
+    name
+    owner
+    until
+  }
+  hiddenBy {
+    reason
+    owner
+  }
+  declarations {
+    kind
+    removed
+    of {
+      region
+      namespace
+      name
+    }
+    column
+    from {
+      region
+      namespace
+      name
+    }
+    fromColumn
+    value
+    who
+    time
+    why
+  }
+  ... on Column {
+    dataStore {
+      id
+    }
+  }
+  ... on DataStore {
+    url
+    aliases
+    producers {
+      id
+      name
+      processKind: kind
+      owners
+    }
+    consumers {
+      id
+      name
+      processKind: kind
+      owners
+    }
+    partitions(first: 3) {
+      nodes {
+        name
+        createdAt
+        expectedBy
+      }
+    }
+  }
+  ... on Process {
+    sql
+    source {
+      text
+      language
+    }
+    dialect
+    unresolved
+    provisional
+    lastRun {
+      state
+      startedAt
+      endedAt
+    }
+    plan {
+      ...PlanOperator
+    }
+    reads {
+      id
+      namespace
+      name
+    }
+    writes {
+      id
+      namespace
+      name
+    }
+  }
+}`),wl=new N(`
+    query SqlOfColumn($of: NodeRef!, $depth: Int!, $limit: Int!) {
+  sqlChain(of: $of, depth: $depth, limit: $limit) {
+    steps {
+      process {
+        id
+        name
+        processKind: kind
+      }
+      dataStore {
+        id
+      }
+      column
+      sql
+      formulas {
+        name
+        expression
+      }
+      dialect
+      assumes
+      distance
+      line
+      conditions {
+        kind
+        text
+        query
+        block
+        line
+        onPath
+      }
+    }
+    complete
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    `),Tl=new N(`
+    query Upstream($of: NodeRef!, $granularity: Granularity!, $asOf: DateTime, $unimportant: Boolean!, $skipUnseen: Boolean!) {
+  lineage(
+    of: $of
+    direction: UPSTREAM
+    granularity: $granularity
+    depth: 1000
+    limit: 10000
+    asOf: $asOf
+    filter: {showUnimportant: $unimportant, skipUnseen: $skipUnseen}
+  ) {
+    hidden {
+      unimportant
+      unseen
+    }
+    root {
+      ...NodeSummary
+    }
+    nodes {
+      distance
+      node {
+        ...NodeSummary
+        ... on Column {
+          dataStore {
+            storeKind: kind
+          }
+        }
+      }
+    }
+    edges {
+      from
+      to
+      probe
+    }
+    complete
+    doubts {
+      ...Doubt
+    }
+    truncated {
+      reason
+    }
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    fragment Doubt on Doubt {
+  stableId
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}
+fragment TagMark on Tag {
+  name
+  value
+  possible
+  level
+  exposure
+  probe
+}
+fragment NodeSummary on Node {
+  __typename
+  id
+  region
+  namespace
+  name
+  owners
+  restricted
+  tags {
+    ...TagMark
+  }
+  deletedAt
+  notices {
+    text
+  }
+  ... on DataStore {
+    storeKind: kind
+    platform
+    environment
+    columnTags {
+      ...TagMark
+    }
+  }
+  ... on Process {
+    processKind: kind
+    environment
+  }
+  ... on Column {
+    path
+    type
+  }
+}`),El=new N(`
+    query Paths($from: NodeRef!, $to: NodeRef!, $asOf: DateTime) {
+  paths(from: $from, to: $to, asOf: $asOf, maxDepth: 100, first: 20) {
+    paths
+    nodes {
+      ...NodeSummary
+      ... on DataStore {
+        columns(first: 200, nested: true) {
+          totalCount
+          nodes {
+            id
+            path
+            type
+            restricted
+            tags {
+              ...TagMark
+            }
+          }
+        }
+      }
+    }
+    complete
+    doubts {
+      ...Doubt
+    }
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    fragment Doubt on Doubt {
+  stableId
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}
+fragment TagMark on Tag {
+  name
+  value
+  possible
+  level
+  exposure
+  probe
+}
+fragment NodeSummary on Node {
+  __typename
+  id
+  region
+  namespace
+  name
+  owners
+  restricted
+  tags {
+    ...TagMark
+  }
+  deletedAt
+  notices {
+    text
+  }
+  ... on DataStore {
+    storeKind: kind
+    platform
+    environment
+    columnTags {
+      ...TagMark
+    }
+  }
+  ... on Process {
+    processKind: kind
+    environment
+  }
+  ... on Column {
+    path
+    type
+  }
+}`),eu=new N(`
+    query Destinations($of: NodeRef!, $granularity: Granularity!, $kinds: [String!]!, $asOf: DateTime, $unimportant: Boolean!, $skipUnseen: Boolean!) {
+  lineage(
+    of: $of
+    direction: DOWNSTREAM
+    granularity: $granularity
+    depth: 100
+    limit: 1000
+    asOf: $asOf
+    filter: {dataStoreKinds: $kinds, showUnimportant: $unimportant, skipUnseen: $skipUnseen}
+  ) {
+    nodes {
+      node {
+        __typename
+        id
+        ...Destination
+        ... on Column {
+          path
+          dataStore {
+            ...Destination
+          }
+        }
+      }
+    }
+    edges {
+      from
+      to
+      kinds
+      coarse
+      probe
+    }
+    hidden {
+      unseen
+    }
+    complete
+    truncated {
+      reason
+    }
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    fragment Destination on DataStore {
+  id
+  namespace
+  name
+  kind
+  owners
+  url
+  producers {
+    owners
+  }
+}`),tu=new N(`
+    query Usage($of: NodeRef!) {
+  usage(of: $of) {
+    from
+    logged
+    reads
+    readsOfUnknownColumns
+    users
+    lastRead
+    traced {
+      ...NeedDetails
+      other: node {
+        id
+        name
+      }
+    }
+    days {
+      day
+      reads
+    }
+    columns {
+      path
+      reads
+    }
+    complete
+    gaps {
+      region
+      reason
+    }
+  }
+}
+    fragment NeedDetails on Need {
+  kind
+  name
+  statement
+  file
+  line
+  doubt: doubtPhrase
+  callsPerDay
+  observedDays
+  lastUsedAt
+  version
+}`);new N(`
+    query SiteFolder($kind: NodeKind!, $path: [String!]!, $after: String) {
+  browse(kind: $kind, path: $path, first: 1000, after: $after) {
+    nodes {
+      name
+      count
+      node {
+        ...Listed
+      }
+    }
+    pageInfo {
+      hasNextPage
+      endCursor
+    }
+    doubts {
+      kind
+    }
+  }
+}
+    fragment Listed on Node {
+  ...NodeSummary
+  description
+  ... on Column {
+    dataStore {
+      id
+    }
+  }
+  ... on DataStore {
+    columns(first: 1) {
+      totalCount
+    }
+  }
+}
+fragment TagMark on Tag {
+  name
+  value
+  possible
+  level
+  exposure
+  probe
+}
+fragment NodeSummary on Node {
+  __typename
+  id
+  region
+  namespace
+  name
+  owners
+  restricted
+  tags {
+    ...TagMark
+  }
+  deletedAt
+  notices {
+    text
+  }
+  ... on DataStore {
+    storeKind: kind
+    platform
+    environment
+    columnTags {
+      ...TagMark
+    }
+  }
+  ... on Process {
+    processKind: kind
+    environment
+  }
+  ... on Column {
+    path
+    type
+  }
+}`),new N(`
+    query SiteNode($of: NodeRef!) {
+  columns: node(of: $of) {
+    ... on DataStore {
+      columns(first: 10000, nested: true) {
+        nodes {
+          id
+          path
+          type
+          description
+          tags {
+            ...TagMark
+          }
+        }
+      }
+    }
+  }
+  node(of: $of) {
+    ...NodeDetails
+    ...Reporters
+    facets
+    ... on DataStore {
+      tests {
+        ...Defined
+      }
+    }
+  }
+  tablesUp: lineage(of: $of, direction: UPSTREAM, depth: 1, limit: 10000) {
+    ...Hop
+    ...Distances
+  }
+  tablesDown: lineage(of: $of, direction: DOWNSTREAM, depth: 1, limit: 10000) {
+    ...Hop
+    ...Distances
+  }
+  columnsUp: lineage(
+    of: $of
+    direction: UPSTREAM
+    granularity: COLUMN
+    depth: 1
+    limit: 10000
+  ) {
+    ...Hop
+  }
+  columnsDown: lineage(
+    of: $of
+    direction: DOWNSTREAM
+    granularity: COLUMN
+    depth: 1
+    limit: 10000
+  ) {
+    ...Hop
+  }
+}
+    fragment Defined on DefinedTest {
+  name
+  kind
+  column
+  columns
+  arguments {
+    name
+    value
+  }
+  sql
+}
+fragment PlanOperator on PlanNode {
+  number
+  operator
+  inputs
+  snippet
+}
+fragment ReportedSource on NodeSource {
+  origin
+  authority
+  name {
+    id
+    region
+    namespace
+    name
+  }
+  evidence
+  facts
+  overruled
+  since
+  until
+}
+fragment Reporters on Node {
+  __typename
+  ... on DataStore {
+    reportedBy {
+      ...ReportedSource
+    }
+  }
+  ... on Process {
+    reportedBy {
+      ...ReportedSource
+    }
+    writes {
+      producers {
+        id
+        region
+        namespace
+        name
+      }
+    }
+  }
+}
+fragment Doubt on Doubt {
+  stableId
+  kind
+  message: messagePhrase
+  remedy: remedyPhrase
+  rank
+  cause {
+    ...DoubtCause
+  }
+  acceptance {
+    reason
+  }
+}
+fragment DoubtCause on DoubtCause {
+  id
+  kind
+  summary: summaryPhrase
+  remedy: remedyPhrase
+}
+fragment TagMark on Tag {
+  name
+  value
+  possible
+  level
+  exposure
+  probe
+}
+fragment NodeSummary on Node {
+  __typename
+  id
+  region
+  namespace
+  name
+  owners
+  restricted
+  tags {
+    ...TagMark
+  }
+  deletedAt
+  notices {
+    text
+  }
+  ... on DataStore {
+    storeKind: kind
+    platform
+    environment
+    columnTags {
+      ...TagMark
+    }
+  }
+  ... on Process {
+    processKind: kind
+    environment
+  }
+  ... on Column {
+    path
+    type
+  }
+}
+fragment NodeDetails on Node {
+  ...NodeSummary
+  description
+  updatedAt
+  tags {
+    from
+    why
+  }
+  notices {
+    name
+    owner
+    until
+  }
+  hiddenBy {
+    reason
+    owner
+  }
+  declarations {
+    kind
+    removed
+    of {
+      region
+      namespace
+      name
+    }
+    column
+    from {
+      region
+      namespace
+      name
+    }
+    fromColumn
+    value
+    who
+    time
+    why
+  }
+  ... on Column {
+    dataStore {
+      id
+    }
+  }
+  ... on DataStore {
+    url
+    aliases
+    producers {
+      id
+      name
+      processKind: kind
+      owners
+    }
+    consumers {
+      id
+      name
+      processKind: kind
+      owners
+    }
+    partitions(first: 3) {
+      nodes {
+        name
+        createdAt
+        expectedBy
+      }
+    }
+  }
+  ... on Process {
+    sql
+    source {
+      text
+      language
+    }
+    dialect
+    unresolved
+    provisional
+    lastRun {
+      state
+      startedAt
+      endedAt
+    }
+    plan {
+      ...PlanOperator
+    }
+    reads {
+      id
+      namespace
+      name
+    }
+    writes {
+      id
+      namespace
+      name
+    }
+  }
+}
+fragment Distances on Lineage {
+  nodes {
+    distance
+    node {
+      id
+    }
+  }
+}
+fragment Hop on Lineage {
+  edges {
+    from
+    to
+    kinds
+    coarse
+    activity
+    lastRunAt
+    sources {
+      kinds
+      origin
+      provisional
+      expression
+      process {
+        region
+        namespace
+        restricted
+        id
+      }
+    }
+  }
+  complete
+  doubts {
+    ...Doubt
+  }
+  hidden {
+    temporary
+  }
+}`);var nu=new N(`
+    query Sources {
+  regions {
+    name
+    sources {
+      name
+      kind
+      description
+      pulled
+      lastAttempt
+      lastSuccess
+      error
+      items
+      problemCount
+      problems {
+        where
+        line
+        reason
+      }
+    }
+  }
+}
+    `),ru=new N(`
+    query Facets($of: NodeRef!) {
+  node(of: $of) {
+    facets
+  }
+}
+    `),iu=(e,t)=>({browse:e,folder:t.map(e=>encodeURIComponent(e)||`/`)}),au=({folder:e})=>e.map(e=>{try{return e===`/`?``:decodeURIComponent(e)}catch{return e}}),ou=(e,t)=>t.every((t,n)=>e[n]===t);function su({namespace:e,name:t},n=``){return[e,...(n||t).split(n||t.includes(`/`)?`/`:`.`).filter(Boolean).slice(0,-1)]}var P=(e=[])=>e.some(e=>e.kind===`PENDING`)?5e3:6e4,F=[`IDENTITY`,`TRANSFORMATION`,`AGGREGATION`,`CONDITIONAL`],cu=({kinds:e})=>e.filter(e=>F.includes(e)).join()===`IDENTITY`,lu=(e,t)=>`${e} ${t}`;function uu(e,t){let n={nodes:new Map,edges:new Map,before:new Map,after:new Map,starts:new Set,temporary:0,unimportant:0,unseen:0},r=(e,t,n)=>{let r=e.get(t);r?r.add(n):e.set(t,new Set([n]))};for(let i of e){for(let{node:e,upstream:r,downstream:a}of i.nodes)n.nodes.set(e.id,e),i.root.id===t&&e.__typename===`DataStore`&&(r??a)===0&&n.starts.add(e.id);for(let e of i.edges)n.edges.set(lu(e.from,e.to),e),r(n.after,e.from,e.to),r(n.before,e.to,e.from);n.temporary=Math.max(n.temporary,i.hidden.temporary)}for(let t of[`unimportant`,`unseen`]){let[r=0,i=0,...a]=e.map(e=>e.hidden[t]);n[t]=Math.max(r+i,...a)}return n}function du(e,t,n){let r=new Map(n.map(e=>[lu(e.from,e.to),e.probe])),i=(e,t)=>({from:e,to:t,kinds:[],coarse:!1,activity:`ACTIVE`,lastRunAt:null,crossRegion:!1,viaGlobal:null,sources:[],probe:r.get(lu(e,t))??null});return uu(e.map(e=>({root:{__typename:`DataStore`,id:t},nodes:e.nodes.map(e=>({node:e,upstream:e.id===t?0:null,downstream:null})),edges:e.paths.flatMap(e=>e.slice(1).map((t,n)=>i(e[n],t))),complete:e.complete,doubts:e.doubts,truncated:null,gaps:e.gaps,hidden:{temporary:0,unimportant:0,filtered:0,unseen:0}})),t)}var fu=e=>e.length>22,pu=e=>e.replace(/^[a-z0-9+-]+:\/\//i,``);function mu(e,t,n=1/0,r){let i=new Map(Array.from(t,e=>[e,0]));for(let[t,a]of i)if(a<n)for(let n of e.get(t)??[])i.has(n)||r&&!r(n)||i.set(n,a+1);return i}var hu=/^(.+) \((?:dashboard|chart|metric)(?: .+)?\)$/;function gu(e){let t=hu.exec(e)?.[1];if(t)return[``,t];if(/[ {]/.test(e)||e.startsWith(`/`)&&e.split(`/`).length<3)return[``,e];let n=e.includes(`/`)?e.lastIndexOf(`/`):e.lastIndexOf(`.`);return n>0&&n<e.length-1?[e.slice(0,n+1),e.slice(n+1)]:[``,e]}function _u(e){let[t,n]=gu(e);return t.split(t.endsWith(`/`)?/(?<=.\/)/:/(?<=\.)/).at(-1)+n}var vu=e=>e.__typename===`Column`&&!(e.restricted&&e.name===e.path)?`${e.name}#${e.path}`:e.name,yu=e=>e.__typename===`DataStore`?e.storeKind:e.__typename===`Process`?e.processKind:`COLUMN`,bu=e=>e&&e.__typename!==`Column`&&e.environment||``,xu=e=>e.restricted?`RESTRICTED`:yu(e);function Su(e,t){let n=new Map;for(let r of e){let e=t(r);n.get(e)?.push(r)||n.set(e,[r])}return n}var Cu={id:`skipped-fields`,kind:`INCOMPLETE_ANSWER`,summary:`a static site does not follow lineage between a column and its fields`,remedy:`Run headwater scan without --html to see this lineage.`};Cu.id,Cu.summary,Cu.remedy;var wu=e=>/[/ ]/.test(e)?` › `:`.`,Tu=(e,t)=>t?e+wu(e)+t:e,Eu=({name:e,path:t,restricted:n})=>_u(e)+(!t||n&&e===t?``:wu(e)+t);function ed({name:e,namespace:t,region:n},r){let i=_u(e);return[e.endsWith(i)?e.slice(0,-i.length).replace(/[./]$/,``):``,pu(t),r&&n||``]}function td(e,t){let[n=[],...r]=e.map(t),i=n.map((e,t)=>r.every(n=>n[t]===e)),a=(e,t)=>e.filter((e,n)=>e&&i[n]===t).join(` · `);return{shared:a(n,!0),own:e=>a(t(e),!1)}}var nd=e=>(e??``).slice(0,400).replace(/^ {0,3}(#{1,6}|>|[-*+]) +/gm,``).replace(/!?\[([^\]]*)\]\([^)]*\)/g,`$1`).replace(/(?<![\w*])(\*{1,2}|__)(\S(?:.*?\S)??)\1(?![\w*])/g,`$2`).replaceAll("`",``).replace(/\s+/g,` `).trim(),rd=`[withheld]`,id=/restricted-[0-9a-f]{16}(?:#restricted-[0-9a-f]{16})?/g,ad=new Set([`evidence`,`reason`,`doubt`]);function od(e,t){return!e.includes(`restricted-`)&&!e.includes(`[withheld]`)?JSON.parse(e):JSON.parse(e,(e,n)=>{if(typeof n!=`string`)return n;if(n===`[withheld]`)return e===`name`||e===`who`?t.restricted:t.withheld;let r=n.replace(id,t.restricted);return ad.has(e)?r.replaceAll(rd,t.withheld):r})}var sd=`modulepreload`,cd=function(e,t){return new URL(e,t).href},ld={},ud={},dd=function(e){return e.pathname.endsWith(`.css`)},fd=function(e,t,n){if(t in e)return e[t];let r=n();if(!r){e[t]=void 0;return}let i=r.then(()=>{e[t]=void 0},n=>{throw delete e[t],n});return e[t]=i,i},pd=function(e,t,n){let r=Promise.resolve();if(t&&t.length>0){let e,i=document.querySelector(`meta[property=csp-nonce]`),a=i?.nonce||i?.getAttribute(`nonce`);r=function(e){return Promise.all(e.map(e=>Promise.resolve(e).then(e=>({status:`fulfilled`,value:e}),e=>({status:`rejected`,reason:e}))))}(t.map(t=>{var r;t=cd(t,n);let i=(r=t,import.meta.resolve?new URL(import.meta.resolve(r)):new URL(r,import.meta.url)),o=dd(i);return fd(ld,i.href,()=>{if(e===void 0){e={all:new Set,styles:new Set};let t=document.getElementsByTagName(`link`);for(let n=t.length-1;n>=0;n--){let r=t[n];e.all.add(r.href),r.rel===`stylesheet`&&e.styles.add(r.href)}}let t=o?e.styles:e.all,n=o?ud[i.href]:void 0;if(!n&&t.has(i.href))return;let r=document.createElement(`link`);if(r.rel=o?`stylesheet`:sd,o||(r.as=`script`),r.crossOrigin=``,r.href=i.href,a&&r.setAttribute(`nonce`,a),n&&delete ud[i.href],n?.isConnected?n.replaceWith(r):document.head.appendChild(r),o)return new Promise((e,t)=>{let n=a=>{r.removeEventListener(`load`,n),r.removeEventListener(`error`,n),a.type===`error`?(ud[i.href]=r,t(Error(`Unable to preload CSS for ${i}`))):e(a)};r.addEventListener(`load`,n),r.addEventListener(`error`,n)})})}).filter(e=>e!==void 0))}function i(e){let t=new Event(`vite:preloadError`,{cancelable:!0});if(t.payload=e,window.dispatchEvent(t),!t.defaultPrevented)throw e}return r.then(t=>{for(let e of t||[])e.status===`rejected`&&i(e.reason);return e().catch(i)})},md=async function(){return po===`ja`?(await pd(async()=>{let{default:e}=await import(`./ja-CwtuEmb_.js`);return{default:e}},[],import.meta.url)).default:po===`zh`?(await pd(async()=>{let{default:e}=await import(`./zh-BWvvGc3_.js`);return{default:e}},[],import.meta.url)).default:{}}().catch(()=>({}));function hd(e,t,n){if(typeof e==`string`)return e.replaceAll(rd,()=>M(`withheld`));if(`parts`in e)return e.parts.map(e=>hd(e,t,n)).join(``);let r=(e.values??[]).map(e=>hd(e,t,n)),[i=``,a=``]=r;switch(e.kind){case`NAME`:case`COLUMN`:return Eu({name:i,path:a,restricted:i===M(`restricted`)});case`TIME`:return vo(a);case`TIME_OF_DAY`:return xo(a);case`IN_LINE`:case`IN_COMPILED_LINE`:if(n)return i}return(t[e.kind]??e.english).replace(/\{(\d)\}/g,(e,t)=>r[Number(t)]??``)}async function gd(e){let t=await md,n=e=>{for(let r in e){let i=e[r];typeof i==`object`&&i&&r!==`facets`&&(`english`in i||`parts`in i?e[r]=hd(i,t,Array.isArray(e.lines)&&e.lines.length>0):n(i))}};return n({answer:e}),e}var _d=e=>e instanceof ss&&e.code===`FORBIDDEN`,vd=e=>e===M(`withheld`),yd={url:`graphql`,headers:()=>is().then(wo),offline:M(`offline`)},bd=f.createContext(yd);async function xd(e,t,n,r=yd){let i=await r.headers(),a;try{a=await fetch(r.url,{method:`POST`,signal:n??null,headers:{"Content-Type":`application/json`,...i},body:JSON.stringify({query:e,variables:t})})}catch(e){throw n?.aborted?e:new ss(`OFFLINE`,r.offline)}let o={restricted:M(`restricted`),withheld:M(`withheld`)},s=await a.text().then(e=>od(e.replace(Sd,`$1`),o)).catch(()=>null);await gd(s?.data);let c=s?.errors?.[0];if(s?.data&&(!c||Object.values(s.data).some(e=>e!==null)))return{...s.data,...c&&{warning:c.message}};throw c?new ss(c.extensions?.code??`INTERNAL`,c.message):a.status===403?new ss(`FORBIDDEN`,`HTTP 403`):new ss(a.status===401?`UNAUTHENTICATED`:`OFFLINE`,`${M(`offline`)} (HTTP ${a.status})`)}var Sd=/("(?:id|from|to)":"[\w-]{22,32})@[^"]*/g,Cd={OFFLINE:2,UNAVAILABLE:1,OVERLOADED:2,TIMEOUT:2},wd=new Et({defaultOptions:{queries:{staleTime:3e4,networkMode:`always`,retry:(e,t)=>t instanceof ss&&e<(Cd[t.code]??0)}}}),Td=e=>void e.cancelQueries().then(()=>e.invalidateQueries());function I(e,t,n={}){let r=n.refresh??!1,i=f.useContext(bd);return ln({queryKey:[String(e),t],queryFn:({signal:n})=>xd(e,t,n,i),enabled:(n.enabled??!0)&&!0,refetchInterval:e=>typeof r==`function`?r(e.state.data):r,...typeof r==`number`&&{staleTime:2e3},...n.retry===!1&&{retry:!1},...n.keep&&{placeholderData:ve}})}var Ed=()=>history.state??{},ef=(e,t)=>history.replaceState({...Ed(),[e]:t},``),tf=()=>document.querySelector(`.pane, main.list`);function nf(e,t){let[n,r]=f.useState();return[n?.key===e?n.value:Ed()[e]??t,t=>{ef(e,t),r({key:e,value:t})}]}var rf=()=>ef(`scroll`,tf()?.scrollTop??0);function af(){let e=Number(Ed().scroll);if(!e)return;let t=()=>tf()?.scrollTo({top:e}),[n,r]=[new MutationObserver(t),new AbortController],i=()=>{n.disconnect(),r.abort()};n.observe(document.body,{childList:!0,subtree:!0});for(let e of[`wheel`,`pointerdown`,`keydown`,`click`,`popstate`])addEventListener(e,i,{signal:r.signal});t()}function of(e){document.activeElement===document.body&&e?.focus({preventScroll:!0})}var sf={of:``,selected:``,process:``,up:1,down:1,grown:[],path:``,open:[],hidden:[],pinned:[],by:``,at:``,compare:!1,direct:!0,whole:!1,table:``,unimportant:!1,inactive:!1,unseen:!1,possible:!1,production:!1,change:`DATA`,rows:``,newType:``,selectOnly:!1,deadline:``,columnUp:-1,columnDown:-1,unfolded:[],allLines:!1,trail:[],report:``,kind:``,owner:``,options:[],sort:``,descending:!1,symptom:``,about:``,tab:``,filter:``,line:``,browse:``,folder:[],find:``,tag:``,unhealthy:!1,incidents:!1,namespace:``,state:``,assignee:``,user:``,days:7,operations:``};function cf(e){let t=new URLSearchParams(e),n={...sf};for(let[e,r]of Object.entries(sf)){let i=t.get(e);i!==null&&(n[e]=Array.isArray(r)?i.split(` `).filter(Boolean):typeof r==`number`?Math.min(1e3,Math.max(0,Number(i)||0)):typeof r==`boolean`?i===`true`:i)}return n}var lf=new Map;function uf(e){let t=new URLSearchParams;for(let[n,r]of Object.entries(e)){let i=sf[n],a=n===`of`||n===`about`?lf.get(e[n]):void 0;String(r)!==String(i)&&t.set(n,a??(Array.isArray(r)?r.join(` `):String(r)))}let n=t.toString();return location.pathname+(n&&`?`+n)}var df=cf(location.search),ff=new Set;function pf(e){df=e;for(let e of ff)e()}window.addEventListener(`popstate`,()=>{pf(cf(location.search)),af()});function mf(e,t,n=sf){let{columnUp:r,columnDown:i,unfolded:a}=t.selected===void 0||t.selected===e.selected?e:n,o=[`of`,`selected`,`process`].some(n=>t[n]!==void 0&&t[n]!==e[n]);return{...e,columnUp:r,columnDown:i,unfolded:a,symptom:o?n.symptom:e.symptom,...t}}function L(e,t=!1){let n=mf(df,e);t||rf(),history[t?`replaceState`:`pushState`](t?history.state:null,``,uf(n)),pf(n)}var hf=(e,t)=>L({...sf,of:e,at:t,compare:!0}),gf=(e,t=``,n=!1)=>L({...sf,of:e,selected:t,pinned:df.pinned,at:df.at,compare:df.compare,direct:df.direct,unimportant:df.unimportant,unseen:df.unseen,production:df.production},n),_f=e=>L({...sf,deadline:e}),vf=`doubts`,yf=`reads`,bf=(e,t=!1)=>L({...sf,...e},t),xf=e=>uf({...sf,...e}),Sf=e=>bf({report:e}),Cf=()=>L({...sf,by:df.by}),wf=()=>f.useSyncExternalStore(e=>(ff.add(e),()=>ff.delete(e)),()=>df);function R({to:e,...t}){return v.jsx(`a`,{...t,href:xf(e),onClick:t=>{t.metaKey||t.ctrlKey||t.shiftKey||t.altKey||(t.preventDefault(),bf(e))}})}var Tf=({processKind:e})=>[`DBT`,`SQLMESH`,`DATAFORM`].includes(e);function Ef({job:e,line:t}){let{at:n}=wf();if(!t)return null;let r=M(Tf(e)?`compiledLine`:`line`,String(t));return v.jsx(`small`,{className:`line-link`,children:n?r:v.jsx(R,{to:{about:e.id,tab:`sql`,line:String(t)},children:r})})}function ep(e){return[...Su(e.toSorted((e,t)=>e.rank-t.rank),e=>e.cause.id).values()].map(e=>({...e[0].cause,...e.every(t=>t.remedy===e[0].remedy)&&{remedy:e[0].remedy},doubts:[...new Map(e.map(e=>[e.message,e])).values()]}))}var tp=e=>new Set(e.map(e=>e.stableId)).size,np=[`NOT_CONNECTED`,`INCOMPLETE_ANSWER`];function rp({text:e,causes:t}){let n=t.some(e=>!np.includes(e.kind));return v.jsxs(`details`,{children:[v.jsx(`summary`,{children:e}),v.jsx(`div`,{tabIndex:0,role:`group`,"aria-label":e,children:t.map(e=>v.jsx(ip,{cause:e,isOnly:t.length===1},e.id))}),n&&v.jsx(`p`,{children:v.jsx(R,{to:{report:`doubts`},children:M(`allDoubts`)})})]})}function ip({cause:{summary:e,remedy:t,doubts:n},isOnly:r}){let i=n.every(e=>e.acceptance),a=n.map(e=>{let n=e.acceptance?e.acceptance.reason:e.remedy!==t&&e.remedy;return v.jsxs(`p`,{children:[e.message,n&&v.jsxs(`em`,{children:[` — `,n]})]},e.message)}),o=!i&&v.jsx(`p`,{children:v.jsx(`em`,{children:t})});return r?v.jsxs(v.Fragment,{children:[o,(i||n.length>1)&&a]}):v.jsxs(`section`,{className:`cause`,children:[n.length===1?a:v.jsxs(`details`,{children:[v.jsx(`summary`,{children:M(`causeCount`,tp(n),e)}),a]}),o]})}var ap=f.createContext(null);function op({children:e}){let[t,n]=f.useState([]),r=f.useCallback(e=>(n(t=>[...t,e]),()=>n(t=>t.filter(t=>t!==e))),[]);return v.jsxs(ap,{value:r,children:[v.jsx(`div`,{className:`region-banner`,"aria-live":`polite`,children:[...new Map(t.map(e=>[e.region,e.text]))].map(([e,t])=>v.jsxs(`p`,{children:[v.jsx(xa,{size:13,"aria-hidden":`true`}),` `,t]},e))}),e]})}function sp({region:e,text:t,children:n}){let r=f.useContext(ap);return f.useLayoutEffect(()=>r?.({region:e,text:t}),[r,e,t]),r?null:n}var cp=Object.defineProperty,lp=(e,t)=>cp(e,`name`,{value:t,configurable:!0});function up(e,t){if(typeof e==`function`)return e(t);e!=null&&(e.current=t)}lp(up,`setRef`);function dp(...e){return t=>{let n=!1,r=e.map(e=>{let r=up(e,t);return!n&&typeof r==`function`&&(n=!0),r});if(n)return()=>{for(let t=0;t<r.length;t++){let n=r[t];typeof n==`function`?n():up(e[t],null)}}}}lp(dp,`composeRefs`);function fp(...e){return f.useCallback(dp(...e),e)}lp(fp,`useComposedRefs`);var pp=Object.defineProperty,mp=(e,t)=>pp(e,`name`,{value:t,configurable:!0});mp(function(e){return!(!e||{}.toString.call(e)!==`[object Function]`)},`isFunction`);function z(e){return typeof e==`object`&&!!e&&`then`in e}mp(z,`isPromiseLike`);var B=Object.defineProperty,hp=(e,t)=>B(e,`name`,{value:t,configurable:!0}),gp=f.use,_p=Symbol.for(`react.lazy`);function vp(e){return typeof e==`object`&&!!e&&`$$typeof`in e&&e.$$typeof===_p&&`_payload`in e&&z(e._payload)}hp(vp,`isLazyComponent`);function yp(e){let t=e;for(;vp(t)&&typeof gp==`function`;)t=gp(t._payload);return t}hp(yp,`useUnwrappedLazy`);var bp=Object.defineProperty,xp=(e,t)=>bp(e,`name`,{value:t,configurable:!0}),Sp=f.use;function V(e){let t=f.forwardRef((t,n)=>{let{children:r,...i}=t,a=null,o=!1,s=[];r=yp(r),f.Children.forEach(r,e=>{if(em(e)){o=!0;let t=e,n=`child`in t.props?t.props.child:t.props.children;for(;vp(n)&&typeof Sp==`function`;)n=Sp(n._payload);a=wp(t,n),s.push(a?.props?.children)}else s.push(e)}),a?a=f.cloneElement(a,void 0,s):!o&&f.Children.count(r)===1&&f.isValidElement(r)&&(a=r);let c=a?Ep(a):void 0,l=fp(n,c);if(!a){if(r||r===0)throw Error(o?rm(e):nm(e));return r}let u=Tp(i,a.props??{});return a.type!==f.Fragment&&(u.ref=n?l:c),f.cloneElement(a,u)});return t.displayName=`${e}.Slot`,t}xp(V,`createSlot`);var Cp=Symbol.for(`radix.slottable`);xp(function(e){let t=xp(e=>`child`in e?e.children(e.child):e.children,`Slottable`);return t.displayName=`${e}.Slottable`,t.__radixId=Cp,t},`createSlottable`);var wp=xp((e,t)=>`child`in e.props?f.isValidElement(t)?f.cloneElement(t,void 0,e.props.children(t.props.children)):null:f.isValidElement(t)?t:null,`getSlottableElementFromSlottable`);function Tp(e,t){let n={...t};for(let r in t){let i=e[r],a=t[r];/^on[A-Z]/.test(r)?i&&a?n[r]=(...e)=>{let t=a(...e);return i(...e),t}:i&&(n[r]=i):r===`style`?n[r]={...i,...a}:r===`className`?n[r]=[i,a].filter(Boolean).join(` `):r===`aria-describedby`&&(n[r]=tm(a,i))}return{...e,...n}}xp(Tp,`mergeProps`);function Ep(e){let t=Object.getOwnPropertyDescriptor(e.props,`ref`)?.get,n=t&&`isReactWarning`in t&&t.isReactWarning;return n?e.ref:(t=Object.getOwnPropertyDescriptor(e,`ref`)?.get,(n=t&&`isReactWarning`in t&&t.isReactWarning)?e.props.ref:e.props.ref||e.ref)}xp(Ep,`getElementRef`);function em(e){return f.isValidElement(e)&&typeof e.type==`function`&&`__radixId`in e.type&&e.type.__radixId===Cp}xp(em,`isSlottable`);function tm(...e){let t=new Set;for(let n of e)if(typeof n==`string`)for(let e of String(n).trim().split(/\s+/))e&&t.add(e);return t.size>0?Array.from(t).join(` `):void 0}xp(tm,`concatAriaDescribedby`);var nm=xp(e=>`${e} failed to slot onto its children. Expected a single React element child or \`Slottable\`.`,`createSlotError`),rm=xp(e=>`${e} failed to slot onto its \`Slottable\`. Expected \`Slottable\` to receive a single React element child.`,`createSlottableError`),im=l(oo(),1),am=Object.defineProperty,om=(e,t)=>am(e,`name`,{value:t,configurable:!0}),sm=[`a`,`button`,`div`,`form`,`h2`,`h3`,`img`,`input`,`label`,`li`,`nav`,`ol`,`p`,`select`,`span`,`svg`,`ul`].reduce((e,t)=>{let n=V(`Primitive.${t}`),r=f.forwardRef((e,r)=>{let{asChild:i,...a}=e,o=i?n:t;return typeof window<`u`&&(window[Symbol.for(`radix-ui`)]=!0),v.jsx(o,{...a,ref:r})});return r.displayName=`Primitive.${t}`,{...e,[t]:r}},{});function cm(e,t){e&&im.flushSync(()=>e.dispatchEvent(t))}om(cm,`dispatchDiscreteCustomEvent`);var lm=Object.defineProperty,um=(e,t)=>lm(e,`name`,{value:t,configurable:!0});um(function(e,t){let n=f.createContext(t);n.displayName=e+`Context`;let r=um(e=>{let{children:t,...r}=e,i=f.useMemo(()=>r,Object.values(r));return v.jsx(n.Provider,{value:i,children:t})},`Provider`);r.displayName=e+`Provider`;function i(r,i={}){let{optional:a=!1}=i,o=f.useContext(n);if(o)return o;if(t!==void 0)return t;if(!a)throw Error(`\`${r}\` must be used within \`${e}\``)}return um(i,`useContext`),[r,i]},`createContext`);function dm(e,t=[]){let n=[];function r(t,r){let i=f.createContext(r);i.displayName=t+`Context`;let a=n.length;n=[...n,r];let o=um(t=>{let{scope:n,children:r,...o}=t,s=n?.[e]?.[a]||i,c=f.useMemo(()=>o,Object.values(o));return v.jsx(s.Provider,{value:c,children:r})},`Provider`);o.displayName=t+`Provider`;function s(n,o,s={}){let{optional:c=!1}=s,l=o?.[e]?.[a]||i,u=f.useContext(l);if(u)return u;if(r!==void 0)return r;if(!c)throw Error(`\`${n}\` must be used within \`${t}\``)}return um(s,`useContext`),[o,s]}um(r,`createContext`);let i=um(()=>{let t=n.map(e=>f.createContext(e));return um(function(n){let r=n?.[e]||t;return f.useMemo(()=>({[`__scope${e}`]:{...n,[e]:r}}),[n,r])},`useScope`)},`createScope`);return i.scopeName=e,[r,fm(i,...t)]}um(dm,`createContextScope`);function fm(...e){let t=e[0];if(e.length===1)return t;let n=um(()=>{let n=e.map(e=>({useScope:e(),scopeName:e.scopeName}));return um(function(e){let r=n.reduce((t,{useScope:n,scopeName:r})=>{let i=n(e)[`__scope${r}`];return{...t,...i}},{});return f.useMemo(()=>({[`__scope${t.scopeName}`]:r}),[r])},`useComposedScopes`)},`createScope`);return n.scopeName=t.scopeName,n}um(fm,`composeContextScopes`);var pm=globalThis?.document?f.useLayoutEffect:()=>{},mm=Object.defineProperty,hm=(e,t)=>mm(e,`name`,{value:t,configurable:!0});function gm(e){let t=e+`CollectionProvider`,[n,r]=dm(t),[i,a]=n(t,{collectionRef:{current:null},itemMap:new Map}),o=hm(e=>{let{scope:t,children:n}=e,r=f.useRef(null),a=f.useRef(new Map).current;return v.jsx(i,{scope:t,itemMap:a,collectionRef:r,children:n})},`CollectionProvider`);o.displayName=t;let s=e+`CollectionSlot`,c=V(s),l=f.forwardRef((e,t)=>{let{scope:n,children:r}=e,i=fp(t,a(s,n).collectionRef);return v.jsx(c,{ref:i,children:r})});l.displayName=s;let u=e+`CollectionItemSlot`,d=`data-radix-collection-item`,p=V(u),m=f.forwardRef((e,t)=>{let{scope:n,children:r,...i}=e,o=f.useRef(null),s=fp(t,o),c=a(u,n);return f.useEffect(()=>(c.itemMap.set(o,{ref:o,...i}),()=>void c.itemMap.delete(o))),v.jsx(p,{[d]:``,ref:s,children:r})});m.displayName=u;function h(t){let n=a(e+`CollectionConsumer`,t);return f.useCallback(()=>{let e=n.collectionRef.current;if(!e)return[];let t=Array.from(e.querySelectorAll(`[${d}]`));return Array.from(n.itemMap.values()).sort((e,n)=>t.indexOf(e.ref.current)-t.indexOf(n.ref.current))},[n.collectionRef,n.itemMap])}return hm(h,`useCollection`),[{Provider:o,Slot:l,ItemSlot:m},h,r]}hm(gm,`createCollection`);var _m=new WeakMap,vm=class e extends Map{static{hm(this,`OrderedDict`)}#e;constructor(e){super(e),this.#e=[...super.keys()],_m.set(this,!0)}set(e,t){return _m.get(this)&&!this.has(e)&&this.#e.push(e),super.set(e,t),this}insert(e,t,n){let r=this.has(t),i=r?this.size:this.size+1,a=xm(e),o=a>=0?Math.min(a,i-1):Math.max(i+a,0);if(r?this.#e.indexOf(t)===o:o===this.size)return this.set(t,n),this;let s=this.#e.filter(e=>e!==t);s.splice(o,0,t);let c=s.map(e=>[e,e===t?n:this.get(e)]);this.clear();for(let[e,t]of c)this.set(e,t);return this}with(t,n,r){let i=new e(this);return i.insert(t,n,r),i}before(e){let t=this.#e.indexOf(e)-1;if(!(t<0))return this.entryAt(t)}setBefore(e,t,n){let r=this.#e.indexOf(e);if(r===-1)return this;let i=this.#e.indexOf(t),a=i!==-1&&i<r?r-1:r;return this.insert(a,t,n)}after(e){let t=this.#e.indexOf(e);if((t=t===-1||t===this.size-1?-1:t+1)!==-1)return this.entryAt(t)}setAfter(e,t,n){let r=this.#e.indexOf(e);if(r===-1)return this;let i=this.#e.indexOf(t),a=i!==-1&&i<=r?r:r+1;return this.insert(a,t,n)}first(){return this.entryAt(0)}last(){return this.entryAt(-1)}clear(){return this.#e=[],super.clear()}delete(e){let t=super.delete(e);return t&&this.#e.splice(this.#e.indexOf(e),1),t}deleteAt(e){let t=this.keyAt(e);return t!==void 0&&this.delete(t)}at(e){let t=ym(this.#e,e);if(t!==void 0)return this.get(t)}entryAt(e){let t=ym(this.#e,e);if(t!==void 0)return[t,this.get(t)]}indexOf(e){return this.#e.indexOf(e)}keyAt(e){return ym(this.#e,e)}from(e,t){let n=this.indexOf(e);if(n===-1)return;let r=n+t;return r<0&&(r=0),r>=this.size&&(r=this.size-1),this.at(r)}keyFrom(e,t){let n=this.indexOf(e);if(n===-1)return;let r=n+t;return r<0&&(r=0),r>=this.size&&(r=this.size-1),this.keyAt(r)}find(e,t){let n=0;for(let r of this){if(Reflect.apply(e,t,[r,n,this]))return r;n++}}findIndex(e,t){let n=0;for(let r of this){if(Reflect.apply(e,t,[r,n,this]))return n;n++}return-1}filter(t,n){let r=[],i=0;for(let e of this)Reflect.apply(t,n,[e,i,this])&&r.push(e),i++;return new e(r)}map(t,n){let r=[],i=0;for(let e of this)r.push([e[0],Reflect.apply(t,n,[e,i,this])]),i++;return new e(r)}reduce(...e){let[t,n]=e,r=e.length>1;if(!r&&this.size===0)throw TypeError(`Reduce of empty OrderedDict with no initial value`);let i=0,a=n;for(let e of this)a=i===0&&!r?e:Reflect.apply(t,this,[a,e,i,this]),i++;return a}reduceRight(...e){let[t,n]=e,r=e.length>1;if(!r&&this.size===0)throw TypeError(`Reduce of empty OrderedDict with no initial value`);let i=n;for(let e=this.size-1;e>=0;e--){let n=this.entryAt(e);i=e===this.size-1&&!r?n:Reflect.apply(t,this,[i,n,e,this])}return i}sort(e){if(typeof e!=`function`)throw TypeError(`OrderedDict.sort requires a compare function`);let t=[...this.entries()].sort(e);this.clear();for(let[e,n]of t)this.set(e,n);return this}toSorted(t){if(typeof t!=`function`)throw TypeError(`OrderedDict.toSorted requires a compare function`);let n=[...this.entries()].sort(t);return new e(n)}toReversed(){let t=new e;for(let e=this.size-1;e>=0;e--){let n=this.keyAt(e),r=this.get(n);t.set(n,r)}return t}toSpliced(...t){let n=[...this.entries()];return n.splice(...t),new e(n)}slice(t,n){let r=new e;for(let e of this.#e.slice(t,n))r.set(e,this.get(e));return r}every(e,t){let n=0;for(let r of this){if(!Reflect.apply(e,t,[r,n,this]))return!1;n++}return!0}some(e,t){let n=0;for(let r of this){if(Reflect.apply(e,t,[r,n,this]))return!0;n++}return!1}};function ym(e,t){if(`at`in Array.prototype)return Array.prototype.at.call(e,t);let n=bm(e,t);return n===-1?void 0:e[n]}hm(ym,`at`);function bm(e,t){let n=e.length,r=xm(t),i=r>=0?r:n+r;return i<0||i>=n?-1:i}hm(bm,`toSafeIndex`);function xm(e){return e!==e||e===0?0:Math.trunc(e)}hm(xm,`toSafeInteger`),hm(function(e){let t=e+`CollectionProvider`,[n,r]=dm(t),[i,a]=n(t);i.displayName=e+`CollectionStableContextProvider`;let[o,s]=n(t);o.displayName=e+`CollectionStatefulContextProvider`;let c=hm(({state:e,...t})=>e?v.jsx(u,{...t,state:e}):v.jsx(l,{...t}),`CollectionProvider`);c.displayName=t;let l=hm(e=>{let t=y();return v.jsx(u,{...e,state:t})},`CollectionInit`);l.displayName=e+`CollectionInit`;let u=hm(e=>{let{scope:t,children:n,state:r}=e,a=f.useRef(null),[s,c]=f.useState(null),l=fp(a,c),[u,d]=r,p=f.useRef(new vm),m=f.useCallback(()=>{let e=p.current;return wm(e)||e.sort(Tm),e},[]);return f.useEffect(()=>{if(!s)return;let e=Em(()=>{d(e=>{let t=e.toSorted(Tm);return t.some(([t],n)=>e.keyAt(n)!==t)?t:e})});return e.observe(s,{childList:!0,subtree:!0}),()=>{e.disconnect()}},[s,d]),v.jsx(i,{scope:t,collectionElementRef:l,collectionElementRefObject:a,getCollection:m,setCollection:d,registryRef:p,children:v.jsx(o,{scope:t,collectionElement:s,collection:u,children:n})})},`CollectionProviderImpl`);u.displayName=e+`CollectionProviderImpl`;let d=e+`CollectionSlot`,p=V(d),m=f.forwardRef((e,t)=>{let{scope:n,children:r}=e,i=fp(t,a(d,n).collectionElementRef);return v.jsx(p,{ref:i,children:r})});m.displayName=d;let h=e+`CollectionItemSlot`,g=V(h),_=f.forwardRef((e,t)=>{let{scope:n,children:r,...i}=e,o=f.useRef(null),{setCollection:s,registryRef:c}=a(h,n),l=f.useRef(i);Sm(l.current,i)||(l.current=i);let u=l.current,d=fp(t,f.useCallback(e=>{let t=c.current;e?t.set(e,{...l.current,element:e}):o.current&&t.delete(o.current)},[c]),o);pm(()=>{let e=o.current,t=c.current;e&&t.has(e)&&t.set(e,{...u,element:e})},[u,c]);let p=f.useRef(null);return f.useEffect(()=>{let e=o.current,t=p.current;((t?.element??null)!==e||e&&t?.itemData!==u)&&(p.current=e?{element:e,itemData:u}:null,s(n=>{let r=new vm(n);return t&&t.element!==e&&r.delete(t.element),e&&r.set(e,{...u,element:e}),r.sort(Tm)}))}),f.useEffect(()=>()=>{let e=p.current;p.current=null,e&&s(t=>{if(!t.has(e.element))return t;let n=new vm(t);return n.delete(e.element),n})},[s]),v.jsx(g,{"data-radix-collection-item":``,ref:d,children:r})});_.displayName=h;function y(){return f.useState(new vm)}hm(y,`useInitCollection`);function b(t){let{collection:n}=s(e+`CollectionConsumer`,t);return n}hm(b,`useCollection`);function x(t){let{getCollection:n}=a(e+`CollectionConsumer`,t);return n}return hm(x,`useGetCollection`),[{Provider:c,Slot:m,ItemSlot:_},{createCollectionScope:r,useCollection:b,useGetCollection:x,useInitCollection:y}]},`createCollection`);function Sm(e,t){if(e===t)return!0;if(typeof e!=`object`||typeof t!=`object`||e==null||t==null)return!1;let n=Object.keys(e),r=Object.keys(t);if(n.length!==r.length)return!1;for(let r of n)if(!Object.prototype.hasOwnProperty.call(t,r)||e[r]!==t[r])return!1;return!0}hm(Sm,`shallowEqual`);function Cm(e,t){return!!(t.compareDocumentPosition(e)&Node.DOCUMENT_POSITION_PRECEDING)}hm(Cm,`isElementPreceding`);function wm(e){let t;for(let n of e.keys()){if(t){let e=t.compareDocumentPosition(n);if(!(e&Node.DOCUMENT_POSITION_DISCONNECTED)&&e&Node.DOCUMENT_POSITION_PRECEDING)return!1}t=n}return!0}hm(wm,`isInDocumentOrder`);function Tm(e,t){return!e[1].element||!t[1].element?0:Cm(e[1].element,t[1].element)?-1:1}hm(Tm,`sortByDocumentPosition`);function Em(e){return new MutationObserver(t=>{for(let n of t)if(n.type===`childList`){e();return}})}hm(Em,`getChildListObserver`);var eh=!!(typeof window<`u`&&window.document&&window.document.createElement),th=Object.defineProperty,nh=(e,t)=>th(e,`name`,{value:t,configurable:!0});function rh(e,t,{checkForDefaultPrevented:n=!0}={}){return nh(function(r){if(e?.(r),n===!1||!r||!r.defaultPrevented)return t?.(r)},`handleEvent`)}nh(rh,`composeEventHandlers`),nh(function(e){if(!eh)throw Error(`Cannot access window outside of the DOM`);return e?.ownerDocument?.defaultView??window},`getOwnerWindow`);function ih(e){if(!eh)throw Error(`Cannot access document outside of the DOM`);return e?.ownerDocument??document}nh(ih,`getOwnerDocument`);function ah(e,t=!1){let{activeElement:n}=ih(e);if(!n?.nodeName)return null;if(oh(n)&&n.contentDocument)return ah(n.contentDocument.body,t);if(t){let e=n.getAttribute(`aria-activedescendant`);if(e){let t=ih(n).getElementById(e);if(t)return t}}return n}nh(ah,`getActiveElement`);function oh(e){return e.tagName===`IFRAME`}nh(oh,`isFrame`);var sh=Object.defineProperty,ch=(e,t)=>sh(e,`name`,{value:t,configurable:!0}),lh=f.useEffectEvent,uh=f.useInsertionEffect;function dh(e){if(typeof lh==`function`)return lh(e);let t=f.useRef(()=>{throw Error(`Cannot call an event handler while rendering.`)});return typeof uh==`function`?uh(()=>{t.current=e}):pm(()=>{t.current=e}),f.useMemo(()=>((...e)=>t.current?.(...e)),[])}ch(dh,`useEffectEvent`);var fh=Object.defineProperty,ph=(e,t)=>fh(e,`name`,{value:t,configurable:!0}),mh=f.useInsertionEffect||pm;function hh({prop:e,defaultProp:t,onChange:n=ph(()=>{},`onChange`),caller:r}){let[i,a,o]=gh({defaultProp:t,onChange:n}),s=e!==void 0;return[s?e:i,f.useCallback(t=>{if(s){let n=_h(t)?t(e):t;n!==e&&o.current?.(n)}else a(t)},[s,e,a,o])]}ph(hh,`useControllableState`);function gh({defaultProp:e,onChange:t}){let[n,r]=f.useState(e),i=f.useRef(n),a=f.useRef(t);return mh(()=>{a.current=t},[t]),f.useEffect(()=>{i.current!==n&&(a.current?.(n),i.current=n)},[n,i]),[n,r,a]}ph(gh,`useUncontrolledState`);function _h(e){return typeof e==`function`}ph(_h,`isFunction`);var vh=Symbol(`RADIX:SYNC_STATE`);ph(function(e,t,n,r){let{prop:i,defaultProp:a,onChange:o,caller:s}=t,c=i!==void 0,l=dh(o),u=[{...n,state:a}];r&&u.push(r);let[d,p]=f.useReducer((t,n)=>{if(n.type===vh)return{...t,state:n.state};let r=e(t,n);return c&&!Object.is(r.state,t.state)&&l(r.state),r},...u),m=d.state,h=f.useRef(m);f.useEffect(()=>{h.current!==m&&(h.current=m,c||l(m))},[m,h,c]);let g=f.useMemo(()=>i===void 0?d:{...d,state:i},[d,i]);return f.useEffect(()=>{c&&!Object.is(i,d.state)&&p({type:vh,state:i})},[i,d.state,c]),[g,p]},`useControllableStateReducer`);var yh=Object.defineProperty,bh=(e,t)=>yh(e,`name`,{value:t,configurable:!0});function xh(e,t){let[n,r]=f.useState(e),i=f.useRef(n);return[n,f.useCallback(e=>{let n=t[i.current][e];n!==void 0&&(i.current=n,r(n))},[t])]}bh(xh,`useStateMachine`);var Sh=bh(e=>{let{present:t,children:n}=e,r=wh(t),i=typeof n==`function`?n({present:r.isPresent}):f.Children.only(n),a=Eh(r.ref,tg(i));return typeof n==`function`||r.isPresent?f.cloneElement(i,{ref:a}):null},`Presence`),Ch={mounted:{UNMOUNT:`unmounted`,ANIMATION_OUT:`unmountSuspended`},unmountSuspended:{MOUNT:`mounted`,ANIMATION_END:`unmounted`},unmounted:{MOUNT:`mounted`}};function wh(e){let[t,n]=f.useState(),r=f.useRef(null),i=f.useRef(e),a=f.useRef(`none`),o=f.useRef(void 0),[s,c]=xh(e?`mounted`:`unmounted`,Ch);return f.useEffect(()=>{s===`mounted`?(a.current=o.current??eg(r.current),o.current=void 0):a.current=`none`},[s]),pm(()=>{let t=r.current,n=i.current;if(n!==e){let r=a.current,s=eg(t);e?(o.current=s,c(`MOUNT`)):s===`none`||t?.display===`none`?c(`UNMOUNT`):c(n&&r!==s?`ANIMATION_OUT`:`UNMOUNT`),i.current=e}},[e,c]),pm(()=>{if(t){let e,n=t.ownerDocument.defaultView??window,o=bh(a=>{let o=eg(r.current).includes(CSS.escape(a.animationName));if(a.target===t&&o&&(c(`ANIMATION_END`),!i.current)){let r=t.style.animationFillMode;t.style.animationFillMode=`forwards`,e=n.setTimeout(()=>{t.style.animationFillMode===`forwards`&&(t.style.animationFillMode=r)})}},`handleAnimationEnd`),s=bh(e=>{e.target===t&&(a.current=eg(r.current))},`handleAnimationStart`);return t.addEventListener(`animationstart`,s),t.addEventListener(`animationcancel`,o),t.addEventListener(`animationend`,o),()=>{n.clearTimeout(e),t.removeEventListener(`animationstart`,s),t.removeEventListener(`animationcancel`,o),t.removeEventListener(`animationend`,o)}}c(`ANIMATION_END`)},[t,c]),{isPresent:[`mounted`,`unmountSuspended`].includes(s),ref:f.useCallback(e=>{if(e){let t=getComputedStyle(e);r.current=t,o.current=eg(t)}else r.current=null;n(e)},[])}}bh(wh,`usePresence`);function Th(e,t){if(typeof e==`function`)return e(t);e!=null&&(e.current=t)}bh(Th,`setRef`);function Eh(...e){let t=f.useRef(e);t.current=e;let n=f.useRef([]);return f.useCallback(e=>{if(e===null){let e=n.current;n.current=[];for(let t of e)Th(t,null);return}let r=t.current;n.current=r;let i=!1,a=r.map(t=>{let n=Th(t,e);return!i&&typeof n==`function`&&(i=!0),n});if(i)return()=>{n.current=[];for(let e=0;e<a.length;e++){let t=a[e];typeof t==`function`?t():Th(r[e],null)}}},[])}bh(Eh,`useStableComposedRefs`);function eg(e){return e?.animationName||`none`}bh(eg,`getAnimationName`);function tg(e){let t=Object.getOwnPropertyDescriptor(e.props,`ref`)?.get,n=t&&`isReactWarning`in t&&t.isReactWarning;return n?e.ref:(t=Object.getOwnPropertyDescriptor(e,`ref`)?.get,(n=t&&`isReactWarning`in t&&t.isReactWarning)?e.props.ref:e.props.ref||e.ref)}bh(tg,`getElementRef`);var ng=Object.defineProperty,rg=(e,t)=>ng(e,`name`,{value:t,configurable:!0}),ig=f.useId,ag=0;function og(e){let t=ig();return e||`radix-${t}`}rg(og,`useIdModern`);function sg(e){let[t,n]=f.useState(void 0);return pm(()=>{e||n(e=>e??String(ag++))},[e]),e||(t?`radix-${t}`:``)}rg(sg,`useIdLegacy`);var cg=typeof ig==`function`?og:sg,lg=Object.defineProperty,ug=(e,t)=>lg(e,`name`,{value:t,configurable:!0}),dg={LTR:`ltr`,RTL:`rtl`},fg=f.createContext(void 0);function pg(e){let t=f.useContext(fg);return e||t||dg.LTR}ug(pg,`useDirection`);var mg=Object.defineProperty,hg=(e,t)=>mg(e,`name`,{value:t,configurable:!0}),gg=f.useInsertionEffect;function _g(e){let t=f.useRef(e);return typeof gg==`function`?gg(()=>{t.current=e}):pm(()=>{t.current=e}),f.useMemo(()=>((...e)=>t.current?.(...e)),[])}hg(_g,`useCallbackRef`);var vg=Object.defineProperty,yg=(e,t)=>vg(e,`name`,{value:t,configurable:!0}),bg=`dismissableLayer.update`,xg=`dismissableLayer.pointerDownOutside`,Sg=`dismissableLayer.focusOutside`,Cg,wg=f.createContext({layers:new Set,layersWithOutsidePointerEventsDisabled:new Set,branches:new Set,dismissableSurfaces:new Set,parentLayerRefs:new WeakMap}),Tg=f.createContext(null),Eg=f.forwardRef(yg(function(e,t){let{disableOutsidePointerEvents:n=!1,deferPointerDownOutside:r=!1,onEscapeKeyDown:i,onPointerDownOutside:a,onFocusOutside:o,onInteractOutside:s,onDismiss:c,...l}=e,u=f.useContext(wg),d=f.useContext(Tg),[p,m]=f.useState(null),h=f.useRef(null),g=p?.ownerDocument??globalThis?.document,[,_]=f.useState({}),y=fp(t,m,h),b=Array.from(u.layers),x=Math.max(-1,...Array.from(u.layersWithOutsidePointerEventsDisabled,e=>b.indexOf(e))),S=p?b.indexOf(p):-1,C=u.layersWithOutsidePointerEventsDisabled.size>0||n,w=S>=x,ee=f.useRef(!1),te=a_(e=>{a?.(e),s?.(e),e.defaultPrevented||c?.()},{ownerDocument:g,deferPointerDownOutside:r,isDeferredPointerDownOutsideRef:ee,dismissableSurfaces:u.dismissableSurfaces,shouldHandlePointerDownOutside:f.useCallback(e=>{if(!(e instanceof Node))return!1;let t=[...u.branches].some(t=>t.contains(e));return w&&!t},[u.branches,w])}),T=f.useRef(!0);f.useEffect(()=>{T.current=!0;let e=window.setTimeout(()=>{T.current=!1},0);return()=>window.clearTimeout(e)},[]);let ne=o_(e=>{if(r&&ee.current)return;let t=e.target;[...u.branches].some(e=>e.contains(t))||T.current&&t_(u.parentLayerRefs,d,t)||(o?.(e),s?.(e),e.defaultPrevented||c?.())},g),E=p?S===b.length-1:!1,re=_g(e=>{e.key===`Escape`&&(e.isComposing||e.keyCode===229||(i?.(e),!e.defaultPrevented&&c&&(e.preventDefault(),c())))});return f.useEffect(()=>{if(E)return g.addEventListener(`keydown`,re,{capture:!0}),()=>g.removeEventListener(`keydown`,re,{capture:!0})},[g,E,re]),f.useEffect(()=>{if(p)return n&&(u.layersWithOutsidePointerEventsDisabled.size===0&&(Cg=g.body.style.pointerEvents,g.body.style.pointerEvents=`none`),u.layersWithOutsidePointerEventsDisabled.add(p)),e_(u,p,d),s_(),()=>{n&&(u.layersWithOutsidePointerEventsDisabled.delete(p),u.layersWithOutsidePointerEventsDisabled.size===0&&(g.body.style.pointerEvents=Cg))}},[p,g,n,u,d]),f.useEffect(()=>()=>{p&&(u.layers.delete(p),u.layersWithOutsidePointerEventsDisabled.delete(p),u.parentLayerRefs.delete(p),s_())},[p,u]),f.useEffect(()=>{let e=yg(()=>_({}),`handleUpdate`);return document.addEventListener(bg,e),()=>document.removeEventListener(bg,e)},[]),v.jsx(Tg.Provider,{value:h,children:v.jsx(sm.div,{...l,ref:y,style:{pointerEvents:C?w?`auto`:`none`:void 0,...e.style},onFocusCapture:rh(e.onFocusCapture,ne.onFocusCapture),onBlurCapture:rh(e.onBlurCapture,ne.onBlurCapture),onPointerDownCapture:rh(e.onPointerDownCapture,te.onPointerDownCapture)})})},`DismissableLayer`));function e_(e,t,n){if(n&&e.parentLayerRefs.set(t,n),e.layers.has(t))return;let r=[...e.layers],i=r.findIndex(n=>n_(e.parentLayerRefs,n,t));if(i===-1)e.layers.add(t);else{r.splice(i,0,t),e.layers.clear();for(let t of r)e.layers.add(t)}}yg(e_,`addLayer`);function t_(e,t,n){let r=t?.current;for(;r;){if(r.contains(n))return!0;r=e.get(r)?.current}return!1}yg(t_,`isInsideAncestorLayer`);function n_(e,t,n){let r=e.get(t)?.current;for(;r;){if(r===n)return!0;r=e.get(r)?.current}return!1}yg(n_,`isNestedLayer`);var r_=yg(()=>{},`NOOP_CLICK_LISTENER_FOR_IOS_SAFARI_TAPS`);yg(function(){let e=f.useContext(wg),[t,n]=f.useState(null);return f.useEffect(()=>{if(t)return e.dismissableSurfaces.add(t),t.addEventListener(`click`,r_),()=>{e.dismissableSurfaces.delete(t),t.removeEventListener(`click`,r_)}},[t,e.dismissableSurfaces]),n},`useDismissableLayerSurface`);var i_=yg(()=>!0,`IS_TRUE`);function a_(e,t){let{ownerDocument:n=globalThis?.document,deferPointerDownOutside:r=!1,isDeferredPointerDownOutsideRef:i,dismissableSurfaces:a,shouldHandlePointerDownOutside:o=i_}=t,s=_g(e),c=f.useRef(!1),l=f.useRef(!1),u=f.useRef(new Map),d=f.useRef(e=>{});return f.useEffect(()=>{let e=!0,t=new Set;function f(){l.current=!1,i.current=!1,u.current.clear()}yg(f,`resetOutsideInteraction`);function p(){return Array.from(u.current.values()).some(Boolean)}yg(p,`isOutsideInteractionIntercepted`);function m(e){if(!l.current)return;let n=e.target;if(n instanceof Node&&[...a].some(e=>e.contains(n))||u.current.set(e.type,!0),e.type===`click`){let n=window.setTimeout(()=>{t.delete(n),l.current&&d.current(e)},0);t.add(n)}}yg(m,`handleInteractionCapture`);function h(e){l.current&&u.current.set(e.type,!1)}yg(h,`handleInteractionBubble`);let g=yg(t=>{if(t.target&&!c.current){let a=function(){n.removeEventListener(`click`,d.current);let e=p();f(),e||c_(xg,s,m,{discrete:!0})};if(yg(a,`handleAndDispatchPointerDownOutsideEvent`),!o(t.target)){n.removeEventListener(`click`,d.current),f(),c.current=!1;return}let m={originalEvent:t};l.current=!0,i.current=r&&t.button===0,u.current.clear(),!r||t.button!==0?a():(n.removeEventListener(`click`,d.current),d.current=t=>{t.isTrusted?a():queueMicrotask(()=>{e&&l.current&&a()})},n.addEventListener(`click`,d.current,{once:!0}))}else n.removeEventListener(`click`,d.current),f();c.current=!1},`handlePointerDown`),_=[`pointerup`,`mousedown`,`mouseup`,`touchstart`,`touchend`,`click`];for(let e of _)n.addEventListener(e,m,!0),n.addEventListener(e,h);let v=window.setTimeout(()=>{t.delete(v),n.addEventListener(`pointerdown`,g)},0);return t.add(v),()=>{e=!1,f();for(let e of t)window.clearTimeout(e);n.removeEventListener(`pointerdown`,g),n.removeEventListener(`click`,d.current);for(let e of _)n.removeEventListener(e,m,!0),n.removeEventListener(e,h)}},[n,s,r,i,a,o]),{onPointerDownCapture:yg(()=>c.current=!0,`onPointerDownCapture`)}}yg(a_,`usePointerDownOutside`);function o_(e,t=globalThis?.document){let n=_g(e),r=f.useRef(!1),i=f.useRef(null);return f.useEffect(()=>{let e=t.defaultView,a,o=yg(e=>{e.target&&!r.current&&e.target!==i.current&&c_(Sg,n,{originalEvent:e},{discrete:!1})},`handleFocus`);if(t.addEventListener(`focusin`,o),!e)return()=>{t.removeEventListener(`focusin`,o),i.current=null};let s=yg(()=>{a!==void 0&&(e.clearTimeout(a),a=void 0),i.current=t.activeElement},`handleWindowBlur`),c=yg(()=>{a!==void 0&&e.clearTimeout(a),a=e.setTimeout(()=>{i.current=null,a=void 0},0)},`handleWindowFocus`);return e.addEventListener(`blur`,s),e.addEventListener(`focus`,c),()=>{t.removeEventListener(`focusin`,o),e.removeEventListener(`blur`,s),e.removeEventListener(`focus`,c),a!==void 0&&e.clearTimeout(a),i.current=null}},[t,n]),{onFocusCapture:yg(()=>r.current=!0,`onFocusCapture`),onBlurCapture:yg(()=>r.current=!1,`onBlurCapture`)}}yg(o_,`useFocusOutside`);function s_(){let e=new CustomEvent(bg);document.dispatchEvent(e)}yg(s_,`dispatchUpdate`);function c_(e,t,n,{discrete:r}){let i=n.originalEvent.target,a=new CustomEvent(e,{bubbles:!1,cancelable:!0,detail:n});t&&i.addEventListener(e,t,{once:!0}),r?cm(i,a):i.dispatchEvent(a)}yg(c_,`handleAndDispatchCustomEvent`);var l_=Object.defineProperty,H=(e,t)=>l_(e,`name`,{value:t,configurable:!0}),u_=`focusScope.autoFocusOnMount`,d_=`focusScope.autoFocusOnUnmount`,f_={bubbles:!1,cancelable:!0},p_=f.createContext(null);p_.displayName=`ParentFocusScopeContext`;var m_=f.forwardRef(H(function(e,t){let{loop:n=!1,trapped:r=!1,branches:i,onMountAutoFocus:a,onUnmountAutoFocus:o,...s}=e,[c,l]=f.useState(null),u=_g(a),d=_g(o),p=f.useRef(null),m=fp(t,l),h=f.useRef(i);f.useEffect(()=>{h.current=i});let g=f.useCallback(e=>{if(!e)return!1;if(c?.contains(e))return!0;let t=h.current;return t?t.some(t=>t.contains(e)):!1},[c]),_=f.useRef({paused:!1,pause(){this.paused=!0},resume(){this.paused=!1}}).current,y=f.useContext(p_),b=f.useRef({isMounted:!1,pendingNestedMounts:new Set}).current;f.useEffect(()=>{if(!r)return;let e=!1;function t(){if(!e){e=!0;try{T_(p.current,{select:!0})}finally{e=!1}}}H(t,`restoreFocus`);function n(e){if(_.paused||!c)return;let n=e.target;g(n)?p.current=n:t()}H(n,`handleFocusIn`);function i(e){if(_.paused||!c)return;let n=e.relatedTarget;n!==null&&(g(n)||t())}H(i,`handleFocusOut`);function a(e){if(document.activeElement===document.body&&!g(p.current)){for(let t of e)if(t.removedNodes.length>0){T_(c);return}}}H(a,`handleMutations`),document.addEventListener(`focusin`,n),document.addEventListener(`focusout`,i);let o=new MutationObserver(a);return c&&o.observe(c,{childList:!0,subtree:!0}),()=>{document.removeEventListener(`focusin`,n),document.removeEventListener(`focusout`,i),o.disconnect()}},[r,c,_.paused,g]),f.useEffect(()=>{let e;function t(t){let r=t?t.focusedElementBeforeMount:document.activeElement;c&&(e=n(c,r,!!t)),b.isMounted=!0;for(let e of b.pendingNestedMounts)e({focusedElementBeforeMount:r});b.pendingNestedMounts.clear()}H(t,`mount`);function n(e,t,n){E_.add(_);let r=document.activeElement,i=e.contains(t),a=e.contains(r)?t:r;if(!i){let t=new CustomEvent(u_,f_);e.addEventListener(u_,u),e.dispatchEvent(t),t.defaultPrevented||(y_(n1(x_(e)),{select:!0}),document.activeElement===r&&!e.contains(r)&&T_(e))}let o=e.ownerDocument,s;if(n&&!g(o.activeElement)){E_.remove(_),_.pause();let e=H(()=>{s?.(),_.resume(),E_.add(_)},`activate`),t=H(t=>{g(t.relatedTarget)&&e()},`handleFocusOut`),n=H(t=>{g(t.target)&&e()},`handleFocusIn`);o.addEventListener(`focusout`,t,{capture:!0}),o.addEventListener(`focusin`,n,{capture:!0}),s=H(()=>{o.removeEventListener(`focusout`,t,{capture:!0}),o.removeEventListener(`focusin`,n,{capture:!0}),s=void 0},`stopWaitingForFocus`)}return()=>{s?.(),e.removeEventListener(u_,u);let t=CustomEvent;setTimeout(()=>{let n=new t(d_,f_);e.addEventListener(d_,d),e.dispatchEvent(n),n.defaultPrevented||T_(a??o.body,{select:!0}),e.removeEventListener(d_,d),E_.remove(_)},0)}}return H(n,`mountFocusScope`),y&&!y.isMounted?y.pendingNestedMounts.add(t):t(),()=>{y?.pendingNestedMounts.delete(t),b.isMounted=!1,e?.()}},[c,u,d,_,b,y,g]);let x=f.useCallback(e=>{if(!n&&!r||_.paused||e.nativeEvent.isComposing||e.keyCode===229)return;let t=e.key===`Tab`&&!e.altKey&&!e.ctrlKey&&!e.metaKey,i=document.activeElement;if(t&&i){let t=e.currentTarget,[r,a]=b_(t);r&&a?!e.shiftKey&&i===a?(e.preventDefault(),n&&T_(r,{select:!0})):e.shiftKey&&i===r&&(e.preventDefault(),n&&T_(a,{select:!0})):i===t&&e.preventDefault()}},[n,r,_.paused]);return v.jsx(p_.Provider,{value:b,children:v.jsx(sm.div,{tabIndex:-1,...s,ref:m,onKeyDown:x})})},`FocusScope`)),h_=f.createContext(null);function g_({registry:e,children:t}){return e?v.jsx(h_.Provider,{value:e,children:t}):t}H(g_,`FocusScopeBranchProvider`);function __(){let[e,t]=f.useState([]);return{nodes:e,registry:f.useMemo(()=>({add:H(e=>t(t=>t.includes(e)?t:[...t,e]),`add`),remove:H(e=>t(t=>t.filter(t=>t!==e)),`remove`)}),[])}}H(__,`useFocusScopeBranchRegistry`);function v_(e){let t=f.useContext(h_);f.useEffect(()=>{if(e&&t)return t.add(e),()=>t.remove(e)},[e,t])}H(v_,`useFocusScopeBranch`);function y_(e,{select:t=!1}={}){let n=document.activeElement;for(let r of e)if(T_(r,{select:t}),document.activeElement!==n)return}H(y_,`focusFirst`);function b_(e){let t=x_(e);return[S_(t,e),S_(t.reverse(),e)]}H(b_,`getTabbableEdges`);function x_(e){let t=[],n=e.ownerDocument.createTreeWalker(e,NodeFilter.SHOW_ELEMENT,{acceptNode:H(e=>{let t=e.tagName===`INPUT`&&e.type===`hidden`;return e.disabled||e.hidden||t?NodeFilter.FILTER_SKIP:e.tabIndex>=0?NodeFilter.FILTER_ACCEPT:NodeFilter.FILTER_SKIP},`acceptNode`)});for(;n.nextNode();)t.push(n.currentNode);return t}H(x_,`getTabbableCandidates`);function S_(e,t){let n=typeof t.checkVisibility==`function`&&t.checkVisibility({checkVisibilityCSS:!0});for(let r of e)if(!(n?!r.checkVisibility({checkVisibilityCSS:!0}):C_(r,{upTo:t})))return r}H(S_,`findVisible`);function C_(e,{upTo:t}){if(getComputedStyle(e).visibility===`hidden`)return!0;for(;e;){if(t!==void 0&&e===t)return!1;if(getComputedStyle(e).display===`none`)return!0;e=e.parentElement}return!1}H(C_,`isHidden`);function w_(e){return e.tagName===`INPUT`&&typeof e.select==`function`}H(w_,`isSelectableInput`);function T_(e,{select:t=!1}={}){if(e&&e.focus){let n=(e.ownerDocument??document).activeElement;e.focus({preventScroll:!0}),e!==n&&w_(e)&&t&&e.select()}}H(T_,`focus`);var E_=e1();function e1(){let e=[];return{add(t){let n=e[0];t!==n&&n?.pause(),e=t1(e,t),e.unshift(t)},remove(t){e=t1(e,t),e[0]?.resume()}}}H(e1,`createFocusScopesStack`);function t1(e,t){let n=[...e],r=n.indexOf(t);return r!==-1&&n.splice(r,1),n}H(t1,`arrayRemove`);function n1(e){return e.filter(e=>e.tagName!==`A`)}H(n1,`removeLinks`);var r1=Object.defineProperty,i1=(e,t)=>r1(e,`name`,{value:t,configurable:!0}),a1=f.createContext(null),o1=f.forwardRef(i1(function(e,t){let{container:n,...r}=e,i=f.useContext(a1),a=f.useContext(s1),o=f.useRef(null),s=fp(t,f.useCallback(e=>{o.current?.(),o.current=e&&a?a.register(e):null},[a]));if(!h1())return null;let c=n||i||globalThis?.document?.body||null;return c?im.createPortal(v.jsx(sm.div,{...r,ref:s}),c):null},`Portal`)),s1=f.createContext(null);function c1({registry:e,children:t}){return v.jsx(s1.Provider,{value:e,children:t})}i1(c1,`PortalRegistryProvider`);function l1(){let e=f.useContext(s1),[t]=f.useState(()=>{let t=new Set,n=new Set;return{elements:t,register(r){t.add(r);for(let e of n)u1(e,r);let i=e?.register(r);return()=>{t.delete(r);for(let{cleanups:e}of n)e.get(r)?.(),e.delete(r);i?.()}},subscribe(e){let r={listener:e,cleanups:new Map};n.add(r);for(let e of t)u1(r,e);return()=>{n.delete(r)}}}});return t}i1(l1,`usePortalRegistry`);function u1(e,t){let n=e.listener(t);n&&e.cleanups.set(t,n)}i1(u1,`notifySubscription`);var d1=f.useSyncExternalStore;function f1(){return()=>{}}i1(f1,`subscribe`);function p1(){return d1(f1,()=>!0,()=>!1)}i1(p1,`useIsHydratedModern`);function m1(){let[e,t]=f.useState(!1);return pm(()=>t(!0),[]),e}i1(m1,`useIsHydratedLegacy`);var h1=typeof d1==`function`?p1:m1,g1=Object.defineProperty,_1=(e,t)=>g1(e,`name`,{value:t,configurable:!0}),v1=0,y1=null;_1(function(e){return b1(),e.children},`FocusGuards`);function b1(){f.useEffect(()=>{y1||={start:x1(),end:x1()};let{start:e,end:t}=y1;return document.body.firstElementChild!==e&&document.body.insertAdjacentElement(`afterbegin`,e),document.body.lastElementChild!==t&&document.body.insertAdjacentElement(`beforeend`,t),v1++,()=>{v1===1&&(y1?.start.remove(),y1?.end.remove(),y1=null),v1=Math.max(0,v1-1)}},[])}_1(b1,`useFocusGuards`);function x1(){let e=document.createElement(`span`);return e.setAttribute(`data-radix-focus-guard`,``),e.tabIndex=0,e.style.outline=`none`,e.style.opacity=`0`,e.style.position=`fixed`,e.style.pointerEvents=`none`,e}_1(x1,`createFocusGuard`);var S1=function(){return(S1=Object.assign||function(e){for(var t,n=1,r=arguments.length;n<r;n++)for(var i in t=arguments[n])Object.prototype.hasOwnProperty.call(t,i)&&(e[i]=t[i]);return e}).apply(this,arguments)};function C1(e,t){var n={};for(var r in e)Object.prototype.hasOwnProperty.call(e,r)&&t.indexOf(r)<0&&(n[r]=e[r]);if(e!=null&&typeof Object.getOwnPropertySymbols==`function`)for(var i=0,r=Object.getOwnPropertySymbols(e);i<r.length;i++)t.indexOf(r[i])<0&&Object.prototype.propertyIsEnumerable.call(e,r[i])&&(n[r[i]]=e[r[i]]);return n}function w1(e,t,n){if(n||arguments.length===2)for(var r=0,i=t.length,a;r<i;r++)(a||!(r in t))&&(a||=Array.prototype.slice.call(t,0,r),a[r]=t[r]);return e.concat(a||Array.prototype.slice.call(t))}var T1=`right-scroll-bar-position`,E1=`width-before-scroll-bar`,e0=`with-scroll-bars-hidden`,t0=`--removed-body-scroll-bar-size`;function n0(e,t){return typeof e==`function`?e(t):e&&(e.current=t),e}function r0(e,t){var n=p.useState(function(){return{value:e,callback:t,facade:{get current(){return n.value},set current(e){var t=n.value;t!==e&&(n.value=e,n.callback(e,t))}}}})[0];return n.callback=t,n.facade}var i0=typeof window<`u`?p.useLayoutEffect:p.useEffect,a0=new WeakMap;function o0(e,t){var n=r0(t||null,function(t){return e.forEach(function(e){return n0(e,t)})});return i0(function(){var t=a0.get(n);if(t){var r=new Set(t),i=new Set(e),a=n.current;r.forEach(function(e){i.has(e)||n0(e,null)}),i.forEach(function(e){r.has(e)||n0(e,a)})}a0.set(n,e)},[e]),n}function s0(e){return e}function c0(e,t){t===void 0&&(t=s0);var n=[],r=!1;return{read:function(){if(r)throw Error("Sidecar: could not `read` from an `assigned` medium. `read` could be used only with `useMedium`.");return n.length?n[n.length-1]:e},useMedium:function(e){var i=t(e,r);return n.push(i),function(){n=n.filter(function(e){return e!==i})}},assignSyncMedium:function(e){for(r=!0;n.length;){var t=n;n=[],t.forEach(e)}n={push:function(t){return e(t)},filter:function(){return n}}},assignMedium:function(e){r=!0;var t=[];if(n.length){var i=n;n=[],i.forEach(e),t=n}var a=function(){var n=t;t=[],n.forEach(e)},o=function(){return Promise.resolve().then(a)};o(),n={push:function(e){t.push(e),o()},filter:function(e){return t=t.filter(e),n}}}}}var l0=function(e){var t=e.sideCar,n=C1(e,[`sideCar`]);if(!t)throw Error("Sidecar: please provide `sideCar` property to import the right car");var r=t.read();if(!r)throw Error(`Sidecar medium not found`);return p.createElement(r,S1({},n))};l0.isSideCarExport=!0;var u0=function(e){e===void 0&&(e={});var t=c0(null);return t.options=S1({async:!0,ssr:!1},e),t}(),d0=function(){},f0=p.forwardRef(function(e,t){var n=p.useRef(null),r=p.useState({onScrollCapture:d0,onWheelCapture:d0,onTouchMoveCapture:d0}),i=r[0],a=r[1],o=e.forwardProps,s=e.children,c=e.className,l=e.removeScrollBar,u=e.enabled,d=e.shards,f=e.sideCar,m=e.noRelative,h=e.noIsolation,g=e.inert,_=e.allowPinchZoom,v=e.as,y=v===void 0?`div`:v,b=e.gapMode,x=C1(e,[`forwardProps`,`children`,`className`,`removeScrollBar`,`enabled`,`shards`,`sideCar`,`noRelative`,`noIsolation`,`inert`,`allowPinchZoom`,`as`,`gapMode`]),S=f,C=o0([n,t]),w=S1(S1({},x),i);return p.createElement(p.Fragment,null,u&&p.createElement(S,{sideCar:u0,removeScrollBar:l,shards:d,noRelative:m,noIsolation:h,inert:g,setCallbacks:a,allowPinchZoom:!!_,lockRef:n,gapMode:b}),o?p.cloneElement(p.Children.only(s),S1(S1({},w),{ref:C})):p.createElement(y,S1({},w,{className:c,ref:C}),s))});f0.defaultProps={enabled:!0,removeScrollBar:!0,inert:!1},f0.classNames={fullWidth:E1,zeroRight:T1};var p0=function(){if(typeof __webpack_nonce__<`u`)return __webpack_nonce__};function m0(){if(!document)return null;var e=document.createElement(`style`);e.type=`text/css`;var t=p0();return t&&e.setAttribute(`nonce`,t),e}var h0=function(){var e=0,t=null;return{add:function(n){e==0&&(t=m0())&&(function(e,t){e.styleSheet?e.styleSheet.cssText=t:e.appendChild(document.createTextNode(t))}(t,n),function(e){(document.head||document.getElementsByTagName(`head`)[0]).appendChild(e)}(t)),e++},remove:function(){!--e&&t&&(t.parentNode&&t.parentNode.removeChild(t),t=null)}}},g0=function(){var e=h0();return function(t,n){p.useEffect(function(){return e.add(t),function(){e.remove()}},[t&&n])}},_0=function(){var e=g0();return function(t){return e(t.styles,t.dynamic),null}},v0={left:0,top:0,right:0,gap:0},y0=function(e){return parseInt(e||``,10)||0},b0=function(e){var t=window.getComputedStyle(document.body),n=t[e===`padding`?`paddingLeft`:`marginLeft`],r=t[e===`padding`?`paddingTop`:`marginTop`],i=t[e===`padding`?`paddingRight`:`marginRight`];return[y0(n),y0(r),y0(i)]},x0=function(e){if(e===void 0&&(e=`margin`),typeof window>`u`)return v0;var t=b0(e),n=document.documentElement.clientWidth,r=window.innerWidth;return{left:t[0],top:t[1],right:t[2],gap:Math.max(0,r-n+t[2]-t[0])}},S0=_0(),C0=`data-scroll-locked`,w0=function(e,t,n,r){var i=e.left,a=e.top,o=e.right,s=e.gap;return n===void 0&&(n=`margin`),`
+  .${e0} {
+   overflow: hidden ${r};
+   padding-right: ${s}px ${r};
+  }
+  body[${C0}] {
+    overflow: hidden ${r};
+    overscroll-behavior: contain;
+    ${[t&&`position: relative ${r};`,n===`margin`&&`
+    padding-left: ${i}px;
+    padding-top: ${a}px;
+    padding-right: ${o}px;
+    margin-left:0;
+    margin-top:0;
+    margin-right: ${s}px ${r};
+    `,n===`padding`&&`padding-right: ${s}px ${r};`].filter(Boolean).join(``)}
+  }
+  
+  .${T1} {
+    right: ${s}px ${r};
+  }
+  
+  .${E1} {
+    margin-right: ${s}px ${r};
+  }
+  
+  .${T1} .${T1} {
+    right: 0 ${r};
+  }
+  
+  .${E1} .${E1} {
+    margin-right: 0 ${r};
+  }
+  
+  body[${C0}] {
+    ${t0}: ${s}px;
+  }
+`},T0=function(){var e=parseInt(document.body.getAttribute(`data-scroll-locked`)||`0`,10);return isFinite(e)?e:0},E0=function(){p.useEffect(function(){return document.body.setAttribute(C0,(T0()+1).toString()),function(){var e=T0()-1;e<=0?document.body.removeAttribute(C0):document.body.setAttribute(C0,e.toString())}},[])},ev=function(e){var t=e.noRelative,n=e.noImportant,r=e.gapMode,i=r===void 0?`margin`:r;E0();var a=p.useMemo(function(){return x0(i)},[i]);return p.createElement(S0,{styles:w0(a,!t,i,n?``:`!important`)})},tv=!1;if(typeof window<`u`)try{var nv=Object.defineProperty({},"passive",{get:function(){return tv=!0,!0}});window.addEventListener(`test`,nv,nv),window.removeEventListener(`test`,nv,nv)}catch{tv=!1}var rv=tv?{passive:!1}:!1,U=function(e){return e.tagName===`TEXTAREA`},iv=function(e,t){if(!(e instanceof Element))return!1;var n=window.getComputedStyle(e);return n[t]!==`hidden`&&!(n.overflowY===n.overflowX&&!U(e)&&n[t]===`visible`)},av=function(e){return iv(e,`overflowY`)},ov=function(e){return iv(e,`overflowX`)},sv=function(e,t){var n=t.ownerDocument,r=t;do{if(typeof ShadowRoot<`u`&&r instanceof ShadowRoot&&(r=r.host),uv(e,r)){var i=dv(e,r);if(i[1]>i[2])return!0}r=r.parentNode}while(r&&r!==n.body);return!1},cv=function(e){return[e.scrollTop,e.scrollHeight,e.clientHeight]},lv=function(e){return[e.scrollLeft,e.scrollWidth,e.clientWidth]},uv=function(e,t){return e===`v`?av(t):ov(t)},dv=function(e,t){return e===`v`?cv(t):lv(t)},fv=function(e,t){return e===`h`&&t===`rtl`?-1:1},pv=function(e,t,n,r,i){var a=fv(e,window.getComputedStyle(t).direction),o=a*r,s=n.target,c=t.contains(s),l=!1,u=o>0,d=0,f=0;do{if(!s)break;var p=dv(e,s),m=p[0],h=p[1]-p[2]-a*m;(m||h)&&uv(e,s)&&(d+=h,f+=m);var g=s.parentNode;s=g&&g.nodeType===Node.DOCUMENT_FRAGMENT_NODE?g.host:g}while(!c&&s!==document.body||c&&(t.contains(s)||t===s));return(u&&(i&&Math.abs(d)<1||!i&&o>d)||!u&&(i&&Math.abs(f)<1||!i&&-o>f))&&(l=!0),l},mv=function(e){return`changedTouches`in e?[e.changedTouches[0].clientX,e.changedTouches[0].clientY]:[0,0]},hv=function(e){return[e.deltaX,e.deltaY]},gv=function(e){return e&&`current`in e?e.current:e},_v=function(e,t){return e[0]===t[0]&&e[1]===t[1]},vv=function(e){return`
+  .block-interactivity-${e} {pointer-events: none;}
+  .allow-interactivity-${e} {pointer-events: all;}
+`},yv=0,bv=[],xv=function(e,t){return e.useMedium(t),l0}(u0,function(e){var t=p.useRef([]),n=p.useRef([0,0]),r=p.useRef(),i=p.useState(yv++)[0],a=p.useState(_0)[0],o=p.useRef(e);p.useEffect(function(){o.current=e},[e]),p.useEffect(function(){if(e.inert){document.body.classList.add(`block-interactivity-${i}`);var t=w1([e.lockRef.current],(e.shards||[]).map(gv),!0).filter(Boolean);return t.forEach(function(e){return e.classList.add(`allow-interactivity-${i}`)}),function(){document.body.classList.remove(`block-interactivity-${i}`),t.forEach(function(e){return e.classList.remove(`allow-interactivity-${i}`)})}}},[e.inert,e.lockRef.current,e.shards]);var s=p.useCallback(function(e,t){if(`touches`in e&&e.touches.length===2||e.type===`wheel`&&e.ctrlKey)return!o.current.allowPinchZoom;var i=mv(e),a=n.current,s=`deltaX`in e?e.deltaX:a[0]-i[0],c=`deltaY`in e?e.deltaY:a[1]-i[1],l,u=e.target,d=Math.abs(s)>Math.abs(c)?`h`:`v`;if(`touches`in e&&d===`h`&&u.type===`range`)return!1;var f=window.getSelection(),p=f&&f.anchorNode;if(p&&(p===u||p.contains(u)))return!1;var m=sv(d,u);if(!m)return!0;if(m?l=d:(l=d===`v`?`h`:`v`,m=sv(d,u)),!m)return!1;if(!r.current&&`changedTouches`in e&&(s||c)&&(r.current=l),!l)return!0;var h=r.current||l;return pv(h,t,e,h===`h`?s:c,!0)},[]),c=p.useCallback(function(e){var n=e;if(bv.length&&bv[bv.length-1]===a){var r=`deltaY`in n?hv(n):mv(n),i=t.current.filter(function(e){return e.name===n.type&&(e.target===n.target||n.target===e.shadowParent)&&_v(e.delta,r)})[0];if(i&&i.should)n.cancelable&&n.preventDefault();else if(!i){var c=(o.current.shards||[]).map(gv).filter(Boolean).filter(function(e){return e.contains(n.target)});(c.length>0?s(n,c[0]):!o.current.noIsolation)&&n.cancelable&&n.preventDefault()}}},[]),l=p.useCallback(function(e,n,r,i){var a={name:e,delta:n,target:r,should:i,shadowParent:function(e){for(var t=null;e!==null;)e instanceof ShadowRoot&&(t=e.host,e=e.host),e=e.parentNode;return t}(r)};t.current.push(a),setTimeout(function(){t.current=t.current.filter(function(e){return e!==a})},1)},[]),u=p.useCallback(function(e){n.current=mv(e),r.current=void 0},[]),d=p.useCallback(function(t){l(t.type,hv(t),t.target,s(t,e.lockRef.current))},[]),f=p.useCallback(function(t){l(t.type,mv(t),t.target,s(t,e.lockRef.current))},[]);p.useEffect(function(){return bv.push(a),e.setCallbacks({onScrollCapture:d,onWheelCapture:d,onTouchMoveCapture:f}),document.addEventListener(`wheel`,c,rv),document.addEventListener(`touchmove`,c,rv),document.addEventListener(`touchstart`,u,rv),function(){bv=bv.filter(function(e){return e!==a}),document.removeEventListener(`wheel`,c,rv),document.removeEventListener(`touchmove`,c,rv),document.removeEventListener(`touchstart`,u,rv)}},[]);var m=e.removeScrollBar,h=e.inert;return p.createElement(p.Fragment,null,h?p.createElement(a,{styles:vv(i)}):null,m?p.createElement(ev,{noRelative:e.noRelative,gapMode:e.gapMode}):null)}),Sv=p.forwardRef(function(e,t){return p.createElement(f0,S1({},e,{ref:t,sideCar:xv}))});Sv.classNames=f0.classNames;var Cv=Object.defineProperty,W=(e,t)=>Cv(e,`name`,{value:t,configurable:!0}),wv=new WeakMap,Tv=new WeakMap,Ev=0,ey=new Map,ty=new Set([`link`,`meta`,`noscript`,`script`,`style`,`template`]),ny=`[aria-live], [data-radix-aria-hidden-exclude]`,ry=`radix-aria-hidden-exclude-mount`,iy=`radix-aria-hidden-exclude-unmount`;W(function(e){Cy(e,new Event(ry,{bubbles:!0,composed:!0}))},`notifyExcludedElementMounted`),W(function(e){Cy(e,new Event(iy,{bubbles:!0,composed:!0}))},`notifyExcludedElementUnmounting`);var ay;function oy(){let e=W((e,t)=>Object.getOwnPropertyDescriptor(e,t).get,`getNativeGetter`);return{nodeType:e(Node.prototype,`nodeType`),parentNode:e(Node.prototype,`parentNode`),parentElement:e(Node.prototype,`parentElement`),isConnected:e(Node.prototype,`isConnected`),contains:Node.prototype.contains,localName:e(Element.prototype,`localName`),firstElementChild:e(Element.prototype,`firstElementChild`),nextElementSibling:e(Element.prototype,`nextElementSibling`),getAttribute:Element.prototype.getAttribute,setAttribute:Element.prototype.setAttribute,removeAttribute:Element.prototype.removeAttribute,querySelectorAll:Element.prototype.querySelectorAll,getElementsByTagName:Element.prototype.getElementsByTagName,addEventListener:EventTarget.prototype.addEventListener,removeEventListener:EventTarget.prototype.removeEventListener,dispatchEvent:EventTarget.prototype.dispatchEvent}}W(oy,`getNativeDomMembers`);function sy(){return ay??=oy()}W(sy,`getNativeDom`);function cy(e){return sy().nodeType.call(e)===Node.ELEMENT_NODE}W(cy,`isElement`);function ly(e){return sy().parentNode.call(e)}W(ly,`getParentNode`);function uy(e){return sy().parentElement.call(e)}W(uy,`getParentElement`);function dy(e){return sy().isConnected.call(e)}W(dy,`isConnected`);function fy(e,t){return sy().contains.call(e,t)}W(fy,`contains`);function py(e){return sy().localName.call(e)}W(py,`getLocalName`);function my(e){return cy(e)?sy().firstElementChild.call(e):e.firstElementChild}W(my,`getFirstElementChild`);function hy(e){return sy().nextElementSibling.call(e)}W(hy,`getNextElementSibling`);function gy(e,t){return sy().getAttribute.call(e,t)}W(gy,`getAttribute`);function _y(e,t,n){sy().setAttribute.call(e,t,n)}W(_y,`setAttribute`);function vy(e,t){sy().removeAttribute.call(e,t)}W(vy,`removeAttribute`);function yy(e,t){return cy(e)?sy().querySelectorAll.call(e,t):e.querySelectorAll(t)}W(yy,`querySelectorAll`);function by(e){let t=[],n=W(e=>{`assignedNodes`in e&&typeof e.assignedNodes==`function`&&e.assignedNodes().length>0&&t.push(e)},`addIfRendering`);cy(e)&&py(e)===`slot`&&n(e);for(let t=my(e);t!==null;t=hy(t)){py(t)===`slot`&&n(t);for(let e of sy().getElementsByTagName.call(t,`slot`))n(e)}return t}W(by,`getRenderingSlots`);function xy(e,t,n){sy().addEventListener.call(e,t,n)}W(xy,`addEventListener`);function Sy(e,t,n){sy().removeEventListener.call(e,t,n)}W(Sy,`removeEventListener`);function Cy(e,t){sy().dispatchEvent.call(e,t)}W(Cy,`dispatchEvent`);function wy(e){let t=ly(e);return t?sy().nodeType.call(t)===Node.DOCUMENT_FRAGMENT_NODE?t.host?t:null:wy(t):null}W(wy,`getContainingShadowRoot`);function G(e){return wy(e)?.host??null}W(G,`unwrapHost`);function K(e){return e.composedPath()[0]??e.target}W(K,`getEventTarget`);function q(e){let t=ly(e);return t&&sy().nodeType.call(t)===Node.DOCUMENT_FRAGMENT_NODE?t.host??null:uy(e)}W(q,`getComposedParentElement`);function J(e,t){if(fy(e,t))return t;let n=G(t);return n&&fy(e,n)?n:null}W(J,`getCorrectedTarget`);function Y(e,t){let n=new Map;for(let r of t){let t=J(e,r);t&&n.set(r,t)}return n}W(Y,`correctTargets`);function Ty(e,t,n,r){let i=Y(t,e),a=ey.get(n)??new WeakMap;ey.set(n,a);let o=new Set,s=new WeakSet,c=new Map(i);for(let e of yy(t,ny))c.set(e,e);let l=new Set;for(let[e,t]of i){if(t===e)continue;s.add(t);let n=wy(e);n&&!_(t)&&(l.add(n),m(n))}let u=new Set,d=new Set,f=!1;p(t,c.values());for(let e of l)h(e);return Ev++,xy(t,ry,x),xy(t,iy,S),Object.assign(W(()=>{f=!0,Sy(t,ry,x),Sy(t,iy,S);for(let e of o)y(e);--Ev||(wv=new WeakMap,Tv=new WeakMap,ey.clear())},`undo`),{keep(e){return f||C(e),()=>w(e)}});function p(e,t){u=new Set,d=new Set(c.keys());for(let e of t)te(e);T(e),u.clear(),d.clear()}function m(e){s.add(e.host);for(let t of yy(e,ny))c.has(t)||c.set(t,e.host)}function h(e){let t=by(e);for(let n of c.keys())fy(e,n)&&t.push(n);p(e,t)}function g(e,t){return e!==null&&fy(e,t)&&by(t).length>0}function _(e){for(let t of c.keys())if(fy(t,e))return!0;return!1}function v(e){let t=gy(e,r),i=r===`inert`?t!==null:t!==null&&t!==`false`,s=(wv.get(e)||0)+1,c=(a.get(e)||0)+1;wv.set(e,s),a.set(e,c),o.add(e),s===1&&i&&Tv.set(e,!0),c===1&&_y(e,n,`true`),i||_y(e,r,`true`)}function y(e){let t=wv.get(e)-1,i=a.get(e)-1;wv.set(e,t),a.set(e,i),o.delete(e),t||(Tv.has(e)||vy(e,r),Tv.delete(e)),i||vy(e,n)}function b(e){for(let[t,n]of c)if(fy(e,t)||n!==t&&fy(e,n))return!0;return!1}function x(e){C(K(e))}function S(e){w(K(e))}function C(e){if(c.has(e))return;let n=J(t,e);if(!n)return;let r=null,i=!1,a=e;for(;a;){if(o.has(a)){r=a;break}s.has(a)&&(i=!0),a=ee(a)}if(!r&&!i||(c.set(e,n),n!==e&&s.add(n),!r))return;if(y(r),fy(r,e)){let t=wy(r)!==null;p(r,[e,...t?by(r):[]]);return}let l=wy(e);l&&m(l),p(r,[n]),l&&h(l)}function w(e){let t=c.get(e);if(!t)return;let n=[],r=ee(e);for(;r;)n.push(r),r=ee(r);let i=t===e?null:wy(e);queueMicrotask(()=>{if(f||dy(e))return;c.delete(e);for(let[e,t]of c)t!==e&&!dy(e)&&c.delete(e);let r=null;for(let e of n)if(dy(e)){if(b(e)||_(e))break;s.has(e)&&!g(i,e)&&(r=e)}if(!r)return;let a=i!==null&&fy(r,t);for(let e of o)(fy(r,e)||a&&fy(i,e))&&y(e);v(r)})}function ee(e){return ly(e)===t?null:q(e)}function te(e){e&&!u.has(e)&&(u.add(e),te(ly(e)))}function T(e){if(e&&!d.has(e)){s.add(e);for(let t=my(e);t!==null;t=hy(t))if(!ty.has(py(t))){if(u.has(t))T(t);else try{v(t)}catch{}}}}}W(Ty,`applyAttributeToOthers`);function Ey(e,t,n=`data-aria-hidden`){return Ty(e,t,n,`aria-hidden`)}W(Ey,`hideOthers`);function e2(e,t,n=`data-inert-ed`){return Ty(e,t,n,`inert`)}W(e2,`inertOthers`);function t2(){return typeof HTMLElement<`u`&&HTMLElement.prototype.hasOwnProperty(`inert`)}W(t2,`supportsInert`),W(function(e,t,n=`data-suppressed`){return(t2()?e2:Ey)(e,t,n)},`suppressOthers`);var n2=Object.defineProperty,r2=(e,t)=>n2(e,`name`,{value:t,configurable:!0}),i2=!1;function a2(){let[e,t]=f.useState(i2);return f.useEffect(()=>{i2||(i2=!0,t(!0))},[]),e}r2(a2,`useIsHydrated`);var o2=f.useSyncExternalStore;function s2(){return()=>{}}r2(s2,`subscribe`);function c2(){return o2(s2,()=>!0,()=>!1)}r2(c2,`useIsHydratedModern`);var l2=typeof o2==`function`?c2:a2,u2=Object.defineProperty;function d2(e){let[t,n]=f.useState(void 0);return pm(()=>{if(e){let t=e.offsetWidth,r=e.offsetHeight;n(e=>e&&e.width===t&&e.height===r?e:{width:t,height:r});let i=t,a=r,o=0,s=new ResizeObserver(t=>{if(!Array.isArray(t)||!t.length)return;let r=t[0];window.cancelAnimationFrame(o),o=window.requestAnimationFrame(()=>{let t,o;if(`borderBoxSize`in r){let e=r.borderBoxSize,n=Array.isArray(e)?e[0]:e;t=n.inlineSize,o=n.blockSize}else t=e.offsetWidth,o=e.offsetHeight;(t!==i||o!==a)&&(i=t,a=o,n({width:t,height:o}))})});return s.observe(e,{box:`border-box`}),()=>{window.cancelAnimationFrame(o),s.unobserve(e)}}n(void 0)},[e]),t}((e,t)=>u2(e,`name`,{value:t,configurable:!0}))(d2,`useSize`);var f2=[`top`,`right`,`bottom`,`left`],p2=Math.min,m2=Math.max,h2=Math.round,g2=Math.floor,X=e=>({x:e,y:e}),_2={left:`right`,right:`left`,bottom:`top`,top:`bottom`};function v2(e,t,n){return m2(e,p2(t,n))}function y2(e,t){return typeof e==`function`?e(t):e}function b2(e){return e.split(`-`)[0]}function x2(e){return e.split(`-`)[1]}function S2(e){return e===`x`?`y`:`x`}function C2(e){return e===`y`?`height`:`width`}function w2(e){let t=e[0];return t===`t`||t===`b`?`y`:`x`}function T2(e){return S2(w2(e))}function E2(e){return e.includes(`start`)?e.replace(`start`,`end`):e.replace(`end`,`start`)}function e4(e){let t=b2(e);return _2[t]+e.slice(t.length)}function t4(e){return typeof e==`number`?{top:e,right:e,bottom:e,left:e}:{top:e.top??0,right:e.right??0,bottom:e.bottom??0,left:e.left??0}}function n4(e){let{x:t,y:n,width:r,height:i}=e;return{width:r,height:i,top:n,left:t,right:t+r,bottom:n+i,x:t,y:n}}function r4(e,t,n){let{reference:r,floating:i}=e,a=w2(t),o=T2(t),s=C2(a),c=C2(o),l=b2(t),u=x2(t),d=r[c]/2-i[c]/2;return{[a]:l===`top`||l===`left`?r[a]-i[s]:r[a]+r[s],[o]:r[o]+r[c]/2-i[c]/2+(u?d*(u===`end`?1:-1)*(n&&a===`y`?-1:1):0)}}async function i4(e,t){t===void 0&&(t={});let{x:n,y:r,platform:i,rects:a,elements:o,strategy:s}=e,{boundary:c=`clippingAncestors`,rootBoundary:l=`viewport`,elementContext:u=`floating`,altBoundary:d=!1,padding:f=0}=y2(t,e),p=t4(f),m=o[d?u===`floating`?`reference`:`floating`:u],h=n4(await i.getClippingRect({element:await(i.isElement==null?void 0:i.isElement(m))??!0?m:m.contextElement||await(i.getDocumentElement==null?void 0:i.getDocumentElement(o.floating)),boundary:c,rootBoundary:l,strategy:s})),g=u===`floating`?{x:n,y:r,width:a.floating.width,height:a.floating.height}:a.reference,_=await(i.getOffsetParent==null?void 0:i.getOffsetParent(o.floating)),v=n4(i.convertOffsetParentRelativeRectToViewportRelativeRect?await i.convertOffsetParentRelativeRectToViewportRelativeRect({elements:o,rect:g,offsetParent:_,strategy:s}):g),y=g.width?v.width/g.width:0,b=g.height?v.height/g.height:0,x=await(i.isElement==null?void 0:i.isElement(_))&&await(i.getScale==null?void 0:i.getScale(_))||{x:y||b||1,y:b||y||1};return{top:(h.top-v.top+p.top)/x.y,bottom:(v.bottom-h.bottom+p.bottom)/x.y,left:(h.left-v.left+p.left)/x.x,right:(v.right-h.right+p.right)/x.x}}var a4=50,o4=async(e,t,n)=>{let{placement:r=`bottom`,strategy:i=`absolute`,middleware:a=[],platform:o}=n,s=o.detectOverflow?o:{...o,detectOverflow:i4},c=await(o.isRTL==null?void 0:o.isRTL(t)),l=await o.getElementRects({reference:e,floating:t,strategy:i}),{x:u,y:d}=r4(l,r,c),f=r,p=0,m={};for(let n=0;n<a.length;n++){let h=a[n];if(!h)continue;let{name:g,fn:_}=h,{x:v,y,data:b,reset:x}=await _({x:u,y:d,initialPlacement:r,placement:f,strategy:i,middlewareData:m,rects:l,platform:s,elements:{reference:e,floating:t}});u=v??u,d=y??d,m[g]={...m[g],...b},x&&p<a4&&(p++,typeof x==`object`&&(x.placement&&(f=x.placement),x.rects&&(l=x.rects===!0?await o.getElementRects({reference:e,floating:t,strategy:i}):x.rects),{x:u,y:d}=r4(l,f,c)),n=-1)}return{x:u,y:d,placement:f,strategy:i,middlewareData:m}},s4=e=>({name:`arrow`,options:e,async fn(t){let{placement:n,rects:r,platform:i,elements:a,middlewareData:o}=t,{element:s,padding:c=0}=y2(e,t)||{};if(s==null)return{};let l=t4(c),u=T2(n),d=C2(u),f=await i.getDimensions(s),p=u===`y`,m=p?`top`:`left`,h=p?`bottom`:`right`,g=p?`clientHeight`:`clientWidth`,_=r.reference[d]+r.reference[u]-t[u]-r.floating[d],v=t[u]-r.reference[u],y=await(i.getOffsetParent==null?void 0:i.getOffsetParent(s)),b=y?y[g]:0;b&&await(i.isElement==null?void 0:i.isElement(y))||(b=a.floating[g]||r.floating[d]);let x=_/2-v/2,S=b/2-f[d]/2-1,C=p2(l[m],S),w=p2(l[h],S),ee=b-f[d]-w,te=b/2-f[d]/2+x,T=v2(C,te,ee),ne=!o.arrow&&x2(n)!=null&&te!==T&&r.reference[d]/2-(te<C?C:w)-f[d]/2<0,E=ne?te<C?te-C:te-ee:0;return{[u]:t[u]+E,data:{[u]:T,centerOffset:te-T-E,...ne&&{alignmentOffset:E}},reset:ne}}}),c4=function(e){return e===void 0&&(e={}),{name:`flip`,options:e,async fn(t){var n,r,i;let{placement:a,middlewareData:o,rects:s,initialPlacement:c,platform:l,elements:u}=t,{mainAxis:d=!0,crossAxis:f=!0,fallbackPlacements:p,fallbackStrategy:m=`bestFit`,fallbackAxisSideDirection:h=`none`,flipAlignment:g=!0,..._}=y2(e,t);if((i=o.arrow)!=null&&i.alignmentOffset)return{};let v=b2(a),y=w2(c),b=b2(c)===c,x=await(l.isRTL==null?void 0:l.isRTL(u.floating)),S=p||(b||!g?[e4(c)]:(n=c,r=e4(n),[E2(n),r,E2(r)])),C=h!==`none`;!p&&C&&S.push(...function(e,t,n,r){let i=x2(e),a=function(e,t,n){return w2(e)===`y`?t===!!n?[`right`,`left`]:[`left`,`right`]:t?[`top`,`bottom`]:[`bottom`,`top`]}(e,n===`start`,r);return i&&(a=a.map(e=>e+`-`+i),t&&(a=a.concat(a.map(E2)))),a}(c,g,h,x));let w=[c,...S],ee=await l.detectOverflow(t,_),te=[],T=o.flip?.overflows||[];if(d&&te.push(ee[v]),f){let e=function(e,t,n){n===void 0&&(n=!1);let r=x2(e),i=T2(e),a=C2(i),o=i===`x`?r===(n?`end`:`start`)?`right`:`left`:r===`start`?`bottom`:`top`;return t.reference[a]>t.floating[a]&&(o=e4(o)),[o,e4(o)]}(a,s,x);te.push(ee[e[0]],ee[e[1]])}if(T=[...T,{placement:a,overflows:te}],!te.every(e=>e<=0)){let e=(o.flip?.index||0)+1,t=w[e];if(t&&(f!==`alignment`||y===w2(t)||T.every(e=>w2(e.placement)!==y||e.overflows[0]>0)))return{data:{index:e,overflows:T},reset:{placement:t}};let n=T.filter(e=>e.overflows[0]<=0).sort((e,t)=>e.overflows[1]-t.overflows[1])[0]?.placement;if(n||(m===`bestFit`?n=T.filter(e=>{let t=w2(e.placement);return!C||t===y||t===`y`}).map(e=>[e.placement,e.overflows.reduce((e,t)=>e+(t>0?t:0),0)]).sort((e,t)=>e[1]-t[1])[0]?.[0]:m===`initialPlacement`&&(n=c)),a!==n)return{reset:{placement:n}}}return{}}}},l4=function(e){return e===void 0&&(e={}),{name:`hide`,options:e,async fn(t){let{rects:n,platform:r}=t,{strategy:i=`referenceHidden`,...a}=y2(e,t),o=i===`escaped`,s=function(e,t){return{top:e.top-t.height,right:e.right-t.width,bottom:e.bottom-t.height,left:e.left-t.width}}(await r.detectOverflow(t,{...a,...o?{altBoundary:!0}:{elementContext:`reference`}}),o?n.floating:n.reference);return{data:{[i+`Offsets`]:s,[i]:function(e){return f2.some(t=>e[t]>=0)}(s)}}}}},u4=new Set([`left`,`top`]);async function d4(e,t){let{placement:n,platform:r,elements:i}=e,a=await(r.isRTL==null?void 0:r.isRTL(i.floating)),o=b2(n),s=x2(n),c=w2(n)===`y`,l=u4.has(o)?-1:1,u=a&&c?-1:1,d=y2(t,e),f,p=0,m;return typeof d==`number`?f=d:(f=d.mainAxis||0,p=d.crossAxis||0,m=d.alignmentAxis),s&&typeof m==`number`&&(p=s===`end`?m*-1:m),c?{x:p*u,y:f*l}:{x:f*l,y:p*u}}var f4=function(e){return e===void 0&&(e=0),{name:`offset`,options:e,async fn(t){var n;let{x:r,y:i,placement:a,middlewareData:o}=t,s=await d4(t,e);return a===o.offset?.placement&&(n=o.arrow)!=null&&n.alignmentOffset?{}:{x:r+s.x,y:i+s.y,data:{...s,placement:a}}}}},p4=function(e){return e===void 0&&(e={}),{name:`shift`,options:e,async fn(t){let{x:n,y:r,placement:i,platform:a}=t,{mainAxis:o=!0,crossAxis:s=!1,limiter:c={fn:e=>{let{x:t,y:n}=e;return{x:t,y:n}}},...l}=y2(e,t),u=await a.detectOverflow(t,l),d=w2(i),f=S2(d),p=t[f],m=t[d],h=(e,t)=>v2(t+u[e===`y`?`top`:`left`],t,t-u[e===`y`?`bottom`:`right`]);o&&(p=h(f,p)),s&&(m=h(d,m));let g=c.fn({...t,[f]:p,[d]:m});return{...g,data:{x:g.x-n,y:g.y-r,enabled:{[f]:o,[d]:s}}}}}},m4=function(e){return e===void 0&&(e={}),{options:e,fn(t){let{placement:n,rects:r,middlewareData:i}=t,{offset:a=0,mainAxis:o=!0,crossAxis:s=!0}=y2(e,t),c=w2(n),l=S2(c),u=t[l],d=t[c],f=y2(a,t),{mainAxis:p=0,crossAxis:m=0}=typeof f==`number`?{mainAxis:f}:f;if(o){let e=l===`y`?`height`:`width`,t=r.reference[l]-r.floating[e]+p,n=r.reference[l]+r.reference[e]-p;u<t?u=t:u>n&&(u=n)}if(s){let e=l===`y`?`width`:`height`,t=u4.has(b2(n)),a=i.offset?.[c]||0,o=r.reference[c]-r.floating[e]+(t?a:m),s=r.reference[c]+r.reference[e]+(t?-m:a);d<o?d=o:d>s&&(d=s)}return{[l]:u,[c]:d}}}},h4=function(e){return e===void 0&&(e={}),{name:`size`,options:e,async fn(t){let{placement:n,rects:r,platform:i,elements:a}=t,{apply:o=()=>{},...s}=y2(e,t),c=await i.detectOverflow(t,s),l=b2(n),u=x2(n),d=w2(n)===`y`,{width:f,height:p}=r.floating,m,h;d?(m=l,h=u===(await(i.isRTL==null?void 0:i.isRTL(a.floating))?`start`:`end`)?`left`:`right`):(h=l,m=u===`end`?`top`:`bottom`);let g=p-c.top-c.bottom,_=f-c.left-c.right,v=p2(p-c[m],g),y=p2(f-c[h],_),b=t.middlewareData.shift,x=!b,S=v,C=y;b!=null&&b.enabled.x&&(C=_),b!=null&&b.enabled.y&&(S=g),x&&!u&&(d?C=f-2*m2(c.left,c.right):S=p-2*m2(c.top,c.bottom)),await o({...t,availableWidth:C,availableHeight:S});let w=await i.getDimensions(a.floating);return f!==w.width||p!==w.height?{reset:{rects:!0}}:{}}}};function g4(){return typeof window<`u`}function _4(e){return b4(e)?(e.nodeName||``).toLowerCase():`#document`}function v4(e){var t;return(e==null||(t=e.ownerDocument)==null?void 0:t.defaultView)||window}function y4(e){return((b4(e)?e.ownerDocument:e.document)||window.document)?.documentElement}function b4(e){return g4()?e instanceof Node||e instanceof v4(e).Node:!1}function x4(e){return g4()?e instanceof Element||e instanceof v4(e).Element:!1}function S4(e){return g4()?e instanceof HTMLElement||e instanceof v4(e).HTMLElement:!1}function C4(e){return!g4()||typeof ShadowRoot>`u`?!1:e instanceof ShadowRoot||e instanceof v4(e).ShadowRoot}function w4(e){let{overflow:t,overflowX:n,overflowY:r,display:i}=l3(e);return/auto|scroll|overlay|hidden|clip/.test(t+r+n)&&i!==`inline`&&i!==`contents`}function T4(e){return/^(table|td|th)$/.test(_4(e))}var E4=[`:popover-open`,`:modal`];function e3(e){if(typeof e.matches!=`function`)return!1;for(let t=0;t<E4.length;)try{if(e.matches(E4[t]))return!0;t++}catch{E4.splice(t,1)}return!1}var t3=/transform|translate|scale|rotate|perspective|filter/,n3=/paint|layout|strict|content/,r3=e=>!!e&&e!==`none`,i3;function a3(e){let t=x4(e)?l3(e):e;return r3(t.transform)||r3(t.translate)||r3(t.scale)||r3(t.rotate)||r3(t.perspective)||!s3()&&(r3(t.backdropFilter)||r3(t.filter))||t3.test(t.willChange||``)||n3.test(t.contain||``)}function o3(e){let t=u3(e);for(;S4(t)&&!c3(t);){if(a3(t))return t;if(e3(t))return null;t=u3(t)}return null}function s3(){return i3??=typeof CSS<`u`&&CSS.supports&&CSS.supports(`-webkit-backdrop-filter`,`none`)}function c3(e){return/^(html|body|#document)$/.test(_4(e))}function l3(e){return v4(e).getComputedStyle(e)}function Z(e){return x4(e)?{scrollLeft:e.scrollLeft,scrollTop:e.scrollTop}:{scrollLeft:e.scrollX,scrollTop:e.scrollY}}function u3(e){if(_4(e)===`html`)return e;let t=e.assignedSlot||e.parentNode||C4(e)&&e.host||y4(e);return C4(t)?t.host:t}function d3(e){let t=u3(e);return c3(t)?(e.ownerDocument||e).body||y4(e):S4(t)&&w4(t)?t:d3(t)}function f3(e,t,n){t===void 0&&(t=[]),n===void 0&&(n=!0);let r=d3(e),i=r===e.ownerDocument?.body||r===y4(e),a=v4(r);if(i){let e=p3(a);return t.concat(a,a.visualViewport||[],r&&w4(r)?r:[],e&&n?f3(e):[])}return t.concat(r,f3(r,[],n))}function p3(e){return e.parent&&Object.getPrototypeOf(e.parent)?e.frameElement:null}function m3(e){let t=l3(e),n=parseFloat(t.width)||0,r=parseFloat(t.height)||0,i=S4(e),a=i?e.offsetWidth:n,o=i?e.offsetHeight:r,s=h2(n)!==a||h2(r)!==o;return s&&(n=a,r=o),{width:n,height:r,$:s}}function h3(e){return x4(e)?e:e.contextElement}function g3(e){let t=h3(e);if(!S4(t))return X(1);let n=t.getBoundingClientRect(),{width:r,height:i,$:a}=m3(t),o=(a?h2(n.width):n.width)/r,s=(a?h2(n.height):n.height)/i;return{x:o&&Number.isFinite(o)?o:1,y:s&&Number.isFinite(s)?s:1}}var _3=X(0);function v3(e){let t=v4(e);return!s3()||!t.visualViewport?_3:{x:t.visualViewport.offsetLeft,y:t.visualViewport.offsetTop}}function y3(e,t,n,r){t===void 0&&(t=!1),n===void 0&&(n=!1);let i=e.getBoundingClientRect(),a=h3(e),o=t&&(!r||x4(r))?g3(r||e):X(1),s=function(e,t,n){return t===void 0&&(t=!1),!!n&&t&&n===v4(e)}(a,n,r)?v3(a):X(0),c=(i.left+s.x)/o.x,l=(i.top+s.y)/o.y,u=i.width/o.x,d=i.height/o.y;if(a&&r){let e=v4(a),t=x4(r)?v4(r):r,n=e,i=p3(n);for(;i&&t!==n;){let e=g3(i),t=i.getBoundingClientRect(),r=l3(i),a=t.left+(i.clientLeft+parseFloat(r.paddingLeft))*e.x,o=t.top+(i.clientTop+parseFloat(r.paddingTop))*e.y;c*=e.x,l*=e.y,u*=e.x,d*=e.y,c+=a,l+=o,n=v4(i),i=p3(n)}}return n4({width:u,height:d,x:c,y:l})}function b3(e){return e.currentCSSZoom||1}function x3(e,t){return t===void 0&&(t=e.getBoundingClientRect()),t.left+e.scrollLeft}function S3(e,t){let n=e.getBoundingClientRect();return{x:n.left+t.scrollLeft-x3(e,n),y:n.top+t.scrollTop}}function C3(e){let t=Z(e),n=e.ownerDocument.body||e,r=m2(e.scrollWidth,e.clientWidth,n.scrollWidth,n.clientWidth),i=m2(e.scrollHeight,e.clientHeight,n.scrollHeight,n.clientHeight),a=-t.scrollLeft+x3(e),o=-t.scrollTop;return l3(n).direction===`rtl`&&(a+=m2(e.clientWidth,n.clientWidth)-r),{width:r,height:i,x:a,y:o}}var w3=25;function T3(e,t,n){n===void 0&&(n=`viewport`);let r=n===`layoutViewport`,i=v4(e),a=y4(e),o=i.visualViewport,s=a.clientWidth,c=a.clientHeight,l=0,u=0;if(o){let e=!s3()||t===`fixed`;r?e||(l=-o.offsetLeft,u=-o.offsetTop):(s=o.width,c=o.height,e&&(l=o.offsetLeft,u=o.offsetTop))}let d=x3(a,a.getBoundingClientRect()),f=i.document.compatMode===`BackCompat`?s-a.clientWidth:a.clientWidth-a.offsetWidth*b3(a);if(d<=0&&f>0&&f/b3(a.ownerDocument.body||a)<=w3){let e=l3(a).scrollbarGutter;e&&e!==`auto`&&(s-=f)}return{width:s,height:c,x:l,y:u}}function E3(e,t,n){let r;if(t===`viewport`||t===`layoutViewport`)r=T3(e,n,t);else if(t===`document`)r=C3(y4(e));else if(x4(t))r=function(e,t){let n=y3(e,!0,t===`fixed`),r=n.top+e.clientTop,i=n.left+e.clientLeft,a=g3(e);return{width:e.clientWidth*a.x,height:e.clientHeight*a.y,x:i*a.x,y:r*a.y}}(t,n);else{let n=v3(e);r={x:t.x-n.x,y:t.y-n.y,width:t.width,height:t.height}}return n4(r)}function e6(e,t){let n=t.get(e);if(n)return n;let r=f3(e,[],!1).filter(e=>x4(e)&&!c3(e)),i=null,a=l3(e).position===`fixed`,o=a?u3(e):e;for(;x4(o)&&!c3(o);){let e=l3(o),t=a3(o),n=i?i.position:a?`fixed`:``;if(!t&&(n===`fixed`||n===`absolute`&&e.position===`static`)?r=r.filter(e=>e!==o):i=e,e3(o)){let e=f3(o,[],!1);r=r.filter(t=>!e.includes(t));break}o=u3(o)}return t.set(e,r),r}function t6(e,t,n,r){let i=S4(t),a=y4(t),o=n===`fixed`,s=y3(e,!0,o,t),c={scrollLeft:0,scrollTop:0},l=0,u=0;if((i||!o)&&((_4(t)!==`body`||w4(a))&&(c=Z(t)),i)){let e=y3(t,!0,o,t);l=e.x+t.clientLeft,u=e.y+t.clientTop}i||(l=x3(a));let d=!i&&!o?S3(a,c):X(0),f=x4(t)?1:b3(r);return{x:(s.left+c.scrollLeft-l-d.x)/f,y:(s.top+c.scrollTop-u-d.y)/f,width:s.width/f,height:s.height/f}}function n6(e){return l3(e).position===`static`}function r6(e,t){if(!S4(e)||l3(e).position===`fixed`)return null;if(t)return t(e);let n=e.offsetParent;return y4(e)===n&&(n=n.ownerDocument.body),n}function i6(e,t){let n=v4(e);if(e3(e))return n;if(!S4(e)){let t=u3(e);for(;t&&!c3(t);){if(x4(t)&&!n6(t))return t;t=u3(t)}return n}let r=r6(e,t);for(;r&&T4(r)&&n6(r);)r=r6(r,t);return r&&c3(r)&&n6(r)&&!a3(r)?n:r||o3(e)||n}var a6={convertOffsetParentRelativeRectToViewportRelativeRect:function(e){let{elements:t,rect:n,offsetParent:r,strategy:i}=e,a=i===`fixed`,o=y4(r);if(r===o)return n;let s={scrollLeft:0,scrollTop:0},c=X(1),l=0,u=0,d=S4(r);if((d||!a)&&((_4(r)!==`body`||w4(o))&&(s=Z(r)),d)){let e=y3(r);c=g3(r),l=e.x+r.clientLeft*c.x,u=e.y+r.clientTop*c.y}let f=!d&&!a?S3(o,s):X(0);return!x4(r)&&t&&(c=X(b3(t.floating))),{width:n.width*c.x,height:n.height*c.y,x:n.x*c.x-s.scrollLeft*(d?c.x:1)+l+f.x,y:n.y*c.y-s.scrollTop*(d?c.y:1)+u+f.y}},getDocumentElement:y4,getClippingRect:function(e){let{element:t,boundary:n,rootBoundary:r,strategy:i}=e,a=[...n===`clippingAncestors`?e3(t)?[]:e6(t,this._c):[].concat(n),r],o=E3(t,a[0],i),s=o.top,c=o.right,l=o.bottom,u=o.left;for(let e=1;e<a.length;e++){let n=E3(t,a[e],i);s=m2(n.top,s),c=p2(n.right,c),l=p2(n.bottom,l),u=m2(n.left,u)}return{width:c-u,height:l-s,x:u,y:s}},getOffsetParent:i6,getElementRects:async function(e){let t=this.getOffsetParent||i6,n=await(0,this.getDimensions)(e.floating);return{reference:t6(e.reference,await t(e.floating),e.strategy,e.floating),floating:{x:0,y:0,width:n.width,height:n.height}}},getClientRects:function(e){return e.getClientRects?Array.from(e.getClientRects()):[]},getDimensions:function(e){let{width:t,height:n}=m3(e);return{width:t,height:n}},getScale:g3,isElement:x4,isRTL:function(e){return l3(e).direction===`rtl`}};function o6(e,t){return e.x===t.x&&e.y===t.y&&e.width===t.width&&e.height===t.height}function s6(e,t,n){let r=null,i,a=y4(e);function o(){var e;clearTimeout(i),(e=r)==null||e.disconnect(),r=null}function s(n,c){n===void 0&&(n=!1),c===void 0&&(c=1),o();let l=e.getBoundingClientRect(),{left:u,top:d,width:f,height:p}=l;if(n||t(),!f||!p)return;let m=g2(d),h=g2(a.clientWidth-(u+f)),g=g2(a.clientHeight-(d+p)),_=g2(u),v={rootMargin:-m+`px `+-h+`px `+-g+`px `+-_+`px`,threshold:v2(0,c,1)||1},y=!0;function b(t){let n=t[0].intersectionRatio;if(!o6(l,e.getBoundingClientRect()))return s();if(n!==c){if(!y)return s();n?s(!1,n):i=setTimeout(()=>{s(!1,1e-7)},1e3)}y=!1}try{r=new IntersectionObserver(b,{...v,root:a.ownerDocument})}catch{r=new IntersectionObserver(b,v)}r.observe(e)}let c=v4(e),l=()=>s(n);return c.addEventListener(`resize`,l),s(!0),()=>{c.removeEventListener(`resize`,l),o()}}function c6(e,t,n,r){r===void 0&&(r={});let{ancestorScroll:i=!0,ancestorResize:a=!0,elementResize:o=typeof ResizeObserver==`function`,layoutShift:s=typeof IntersectionObserver==`function`,animationFrame:c=!1}=r,l=h3(e),u=i||a?[...l?f3(l):[],...t?f3(t):[]]:[];u.forEach(e=>{i&&e.addEventListener(`scroll`,n),a&&e.addEventListener(`resize`,n)});let d=l&&s?s6(l,n,a):null,f=-1,p=null,m=-1,h=-1,g=!1;o&&(p=new ResizeObserver(e=>{let r=!1,i=!1;e.forEach(e=>{let{target:n,contentRect:a}=e;if(n!==t){r=!0,i=!0;return}g&&(g=!1,r=!0);let{width:o,height:s}=a;(o!==m||s!==h)&&(r=!0),m=o,h=s}),r&&(p&&t&&(p.unobserve(t),cancelAnimationFrame(f),f=requestAnimationFrame(()=>{var e;(e=p)==null||e.observe(t)}),g=i),n())}),l&&!c&&p.observe(l),t&&p.observe(t));let _,v=null,y=!1;c&&b();function b(){let t=y3(e);v&&!o6(v,t)&&n(),v=t,y||(_=requestAnimationFrame(b))}return n(),()=>{var e;u.forEach(e=>{i&&e.removeEventListener(`scroll`,n),a&&e.removeEventListener(`resize`,n)}),d?.(),(e=p)==null||e.disconnect(),p=null,c&&(y=!0,cancelAnimationFrame(_))}}var Q=f4,l6=p4,u6=c4,d6=h4,f6=l4,p6=s4,m6=m4,h6=(e,t,n)=>{let r=new Map,i=n??{},a={...a6,...i.platform,_c:r};return o4(e,t,{...i,platform:a})},g6=typeof document<`u`?f.useLayoutEffect:function(){};function _6(e,t){if(e===t)return!0;if(typeof e!=typeof t)return!1;if(typeof e==`function`&&e.toString()===t.toString())return!0;let n,r,i;if(e&&t&&typeof e==`object`){if(Array.isArray(e)){if((n=e.length)!==t.length)return!1;for(r=n;r--!==0;)if(!_6(e[r],t[r]))return!1;return!0}if(i=Object.keys(e),(n=i.length)!==Object.keys(t).length)return!1;for(r=n;r--!==0;)if(!{}.hasOwnProperty.call(t,i[r]))return!1;for(r=n;r--!==0;){let n=i[r];if(!(n===`_owner`&&e.$$typeof)&&!_6(e[n],t[n]))return!1}return!0}return e!==e&&t!==t}function v6(e){return typeof window>`u`?1:(e.ownerDocument.defaultView||window).devicePixelRatio||1}function y6(e,t){let n=v6(e);return Math.round(t*n)/n}var b6={...f}.useInsertionEffect||(e=>e());function x6(e){let t=f.useRef(e);return b6(()=>{t.current=e}),t}function $(e){e===void 0&&(e={});let{placement:t=`bottom`,strategy:n=`absolute`,middleware:r=[],platform:i,elements:{reference:a,floating:o}={},transform:s=!0,whileElementsMounted:c,open:l}=e,[u,d]=f.useState({x:0,y:0,strategy:n,placement:t,middlewareData:{},isPositioned:!1}),[p,m]=f.useState(r);_6(p,r)||m(r);let[h,g]=f.useState(null),[_,v]=f.useState(null),y=f.useCallback(e=>{e!==C.current&&(C.current=e,g(e))},[]),b=f.useCallback(e=>{e!==w.current&&(w.current=e,v(e))},[]),x=a||h,S=o||_,C=f.useRef(null),w=f.useRef(null),ee=f.useRef(u),te=c!=null,T=x6(c),ne=x6({placement:t,strategy:n,middleware:p,...i&&{platform:i},open:l}),E=f.useCallback(()=>{C.current&&w.current&&h6(C.current,w.current,ne.current).then(e=>{let t={...e,isPositioned:ne.current.open!==!1};re.current&&!_6(ee.current,t)&&(ee.current=t,im.flushSync(()=>{d(t)}))})},[ne]);g6(()=>{l===!1&&ee.current.isPositioned&&(ee.current.isPositioned=!1,d(e=>({...e,isPositioned:!1})))},[l]);let re=f.useRef(!1);g6(()=>(re.current=!0,()=>{re.current=!1}),[]);let ie=f.useRef(!1);g6(()=>{if(x&&(C.current=x),S&&(w.current=S),x&&S){if(ie.current=!0,T.current)return T.current(x,S,E);E()}},[x,S,E,T,te]),g6(()=>{x&&S&&!ie.current&&E(),ie.current=!1},[x,S,E,te,t,n,p]);let ae=f.useMemo(()=>({reference:C,floating:w,setReference:y,setFloating:b}),[y,b]),D=f.useMemo(()=>({reference:x,floating:S}),[x,S]),oe=f.useMemo(()=>{let e={position:n,left:0,top:0};if(!D.floating)return e;let t=y6(D.floating,u.x),r=y6(D.floating,u.y);return s?{...e,transform:`translate(`+t+`px, `+r+`px)`,...v6(D.floating)>=1.5&&{willChange:`transform`}}:{position:n,left:t,top:r}},[n,s,D.floating,u.x,u.y]);return f.useMemo(()=>({...u,update:E,refs:ae,elements:D,floatingStyles:oe}),[u,E,ae,D,oe])}var S6=e=>({name:`arrow`,options:e,fn(t){let{element:n,padding:r}=typeof e==`function`?e(t):e,i=n&&function(e){return{}.hasOwnProperty.call(e,`current`)}(n)?n.current:n;return i?p6({element:i,padding:r}).fn(t):{}}}),C6=e=>(t,n)=>({...e(t),options:[t,n]}),w6=C6(Q),T6=C6(l6),E6=C6(m6),eb=C6(u6),tb=C6(d6),nb=C6(f6),rb=C6(S6),ib=Object.defineProperty,ab=(e,t)=>ib(e,`name`,{value:t,configurable:!0}),ob={Partial:`partial`,Always:`always`},sb={Flip:`flip`,Shift:`shift`},cb={Optimized:`optimized`,Always:`always`},lb=`Popper`,[ub,db]=dm(lb),[fb,pb]=ub(lb),mb=ab(e=>{let{__scopePopper:t,children:n}=e,r=f.useRef(null),[i]=f.useState(()=>new Set),[a,o]=f.useState(void 0),s=f.useCallback(e=>{r.current=e;for(let t of i)t(e)},[i]),c=f.useCallback(e=>(i.add(e),()=>{i.delete(e)}),[i]);return v.jsx(fb,{scope:t,anchorRef:r,onAnchorChange:s,subscribeToAnchorChange:c,placementState:a,setPlacementState:o,children:n})},`Popper`),hb=`PopperAnchor`,gb=f.forwardRef(ab(function(e,t){let{__scopePopper:n,virtualRef:r,...i}=e,a=pb(hb,n),o=f.useRef(null),s=a.onAnchorChange,c=fp(t,f.useCallback(e=>{o.current=e,e&&s(e)},[s]));f.useEffect(()=>{let e=r?.current||o.current;a.anchorRef.current!==e&&s(e)});let l=a.placementState&&Cb(a.placementState),u=l?.[0],d=l?.[1];return r?null:v.jsx(sm.div,{"data-radix-popper-side":u,"data-radix-popper-align":d,...i,ref:c})},`PopperAnchor`)),_b=`PopperContent`,[vb,yb]=ub(_b),bb=f.forwardRef(ab(function(e,t){let{__scopePopper:n,side:r=`bottom`,sideOffset:i=0,align:a=`center`,alignOffset:o=0,arrowPadding:s=0,avoidCollisions:c=!0,collisionBoundary:l=[],collisionPadding:u=0,collisionStrategy:d=sb.Flip,sticky:p=ob.Partial,hideWhenDetached:m=!1,updatePositionStrategy:h=cb.Optimized,onPlaced:g,..._}=e,y=pb(_b,n),[b,x]=f.useState(null),{anchorRef:S,subscribeToAnchorChange:C}=y;pm(()=>(x(S.current),C(x)),[S,C]);let[w,ee]=f.useState(null),te=fp(t,ee),[T,ne]=f.useState(null),E=d2(T),re=E?.width??0,ie=E?.height??0,ae=r+(a===`center`?``:`-`+a),D=typeof u==`number`?u:{top:0,right:0,bottom:0,left:0,...u},oe=Array.isArray(l)?l:[l],se=oe.length>0,ce={padding:D,boundary:oe.filter(xb),altBoundary:se},{refs:le,floatingStyles:ue,placement:de,isPositioned:fe,middlewareData:pe}=$({strategy:`fixed`,placement:ae,whileElementsMounted:ab((...e)=>c6(...e,{animationFrame:h===cb.Always}),`whileElementsMounted`),elements:{reference:b},middleware:[w6({mainAxis:i+ie,alignmentAxis:o}),c&&T6({mainAxis:!0,crossAxis:d===sb.Shift,...p===ob.Partial?{limiter:E6()}:{},...ce}),c&&d===sb.Flip&&eb({...ce}),tb({...ce,apply:ab(({elements:e,rects:t,availableWidth:n,availableHeight:r})=>{let{width:i,height:a}=t.reference,o=e.floating.style;o.setProperty(`--radix-popper-available-width`,`${n}px`),o.setProperty(`--radix-popper-available-height`,`${r}px`),o.setProperty(`--radix-popper-anchor-width`,`${i}px`),o.setProperty(`--radix-popper-anchor-height`,`${a}px`)},`apply`)}),T&&rb({element:T,padding:s}),Sb({arrowWidth:re,arrowHeight:ie}),m&&nb(se?{strategy:`referenceHidden`,...ce}:{strategy:`referenceHidden`,padding:ce.padding,altBoundary:ce.altBoundary})]}),me=y.setPlacementState;pm(()=>(me(de),()=>{me(void 0)}),[de,me]);let[he,ge]=Cb(de),_e=_g(g);pm(()=>{fe&&_e?.()},[fe,_e]);let ve=pe.arrow?.x,ye=pe.arrow?.y,O=pe.arrow?.centerOffset!==0,[k,be]=f.useState();return pm(()=>{w&&be(window.getComputedStyle(w).zIndex)},[w]),v.jsx(`div`,{ref:le.setFloating,"data-radix-popper-content-wrapper":``,style:{...ue,transform:fe?ue.transform:`translate(0, -200%)`,minWidth:`max-content`,zIndex:k,"--radix-popper-transform-origin":[pe.transformOrigin?.x,pe.transformOrigin?.y].join(` `),...pe.hide?.referenceHidden&&{visibility:`hidden`,pointerEvents:`none`}},dir:e.dir,children:v.jsx(vb,{scope:n,placedSide:he,placedAlign:ge,onArrowChange:ne,arrowX:ve,arrowY:ye,shouldHideArrow:O,children:v.jsx(sm.div,{"data-side":he,"data-align":ge,..._,ref:te,style:{..._.style,animation:fe?_.style?.animation:`none`}})})})},`PopperContent`));function xb(e){return e!==null}ab(xb,`isNotNull`);var Sb=ab(e=>({name:`transformOrigin`,options:e,fn(t){let{placement:n,rects:r,middlewareData:i}=t,a=i.arrow?.centerOffset!==0,o=a?0:e.arrowWidth,s=a?0:e.arrowHeight,[c,l]=Cb(n),u={start:`0%`,center:`50%`,end:`100%`}[l],d=(i.arrow?.x??0)+o/2,f=(i.arrow?.y??0)+s/2,p=``,m=``;return c===`bottom`?(p=a?u:`${d}px`,m=`${-s}px`):c===`top`?(p=a?u:`${d}px`,m=`${r.floating.height+s}px`):c===`right`?(p=`${-s}px`,m=a?u:`${f}px`):c===`left`&&(p=`${r.floating.width+s}px`,m=a?u:`${f}px`),{data:{x:p,y:m}}}}),`transformOrigin`);function Cb(e){let[t,n=`center`]=e.split(`-`);return[t,n]}ab(Cb,`getSideAndAlignFromPlacement`);var wb=Object.defineProperty,Tb=(e,t)=>wb(e,`name`,{value:t,configurable:!0}),Eb=`rovingFocusGroup.onEntryFocus`,e8={bubbles:!1,cancelable:!0},t8=`RovingFocusGroup`,[n8,r8,i8]=gm(t8),[a8,o8]=dm(t8,[i8]),s8={Vertical:`vertical`,Horizontal:`horizontal`},c8={LTR:`ltr`,RTL:`rtl`},[l8,u8]=a8(t8),d8=f.forwardRef(Tb(function(e,t){return v.jsx(n8.Provider,{scope:e.__scopeRovingFocusGroup,children:v.jsx(n8.Slot,{scope:e.__scopeRovingFocusGroup,children:v.jsx(f8,{...e,ref:t})})})},`RovingFocusGroup`)),f8=f.forwardRef(Tb(function(e,t){let{__scopeRovingFocusGroup:n,orientation:r,loop:i=!1,dir:a,currentTabStopId:o,defaultCurrentTabStopId:s,onCurrentTabStopIdChange:c,onEntryFocus:l,preventScrollOnEntryFocus:u=!1,...d}=e,p=f.useRef(null),m=fp(t,p),h=pg(a),[g,_]=hh({prop:o,defaultProp:s??null,onChange:c,caller:t8}),[y,b]=f.useState(!1),x=_g(l),S=r8(n),C=f.useRef(!1),[w,ee]=f.useState(0);return f.useEffect(()=>{let e=p.current;if(e)return e.addEventListener(Eb,x),()=>e.removeEventListener(Eb,x)},[x]),v.jsx(l8,{scope:n,orientation:r,dir:h,loop:i,currentTabStopId:g,onItemFocus:f.useCallback(e=>_(e),[_]),onItemShiftTab:f.useCallback(()=>b(!0),[]),onFocusableItemAdd:f.useCallback(()=>ee(e=>e+1),[]),onFocusableItemRemove:f.useCallback(()=>ee(e=>e-1),[]),children:v.jsx(sm.div,{tabIndex:y||w===0?-1:0,"data-orientation":r,...d,ref:m,style:{outline:`none`,...e.style},onMouseDown:rh(e.onMouseDown,()=>{C.current=!0}),onFocus:rh(e.onFocus,e=>{let t=!C.current;if(e.target===e.currentTarget&&t&&!y){let t=new CustomEvent(Eb,e8);if(e.currentTarget.dispatchEvent(t),!t.defaultPrevented){let e=S().filter(e=>e.focusable);v8([e.find(e=>e.active),e.find(e=>e.id===g),...e].filter(Boolean).map(e=>e.ref.current),u)}}C.current=!1}),onBlur:rh(e.onBlur,()=>b(!1))})})},`RovingFocusGroupImpl`)),p8=`RovingFocusGroupItem`,m8=f.forwardRef(Tb(function(e,t){let{__scopeRovingFocusGroup:n,focusable:r=!0,active:i=!1,tabStopId:a,children:o,...s}=e,c=cg(),l=a||c,u=u8(p8,n),d=u.currentTabStopId===l,p=r8(n),{onFocusableItemAdd:m,onFocusableItemRemove:h,currentTabStopId:g}=u,_=l2();return pm(()=>{if(_&&r)return m(),()=>h()},[_,r,m,h]),f.useEffect(()=>{if(!_&&r)return m(),()=>h()},[_,r,m,h]),v.jsx(n8.ItemSlot,{scope:n,id:l,focusable:r,active:i,children:v.jsx(sm.span,{tabIndex:d?0:-1,"data-orientation":u.orientation,...s,ref:t,onMouseDown:rh(e.onMouseDown,e=>{r?u.onItemFocus(l):e.preventDefault()}),onFocus:rh(e.onFocus,()=>u.onItemFocus(l)),onKeyDown:rh(e.onKeyDown,e=>{if(e.key===`Tab`&&e.shiftKey){u.onItemShiftTab();return}if(e.target!==e.currentTarget)return;let t=_8(e,u.orientation,u.dir);if(t!==void 0){if(e.metaKey||e.ctrlKey||e.altKey||e.shiftKey)return;e.preventDefault();let n=p().filter(e=>e.focusable).map(e=>e.ref.current);if(t===`last`)n.reverse();else if(t===`prev`||t===`next`){t===`prev`&&n.reverse();let r=n.indexOf(e.currentTarget);n=u.loop?y8(n,r+1):n.slice(r+1)}setTimeout(()=>v8(n))}}),children:typeof o==`function`?o({isCurrentTabStop:d,hasTabStop:g!=null}):o})})},`RovingFocusGroupItem`)),h8={ArrowLeft:`prev`,ArrowUp:`prev`,ArrowRight:`next`,ArrowDown:`next`,PageUp:`first`,Home:`first`,PageDown:`last`,End:`last`};function g8(e,t){return t===c8.RTL?e===`ArrowLeft`?`ArrowRight`:e===`ArrowRight`?`ArrowLeft`:e:e}Tb(g8,`getDirectionAwareKey`);function _8(e,t,n){let r=g8(e.key,n);if(!(t===s8.Vertical&&[`ArrowLeft`,`ArrowRight`].includes(r))&&!(t===s8.Horizontal&&[`ArrowUp`,`ArrowDown`].includes(r)))return h8[r]}Tb(_8,`getFocusIntent`);function v8(e,t=!1){let n=document.activeElement;for(let r of e)if(r===n||(r.focus({preventScroll:t}),document.activeElement!==n))return}Tb(v8,`focusFirst`);function y8(e,t){return e.map((n,r)=>e[(t+r)%e.length])}Tb(y8,`wrapArray`);var b8=Object.defineProperty,x8=(e,t)=>b8(e,`name`,{value:t,configurable:!0}),S8=`Popover`,[C8,w8]=dm(S8,[db]),T8=db(),[E8,ex]=C8(S8),tx=x8(e=>{let{__scopePopover:t,children:n,open:r,defaultOpen:i,onOpenChange:a,modal:o=!1}=e,s=T8(t),c=f.useRef(null),[l,u]=f.useState(!1),[d,p]=f.useState(0),[m,h]=f.useState(0),[g,_]=hh({prop:r,defaultProp:i??!1,onChange:a,caller:S8});return v.jsx(mb,{...s,children:v.jsx(E8,{scope:t,contentId:cg(),titleId:cg(),descriptionId:cg(),titlePresent:d>0,descriptionPresent:m>0,setTitleCount:p,setDescriptionCount:h,triggerRef:c,open:g,onOpenChange:_,onOpenToggle:f.useCallback(()=>_(e=>!e),[_]),hasCustomAnchor:l,onCustomAnchorAdd:f.useCallback(()=>u(!0),[]),onCustomAnchorRemove:f.useCallback(()=>u(!1),[]),modal:o,children:n})})},`Popover`),nx=`PopoverTrigger`,rx=f.forwardRef(x8(function(e,t){let{__scopePopover:n,...r}=e,i=ex(nx,n),a=T8(n),o=fp(t,i.triggerRef),s=v.jsx(sm.button,{type:`button`,"aria-haspopup":`dialog`,"aria-expanded":i.open,"aria-controls":i.open?i.contentId:void 0,"data-state":mx(i.open),...r,ref:o,onClick:rh(e.onClick,i.onOpenToggle)});return i.hasCustomAnchor?s:v.jsx(gb,{asChild:!0,...a,children:s})},`PopoverTrigger`)),ix=`PopoverPortal`,[ax,ox]=C8(ix,{forceMount:void 0}),sx=x8(e=>{let{__scopePopover:t,forceMount:n,children:r,container:i}=e,a=ex(ix,t);return v.jsx(ax,{scope:t,forceMount:n,children:v.jsx(Sh,{present:n||a.open,children:v.jsx(o1,{asChild:!0,container:i,children:r})})})},`PopoverPortal`),cx=`PopoverContent`,lx=f.forwardRef(x8(function(e,t){let n=ox(cx,e.__scopePopover),{forceMount:r=n.forceMount,...i}=e,a=ex(cx,e.__scopePopover);return v.jsx(Sh,{present:r||a.open,children:a.modal?v.jsx(dx,{...i,ref:t}):v.jsx(fx,{...i,ref:t})})},`PopoverContent`)),ux=V(`PopoverContent.RemoveScroll`),dx=f.forwardRef(x8(function(e,t){let n=ex(cx,e.__scopePopover),r=f.useRef(null),i=fp(t,r),a=f.useRef(!1);b1();let{nodes:o,registry:s}=__(),c=l1();return f.useEffect(()=>{let e=r.current;if(e){let t=e.ownerDocument,n=[...c.elements].filter(e=>e.ownerDocument===t),r=Ey(new Set([e,...n]),t.body),i=c.subscribe(e=>{if(e.ownerDocument===t)return r.keep(e)});return()=>{i(),r()}}},[c]),v.jsx(c1,{registry:c,children:v.jsx(Sv,{as:ux,allowPinchZoom:!0,shards:f.useMemo(()=>[r,...o.map(e=>({current:e}))],[r,o]),children:v.jsx(px,{...e,ref:i,branchNodes:o,branchRegistry:s,trapFocus:n.open,disableOutsidePointerEvents:!0,onCloseAutoFocus:rh(e.onCloseAutoFocus,e=>{e.preventDefault(),a.current||n.triggerRef.current?.focus()}),onPointerDownOutside:rh(e.onPointerDownOutside,e=>{let t=e.detail.originalEvent,n=t.button===0&&t.ctrlKey===!0,r=t.button===2||n;a.current=r},{checkForDefaultPrevented:!1}),onFocusOutside:rh(e.onFocusOutside,e=>e.preventDefault(),{checkForDefaultPrevented:!1})})})})},`PopoverContentModal`)),fx=f.forwardRef(x8(function(e,t){let n=ex(cx,e.__scopePopover),r=f.useRef(!1),i=f.useRef(!1);return v.jsx(px,{...e,ref:t,trapFocus:!1,disableOutsidePointerEvents:!1,onCloseAutoFocus:t=>{e.onCloseAutoFocus?.(t),t.defaultPrevented||(r.current||n.triggerRef.current?.focus(),t.preventDefault()),r.current=!1,i.current=!1},onInteractOutside:t=>{e.onInteractOutside?.(t),t.defaultPrevented||(r.current=!0,t.detail.originalEvent.type===`pointerdown`&&(i.current=!0));let a=t.target;n.triggerRef.current?.contains(a)&&t.preventDefault(),t.detail.originalEvent.type===`focusin`&&i.current&&t.preventDefault()}})},`PopoverContentNonModal`)),px=f.forwardRef(x8(function(e,t){let{__scopePopover:n,trapFocus:r,onOpenAutoFocus:i,onCloseAutoFocus:a,disableOutsidePointerEvents:o,onEscapeKeyDown:s,onPointerDownOutside:c,onFocusOutside:l,onInteractOutside:u,"aria-describedby":d,branchNodes:p,branchRegistry:m,...h}=e,g=ex(cx,n),_=T8(n),[y,b]=f.useState(null),x=fp(t,b);return v_(y),v.jsx(g_,{registry:m,children:v.jsx(m_,{asChild:!0,loop:!0,trapped:r,branches:p,onMountAutoFocus:i,onUnmountAutoFocus:a,children:v.jsx(Eg,{asChild:!0,disableOutsidePointerEvents:o,onInteractOutside:u,onEscapeKeyDown:s,onPointerDownOutside:c,onFocusOutside:l,onDismiss:()=>g.onOpenChange(!1),deferPointerDownOutside:!0,children:v.jsx(bb,{"data-state":mx(g.open),role:`dialog`,id:g.contentId,"aria-labelledby":g.titlePresent?g.titleId:void 0,"aria-describedby":g.descriptionPresent?hx(d,g.descriptionId):d,..._,...h,ref:x,style:{...h.style,"--radix-popover-content-transform-origin":`var(--radix-popper-transform-origin)`,"--radix-popover-content-available-width":`var(--radix-popper-available-width)`,"--radix-popover-content-available-height":`var(--radix-popper-available-height)`,"--radix-popover-trigger-width":`var(--radix-popper-anchor-width)`,"--radix-popover-trigger-height":`var(--radix-popper-anchor-height)`}})})})})},`PopoverContentImpl`));function mx(e){return e?`open`:`closed`}x8(mx,`getState`);function hx(...e){let t=new Set;for(let n of e)if(typeof n==`string`)for(let e of String(n).trim().split(/\s+/))e&&t.add(e);return t.size>0?Array.from(t).join(` `):void 0}x8(hx,`concatAriaDescribedby`);var gx=Object.defineProperty,_x=(e,t)=>gx(e,`name`,{value:t,configurable:!0}),vx={Automatic:`automatic`,Manual:`manual`},yx=`Tabs`,[bx,xx]=dm(yx,[o8]),Sx=o8(),[Cx,wx]=bx(yx),Tx=f.forwardRef(_x(function(e,t){let{__scopeTabs:n,value:r,onValueChange:i,defaultValue:a,orientation:o=`horizontal`,dir:s,activationMode:c=vx.Automatic,...l}=e,u=pg(s),[d,f]=hh({prop:r,onChange:i,defaultProp:a??``,caller:yx});return v.jsx(Cx,{scope:n,baseId:cg(),value:d,onValueChange:f,orientation:o,dir:u,activationMode:c,children:v.jsx(sm.div,{dir:u,"data-orientation":o,...l,ref:t})})},`Tabs`)),Ex=`TabsList`,e5=f.forwardRef(_x(function(e,t){let{__scopeTabs:n,loop:r=!0,...i}=e,a=wx(Ex,n),o=Sx(n);return v.jsx(d8,{asChild:!0,...o,orientation:a.orientation,dir:a.dir,loop:r,children:v.jsx(sm.div,{role:`tablist`,"aria-orientation":a.orientation,...i,ref:t})})},`TabsList`)),t5=`TabsTrigger`,n5=f.forwardRef(_x(function(e,t){let{__scopeTabs:n,value:r,disabled:i=!1,...a}=e,o=wx(t5,n),s=Sx(n),c=a5(o.baseId,r),l=o5(o.baseId,r),u=r===o.value;return v.jsx(m8,{asChild:!0,...s,focusable:!i,active:u,children:v.jsx(sm.button,{type:`button`,role:`tab`,"aria-selected":u,"aria-controls":l,"data-state":u?`active`:`inactive`,"data-disabled":i?``:void 0,disabled:i,id:c,...a,ref:t,onMouseDown:rh(e.onMouseDown,e=>{!i&&e.button===0&&e.ctrlKey===!1?(e.currentTarget.focus(),o.onValueChange(r)):e.preventDefault()}),onKeyDown:rh(e.onKeyDown,e=>{i||e.target!==e.currentTarget||[` `,`Enter`].includes(e.key)&&o.onValueChange(r)}),onFocus:rh(e.onFocus,()=>{let e=o.activationMode!==vx.Manual;!u&&!i&&e&&o.onValueChange(r)})})})},`TabsTrigger`)),r5=`TabsContent`,i5=f.forwardRef(_x(function(e,t){let{__scopeTabs:n,value:r,forceMount:i,children:a,...o}=e,s=wx(r5,n),c=a5(s.baseId,r),l=o5(s.baseId,r),u=r===s.value,d=f.useRef(u);return f.useEffect(()=>{let e=requestAnimationFrame(()=>d.current=!1);return()=>cancelAnimationFrame(e)},[]),v.jsx(Sh,{present:i||u,children:({present:n})=>v.jsx(sm.div,{"data-state":u?`active`:`inactive`,"data-orientation":s.orientation,role:`tabpanel`,"aria-labelledby":c,hidden:!n,id:l,tabIndex:0,...o,ref:t,style:{...e.style,animationDuration:d.current?`0s`:void 0},children:n&&a})})},`TabsContent`));function a5(e,t){return`${e}-trigger-${t}`}_x(a5,`makeTriggerId`);function o5(e,t){return`${e}-content-${t}`}_x(o5,`makeContentId`);var s5={signIn:{en:`Sign in`,ja:`ログイン`,zh:`登录`},signOut:{en:`Sign out`,ja:`ログアウト`,zh:`退出登录`},needsSignIn:{en:`Sign in to see this page.`,ja:`このページを見るにはログインしてください。`,zh:`请登录后查看此页面。`},useToken:{en:`Use a token instead`,ja:`代わりにトークンを使う`,zh:`改用令牌`},account:{en:`Account`,ja:`アカウント`,zh:`账号`},roles:{en:`Roles`,ja:`ロール`,zh:`角色`},noRole:{en:`You are signed in, but have no role here. Ask the people who run headwater for one, then sign in again.`,ja:`ログインしていますが、ロールがありません。headwater の管理者に付与を依頼し、もう一度ログインしてください。`,zh:`您已登录，但还没有角色。请向 headwater 的管理员申请，然后重新登录。`},signOutFailed:{en:`You are still signed in: the server did not respond.`,ja:`サーバーが応答しないため、ログアウトできませんでした。`,zh:`服务器没有响应，您仍处于登录状态。`}},c5=e=>s5[e][po];function l5(){let{data:e,isPending:t}=ln({queryKey:[`account`],queryFn:ns,staleTime:5e3});return{account:e,loading:t}}function u5({url:e}){return v.jsx(`button`,{className:`sign-in`,onClick:()=>function(e){Co.set(``),location.assign(`${e}?next=${encodeURIComponent(location.search+location.hash)}`)}(e),children:c5(`signIn`)})}function d5(){let{mutate:e,isPending:t,isError:n}=un({mutationFn:os,networkMode:`always`});return v.jsxs(v.Fragment,{children:[v.jsx(`button`,{onClick:()=>e(),disabled:t,children:c5(`signOut`)}),n&&v.jsx(`p`,{role:`alert`,children:c5(`signOutFailed`)})]})}function f5(){let{account:e}=l5();return e?.name?v.jsxs(tx,{children:[v.jsx(rx,{"aria-label":c5(`account`),title:e.name,children:v.jsx(gr,{size:16,"aria-hidden":`true`})}),v.jsx(sx,{children:v.jsxs(lx,{className:`popover account`,align:`end`,sideOffset:8,"aria-label":c5(`account`),children:[v.jsx(`b`,{children:e.name}),v.jsx(`p`,{className:`quiet`,children:e.roles.length>0?`${c5(`roles`)}: ${e.roles.join(`, `)}`:c5(`noRole`)}),v.jsx(d5,{})]})})]}):e?.signIn&&e.roles.length>0?v.jsx(u5,{url:e.signIn}):null}function p5({children:e,done:t}){let[n,r]=f.useState(``);return v.jsxs(`form`,{className:`empty`,onSubmit:e=>{e.preventDefault(),function(e){Co.set(e),wd.invalidateQueries()}(n),t?.()},children:[e,v.jsxs(`label`,{children:[M(`token`),` `,v.jsx(`input`,{type:`password`,autoFocus:!0,value:n,onChange:e=>r(e.target.value)})]}),v.jsx(`button`,{children:M(`signIn`)})]})}function m5(){let{account:e,loading:t}=l5(),[n,r]=f.useState(!1);return t?null:e?.signIn?n?v.jsx(p5,{done:()=>r(!1)}):v.jsxs(`div`,{className:`empty`,children:[v.jsx(`p`,{children:c5(`needsSignIn`)}),v.jsx(u5,{url:e.signIn}),v.jsx(`button`,{className:`instead`,onClick:()=>r(!0),children:c5(`useToken`)})]}):v.jsx(p5,{children:v.jsx(`p`,{children:M(`needsToken`)})})}function h5({reason:e,retry:t}){let{account:n}=l5(),[r,i]=f.useState(!1);if(r)return v.jsx(p5,{done:()=>{i(!1),t()}});let a=n?.expiresIn!==void 0&&n.roles.length===0;return v.jsxs(`div`,{className:`empty`,role:`alert`,children:[v.jsx(bi,{size:22,"aria-hidden":`true`}),v.jsx(`p`,{children:a?c5(`noRole`):M(`forbidden`)}),v.jsx(`p`,{className:`quiet`,children:e}),a?v.jsx(d5,{}):v.jsx(`button`,{onClick:()=>i(!0),children:M(`otherToken`)})]})}function g5({size:e}){let[t,n]=f.useState(!1),r=b();return f.useEffect(()=>{let e=setTimeout(()=>n(!0),5e3);return()=>clearTimeout(e)},[t]),v.jsxs(v.Fragment,{children:[v.jsx(vi,{className:`spin`,size:e,"aria-hidden":`true`}),` `,M(t?`slow`:`loading`),t&&v.jsx(`button`,{onClick:()=>{n(!1),Td(r)},children:M(`retry`)})]})}var _5=()=>v.jsx(`p`,{className:`empty`,role:`status`,children:v.jsx(g5,{size:18})});function v5({list:e,size:t=100,children:n}){let[r,i]=nf(`list of ${e.length}`,t);return v.jsxs(v.Fragment,{children:[n(e.slice(0,r)),e.length>r&&v.jsx(`button`,{className:`action`,onClick:()=>i(r+t),children:M(`more`,e.length-r)})]})}function y5({error:e,retry:t}){return e instanceof ss&&e.code===`UNAUTHENTICATED`?v.jsx(m5,{}):t&&_d(e)?v.jsx(h5,{reason:e.message,retry:t}):v.jsxs(`div`,{className:`empty`,role:`alert`,children:[v.jsx(mr,{size:22,"aria-hidden":`true`}),v.jsx(`p`,{children:e.message}),t&&v.jsx(`button`,{onClick:t,children:M(`retry`)})]})}function b5({notes:e,busy:t,inPlace:n}){if(e.length===0&&!t)return null;let r=e.filter(e=>e.kind===`legend`||e.kind===`line`);return v.jsxs(`ul`,{className:`notes`,"aria-live":`polite`,children:[t&&v.jsx(`li`,{children:v.jsx(g5,{size:13})}),e.filter(e=>!r.includes(e)).map(e=>e.region&&!n?v.jsx(sp,{region:e.region,text:e.text,children:v.jsx(x5,{note:e})},e.text):v.jsx(x5,{note:e},e.text)),r.length>0&&v.jsx(`li`,{className:`key`,children:v.jsxs(`details`,{children:[v.jsx(`summary`,{children:M(`legend`)}),r.map(e=>v.jsx(`p`,{className:e.kind,children:e.text},e.text))]})})]})}function x5({note:{kind:e,text:t,title:n,action:r,causes:i}}){return v.jsxs(`li`,{className:e,title:n,children:[(e===`gap`||e===`cut`)&&v.jsx(xa,{size:13,"aria-hidden":`true`}),r?v.jsx(`button`,{onClick:r,children:t}):i?v.jsx(rp,{text:t,causes:i}):t]})}var S5=class extends f.Component{state={};static getDerivedStateFromError(e){return{error:e instanceof TypeError&&/import|module/i.test(e.message)?Error(M(`offline`)):e}}componentDidUpdate(e){this.state.error&&e.resetOn!==this.props.resetOn&&this.setState({error:void 0})}render(){let{error:e}=this.state;return e?v.jsx(y5,{error:e,retry:()=>location.reload()}):this.props.children}},C5=[[`/, Ctrl+K`,`keySearch`],[`Shift+Enter`,`keyResults`],[`Tab, Enter`,`keyMove`],[`↑ ↓ → ←`,`keyTree`],[`d`,`keyDetails`],[`g`,`keyGraph`],[`p`,`openPage`],[`i`,`impact`],[`Esc`,`keyClear`],[`?`,`keys`]],w5=e=>document.querySelector(e)?.focus({preventScroll:!0}),T5=()=>w5(`main .pane`);function E5(e,{about:t,of:n,selected:r,process:i,table:a,at:o}){e===`d`?T5():e===`g`&&(t||a)?gf(t||n,r):e===`g`?w5(`.card .head[tabindex="0"]`):e===`p`&&n?bf({about:i||r||n}):e===`i`&&(t||n)&&bf({of:t||n,selected:r,at:o,table:`down`,change:`DROP`})}function e7(){let e=wf(),[t,n]=f.useState(!1);return f.useEffect(()=>{let t=t=>{t.target instanceof Element&&t.target.closest(`input, textarea, select, [role=menu]`)||(t.key===`?`?n(!0):t.ctrlKey||t.metaKey||t.altKey||E5(t.key,e))};return addEventListener(`keydown`,t),()=>removeEventListener(`keydown`,t)},[e]),v.jsxs(tx,{open:t,onOpenChange:n,children:[v.jsx(rx,{className:`to-keys`,"aria-label":M(`keys`),title:M(`keys`),children:v.jsx(fi,{size:16,"aria-hidden":`true`})}),v.jsx(sx,{children:v.jsx(lx,{className:`popover pane`,sideOffset:8,align:`end`,"aria-label":M(`keys`),children:v.jsx(`dl`,{children:C5.map(([e,t])=>v.jsxs(f.Fragment,{children:[v.jsx(`dt`,{children:v.jsx(`kbd`,{children:e})}),v.jsx(`dd`,{children:M(t)})]},e))})})})]})}var t7=e=>/^[Q-Za-v]([\w-]{20}[AQgw]|[\w-]{31})(@.*)?$/.test(e),n7=e=>t7(e)&&/[a-z]/.test(e)&&/[A-Z]/.test(e),r7=e=>/^[g-v]/.test(e);function i7({field:e,name:t,children:n}){let{data:r,error:i,refetch:a}=I(ds,{name:t}),{symptom:o}=wf(),s=r?.lineage.root.id,c=i instanceof ss?i.code:``,l=c===`NOT_FOUND`&&t7(t),u=!l&&[`NOT_FOUND`,`BAD_INPUT`,`AMBIGUOUS`].includes(c);return f.useEffect(()=>{s?(lf.set(s,t),L({[e]:s,symptom:o},!0)):u&&bf({find:t},!0)},[s,u,e,t,o]),l?n:i&&!u?v.jsx(y5,{error:i,retry:()=>void a()}):v.jsx(_5,{})}var a7=({activity:e})=>e===`ACTIVE`,o7=({probe:e})=>e===`NOT_SEEN`||e===`UNDECIDED`;function s7(e,t){let{edges:n,starts:r,storeOf:i}=e,a=new Set(r);for(let[e,o]of[[`from`,`to`],[`to`,`from`]]){let s=new Map;for(let r of n.filter(t)){let t=s.get(i(r[e]));t?t.push(r):s.set(i(r[e]),[r])}let c=new Set(r);for(let t of c){let n=i(t);for(let r of s.get(n)??[])(t===n||r[e]===t||r[e]===n)&&(c.add(r[o]),a.add(r[e]).add(r[o]))}}return a}function c7(e){let t=new Map,n=e.edges.filter(e=>!a7(e));if(n.length===0)return t;let r=t=>new Set([...t].map(e.storeOf)),[i,a]=[r(s7(e,()=>!0)),r(s7(e,a7))],o=new Map([...i].map(e=>[e,new Set]));for(let t of e.edges.filter(a7))o.get(e.storeOf(t.from))?.add(e.storeOf(t.to)),o.get(e.storeOf(t.to))?.add(e.storeOf(t.from));let s=(e,{activity:n,lastRunAt:r})=>{i.has(e)&&!a.has(e)&&!t.has(e)&&t.set(e,{activity:n,lastRunAt:r})};for(let t of n.toSorted((e,t)=>(t.lastRunAt??``).localeCompare(e.lastRunAt??``)))for(let n of[t.from,t.to])s(e.storeOf(n),t);for(let[e,n]of t)for(let t of o.get(e))s(t,n);return t}function l7(e,t){let n=new Set(e.edges.flatMap(e=>[e.from,e.to]).filter(t));if(n.size===0)return n;let r=s7(e,e=>!n.has(e.from)&&!n.has(e.to));return new Set([...n,...s7(e,()=>!0)].filter(e=>!r.has(e)))}var u7=[`certain`,`loads`,`possible`],d7=e=>o7(e)?u7.length:u7.indexOf(f7(e));function f7(e){return e.exposure===`LOADS`||o7(e)?`loads`:e.possible?`possible`:`certain`}var p7=/^(pii|sensitive|confidential|personal|secret|gdpr|phi|pci)/i,m7=/^(false|no|none|0)$/i;function h7(e,t){let n=e=>e!==null&&t.indexOf(e)>=Math.floor(t.length/2),[r]=e.filter(e=>!m7.test(e.value??``)&&(p7.test(e.name)||n(e.level))).sort((e,t)=>d7(e)-d7(t));return r?f7(r):``}function g7(e,t){let n=t?.split(`=`)[0].toLowerCase(),[r,i,a]=[[],[],[]];for(let t of e){let e=[...t.tags,...t.columnTags??[]].filter(e=>e.name.toLowerCase()===n);e.length===0||e.some(e=>f7(e)===`certain`)?r.push(t):e.every(o7)?a.push(t):i.push(t)}return{first:[...r,...i],unseen:a}}var _7=e=>e.compare?null:e.at||null,v7=e=>`${e.node.name}: ${e.evidence}`,y7=3e4,b7=e=>e.kind===`GROUP`?e.rows.map(e=>e.id):[e.id];function x7(e){let t=I(bc,e?{at:e}:{},{refresh:y7}).data?.deadlines.deadlines;return f.useMemo(()=>t?.filter(e=>e.state===`MISSED`||e.state===`AT_RISK`)??[],[t])}function S7(e,t){let n=e.cards.flatMap(b7).sort(),r=I(_c,{of:n,at:_7(t)},{enabled:n.length>0,keep:!0,refresh:y7}),i=r.data?.health.unhealthy,a=x7(_7(t));return[f.useMemo(()=>{let t=new Map(i?.map(e=>[e.id,e.problems.map(v7)]));for(let{node:e,reason:n}of a)t.set(e.id,[...t.get(e.id)??[],`${e.name} ${n}`]);let n=e.cards.map(e=>{let n=b7(e).flatMap(e=>t.get(e)??[]);return n.length>0?{...e,problems:n}:e});return n.some(e=>e.problems)?{...e,cards:n}:e},[e,i,a]),r]}function C7({problems:e=[]}){if(e.length===0)return null;let t=e.join(`
+`);return v.jsx(`span`,{className:`problem-mark`,role:`img`,title:t,"aria-label":t,children:v.jsx(wi,{size:15,"aria-hidden":`true`})})}var w7=f.createContext(void 0);function T7({children:e}){let{data:t}=I(oc,{},{retry:!1,refresh:3e4});return v.jsx(w7,{value:t?.tagSettings,children:e})}var E7=()=>f.useContext(w7),e9=()=>E7()?.levels??[];async function t9(e){await xd(cc,{of:{id:e}}).catch(()=>void 0)}var n9=4,r9=4,[i9,a9]=[8,4.5],o9=4,[s9,c9]=[i9+o9,19],l9=16;function u9(e,t){let n=d9(e),r=new Map(n.map((e,t)=>[e.left,t])),i=[],a=t.map(e=>p9(e,n,r.get(e.from.x),r.get(e.to.x)));for(let e of n)e.passages.forEach(g9);for(let[e,n]of t.entries())n.from.x!==n.to.x&&(i[e]=_9(n,a[e]));let o=[...t.entries()].filter(([,e])=>e.from.x===e.to.x);for(let[e,t]of Su(o,([,e])=>e.from.x)){let[a,o]=[n[r.get(e)],n[r.get(e)+1]],s=o?o.left-a.right-s9:c9,c=y9(t.map(([,e])=>e),a,s);t.forEach(([e],t)=>i[e]=c[t])}return i}function d9(e){return[...Su(e,e=>e.x)].map(([e,t])=>{let n=t.toSorted((e,t)=>e.y-t.y),r=[-1/0,...n.map(e=>e.y+e.height+n9)].map((e,t)=>({top:e,bottom:(n[t]?.y??1/0)-n9,crossings:[]}));return{left:e,right:e+n[0].width,boxes:n,passages:r}}).sort((e,t)=>e.left-t.left)}var f9=e=>e.to.x>e.from.x?e.forward:e.backward;function p9(e,t,n,r){let[i,a]=f9(e),o=Math.sign(r-n),s=new Map(e.waypoints.map(e=>[e.x,e.y])),c=[];for(let e=n+o;e!==r;e+=o){let{left:o,right:l,passages:u}=t[e],d=s.get(o)??i+(a-i)*(e-n)/(r-n),f={left:o,right:l,y:d};m9(u,d).crossings.push(f),c.push(f)}return c}function m9(e,t){let[n,r]=[0,e.length-1];for(;n<r;){let i=n+r>>1;e[i].bottom<t?n=i+1:r=i}let[i,a]=[e[n-1],e[n]];return i&&t-i.bottom<a.top-t?i:a}var h9=12;function g9({top:e,bottom:t,crossings:n}){if(n.length===0)return;n.sort((e,t)=>e.y-t.y);let r=e>-1/0?e:Math.min(n[0].y,t-h9),i=t<1/0?t:Math.max(n.at(-1).y,e+h9),a=Math.min(r9,(i-r)/n.length);n.reduce((e,t)=>(t.y=Math.max(t.y,e))+a,r),n.reduceRight((e,t)=>(t.y=Math.min(t.y,e))-a,i)}function _9(e,t){let n=e.to.x>e.from.x,[r,i]=f9(e),{base:a,arrow:o}=S9({x:n?e.to.x-e.inset:e.to.x+e.to.width,y:i},{x:n?1:-1,y:0}),s={x:e.from.x+(n?e.from.width:0),y:r},c=`M${s.x} ${s.y}`;for(let{left:e,right:r,y:i}of t){let[t,a]=n?[e,r]:[r,e];c+=`${v9(s,{x:t,y:i})}L${a} ${i}`,s={x:a,y:i}}return{path:c+v9(s,a),arrow:o}}function v9(e,t){let n=(e.x+t.x)/2;return e.y===t.y?`L${t.x} ${t.y}`:`C${n} ${e.y} ${n} ${t.y} ${t.x} ${t.y}`}function y9(e,{right:t,boxes:n},r){let i=({from:e,to:t})=>n[n.indexOf(e)+1]===t&&t.y-e.y-e.height>=l9,a=x9(e.filter(e=>!i(e))),o=Math.min(r9,(r-s9)/Math.max(1,...a.values()));return e.map(e=>{if(i(e)){let t=e.from.x+e.from.width/2,{base:n,arrow:r}=S9({x:t,y:e.to.y},{x:0,y:1});return{path:`M${t} ${e.from.y+e.from.height}L${t} ${n.y}`,arrow:r}}let[n,r]=b9(e),s=t+s9+o*a.get(e),{base:c,arrow:l}=S9({x:t,y:r},{x:-1,y:0}),[u,d]=[s-o9,Math.sign(r-n)*o9];return{path:`M${t} ${n}L${u} ${n}Q${s} ${n} ${s} ${n+d}L${s} ${r-d}Q${s} ${r} ${u} ${r}L${c.x} ${r}`,arrow:l}})}var b9=e=>[e.forward[0],e.backward[1]];function x9(e){let t=e.map(e=>({c:e,top:Math.min(...b9(e)),bottom:Math.max(...b9(e))})),n=[];for(let e of t.sort((e,t)=>e.bottom-e.top-(t.bottom-t.top))){let t=n.find(t=>t.every(t=>t.bottom<e.top||t.top>e.bottom));t?t.push(e):n.push([e])}return new Map(n.flatMap((e,t)=>e.map(({c:e})=>[e,t])))}function S9(e,{x:t,y:n}){let r={x:e.x-t*i9,y:e.y-n*i9},i=e=>`L${r.x+e*n*a9} ${r.y+e*t*a9}`;return{base:r,arrow:`M${e.x} ${e.y}${i(1)}${i(-1)}Z`}}var C9=.92,w9=({label:e})=>12+16*(e.lines.length+Math.max(1,e.qualifier.length)),T9=e=>e.rows.length>(e.mostRows??1/0)+1,E9=e=>T9(e)?e.mostRows:e.rows.length;function eS(e){let t=E9(e)+Number(T9(e))+Number(e.moreRows>0)+Number(e.copies.length>0);return w9(e)+(t>0?t*20+5:0)}function tS(e,t){let n=t?e.rows.findIndex(e=>e.id===t):-1;return n<0?22:w9(e)+2+(n+.5)*20}function nS(e){let t=new Map(e.cards.map(e=>[e.id,{card:e,node:e.id,top:0}]));for(let n of e.stacks){let e=0;for(let r of n){let{card:i}=t.get(r);t.set(r,{card:i,node:n[0],top:e}),e+=eS(i)+26}}return t}function rS(e,t,n){let r=nS(e),i=new Map;for(let{card:t,node:a,top:o}of r.values()){let r=i.get(a)??{id:a,width:0,height:0,lane:e.lanes?t.region:``};i.set(a,{...r,width:Math.max(r.width,t.width),height:Math.max(r.height,o+eS(t)),...n?.[a]&&{y:n[a].y}})}let a=e.lines.map(e=>{let[t,n]=[r.get(e.from),r.get(e.to)],[i,a]=[t.top+tS(t.card,e.fromRow),n.top+tS(n.card,e.toRow)];return{from:t.node,to:n.node,fromY:i,toY:a,weight:e.weight}}),o=e.cards.some(e=>e.producers.length+e.before+e.after>0);return{nodes:[...i.values()],edges:a,options:{leastGap:o?48:32,...t&&{room:t}}}}var iS=10,aS=13;function oS(e,t){let n=nS(e),r=new Map;for(let[e,{card:i,node:a,top:o}]of n){let{x:n,y:s,width:c}=t.nodes[a];r.set(e,{x:n,y:Math.round(s+o),width:c,height:eS(i)})}let i=e.lines.map((e,i)=>{let[a,o]=[n.get(e.from).card,n.get(e.to).card],[s,c]=[r.get(e.from),r.get(e.to)],[l,u]=[s.y+tS(a,e.fromRow),c.y+tS(o,e.toRow)];return{from:s,to:c,forward:[l,u],backward:[l+(e.fromRow?0:aS),u+(e.toRow?0:aS)],inset:o.producers.length>0&&!e.toRow?iS:0,waypoints:t.waypoints[i]}}),a=u9([...r.values()],i);return{boxes:r,routes:e.lines.map((e,t)=>({line:e,...a[t]}))}}function sS(e){return e.unseen?[3,6]:e.declared?[10,4,1,4]:e.coarse||e.status===`gone`?[6,5]:e.provisional?[1,4]:[]}var cS=e=>e.faded?.3:e.unseen?.5:1,lS={left:28,right:20,top:16,bottom:40},uS=({width:e,height:t})=>({width:e-lS.left-lS.right,height:t-lS.top-lS.bottom});function dS(e,t,n){return t===0&&!e.unimportant?[]:[{kind:`info`,text:e.unimportant?M(`unimportantShown`):M(`unimportant`,t),action:()=>n({unimportant:!e.unimportant})}]}function fS({notices:e=[]}){if(e.length===0)return null;let t=e.map(e=>e.text).join(`
+`);return v.jsx(`span`,{className:`notice-mark`,role:`img`,title:t,"aria-label":t,children:v.jsx(Si,{size:14,"aria-hidden":`true`})})}function pS({node:e}){return v.jsxs(v.Fragment,{children:[e.notices.map(({name:e,text:t,owner:n,until:r})=>v.jsxs(`p`,{className:`notice`,role:`note`,children:[t,v.jsx(`small`,{children:r?`${n} · ${M(`noticeUntil`,yo(r))}`:n})]},e)),e.hiddenBy&&v.jsx(`p`,{className:`quiet`,children:M(`hiddenBy`,e.hiddenBy.reason,e.hiddenBy.owner)})]})}var mS=21,hS=248,gS=10,_S=4,vS=45,yS=(e,t,n,r)=>i=>t(i,n,r)<=e;function bS(e,t){if(t(e))return[e];let n=e.split(/(?<=[_./ :-])(?![_./ :-])/).flatMap(e=>t(e)?[e]:[...e]),r=[``];for(let e of n)t(r.at(-1)+e)?r[r.length-1]+=e:r.push(e);return r}function xS(e,t){if(t(e))return e;let n=[...e],r=e=>[...n.slice(0,Math.ceil(e/2)),`…`,...n.slice(n.length-Math.floor(e/2))].join(``),[i,a]=[1,n.length];for(;a-i>1;){let e=i+a>>1;t(r(e))?i=e:a=e}return r(i)}function SS(e){let t=e.map(e=>e.split(/(?<=[_./ :-])/)),n=Math.min(...t.map(e=>e.length)),r=e=>t.every(n=>n.at(e)===t[0].at(e)),[i,a]=[0,0];for(;i<n-1&&r(i);)i++;for(;i+a<n-1&&r(-a-1);)a++;return t.map(e=>(i>0?`…`:``)+e.slice(i,e.length-a).join(``)+(a>0?`…`:``))}function CS(e,t){let n=new Map;for(let r of e){let e=n.get(t(r));e?e.push(r):n.set(t(r),[r])}return[...n.values()].filter(e=>e.length>1)}function wS(e,t){let n=CS([...new Set(e)],e=>xS(e,t));return new Map(n.flatMap(e=>SS(e).map((t,n)=>[e[n],t])))}var TS=e=>[e.prefix+e.lines.join(``),...e.qualifiers].join(`
+`),ES=e=>e.split(/(?<=[./])/).at(-1)??``,eC=e=>e.replace(/[./]$/,``),tC=[e=>e.prefix?``:eC(ES(e.card.path)),e=>e.card.region,e=>e.card.system,e=>eC(e.card.path.slice(0,-ES(e.card.path).length)),e=>e.card.server,e=>e.card.detail];function nC(e){for(let t of tC)for(let n of CS(e,TS)){let e=n.map(t);new Set(e).size>1&&n.forEach((t,n)=>e[n]&&t.qualifiers.push(e[n]))}for(let t of CS(e,TS))t.sort((e,t)=>e.card.id.localeCompare(t.card.id)).forEach((e,t)=>e.qualifiers.push(`#${t+1}`))}function rC(e,t,n){let r=(e.tags.length>0?16:0)+(e.pinned?20:0)+(e.global?20:0),i=t-vS-r-(e.notices?.length?22:0),a=ES(e.path),o=n(a,12)+n(e.name,13,650)<=i&&a.length<=gS?a:``,s=!o&&a.endsWith(`.`)&&e.kind!==`GROUP`?[eC(a)]:[];return{card:e,room:i,prefix:o,lines:bS(e.name,yS(i,n,13,650)),qualifiers:s}}function iC(e,t){let n=(e,n)=>{let r=yS(e.room,t,13,650);e.lines=bS(xS(n,e=>bS(e,r).length<=_S),r)},r=e.filter(e=>e.lines.length>_S);for(let e of r)n(e,e.card.name);for(let e of CS(r,TS)){let t=e.map(e=>e.card.name);new Set(t).size>1&&SS(t).forEach((t,r)=>n(e[r],t))}}function aC({card:e,room:t,prefix:n,lines:r},i,a,o){let s=o(n,12)+Math.max(...r.map(e=>o(e,13,650))),c=[i.at(-1),e.summary].filter(Boolean).join(` · `),l=e=>38+o(e.name,12,e.lit?600:400)+o(e.shortType,12),u=[s+a-t,...[...i,c].map(e=>vS+o(e,12,550)),...e.rows.map(l),e.rows.length>0?150:0],d=Math.min(hS,Math.max(a,...e.rows.filter(e=>e.lit).map(l)));return Math.ceil(Math.min(d,Math.max(...u)))}function oC(e,t,n=hS){let r=e.map(e=>rC(e,n,t));iC(r,t),nC(r);let i=r.map(e=>{let r=yS(n-vS,t,12,550),i=e.qualifiers.length>0?bS(e.qualifiers.join(` · `),r):[],a=aC(e,i,n,t),o=xS(e.card.name,yS(a-18,t,mS,650));return{...e.card,width:a,label:{prefix:e.prefix,lines:e.lines,qualifier:i,distant:o}}});for(let e of CS(i,e=>e.label.distant))SS(e.map(e=>e.name)).forEach((n,r)=>{e[r].label.distant=xS(n,yS(e[r].width-18,t,mS,650))});for(let e of CS(i,e=>e.label.distant).flat())e.label.distant=``;return i}var sC=document.createElement(`canvas`).getContext(`2d`),cC=getComputedStyle(document.documentElement).fontFamily,lC=new Map;function uC(e,t,n=400){if(e===``)return 0;let r=`${t} ${n} ${e}`,i=lC.get(r);return i===void 0&&(sC.font=`${n} ${t}px ${cC}`,i=sC.measureText(e).width,lC.size>5e4&&lC.clear(),lC.set(r,i)),i}var dC=(e,t,n,r=400)=>xS(e,e=>uC(e,n,r)<=t),fC={certain:`sensitive`,possible:`possiblySensitive`,loads:`loadsSensitive`};function pC({sensitivity:e}){return e?v.jsx(`i`,{className:`sensitive ${e}`,title:M(fC[e])}):null}var mC=()=>v.jsx(bi,{className:`lock`,size:11,"aria-hidden":`true`}),hC={TABLE:_a,VIEW:Ca,MATERIALIZED_VIEW:Ca,TOPIC:ra,STREAM:ra,KEY_VALUE:no,FILE:ni,API:ir,ENDPOINT:ir,PAGE:er,DASHBOARD:gi,CHART:or,METRIC:da,MODEL:da,GROUP:mi,DATABASE:j,WAREHOUSE:Ta,COLUMN:br,EVENT:no,RESTRICTED:bi};function gC({kind:e,size:t=15}){let n=hC[e]??la;return v.jsx(n,{size:t,strokeWidth:1.75,"aria-hidden":`true`})}var _C=({name:e})=>v.jsx(`span`,{className:`short`,title:e,children:_u(e)});function vC({card:{label:e,summary:t,count:n,kind:r}}){let i=e.qualifier.join(``).split(` · `),a=t.split(` · `).filter(e=>!i.includes(e)).join(` · `);return v.jsxs(v.Fragment,{children:[v.jsxs(`span`,{className:`name`,children:[v.jsx(`small`,{children:e.prefix}),v.jsx(`span`,{className:`near`,children:e.lines.map((e,t)=>v.jsx(`span`,{children:e},t))})]}),v.jsxs(`span`,{className:`quiet`,title:r===`GROUP`?M(`dataStores`,n):void 0,children:[v.jsx(`span`,{className:`qualifier`,children:e.qualifier.join(`
+`)}),i[0]&&a&&` · `,a]}),e.distant&&v.jsx(`span`,{className:`distant`,children:e.distant})]})}function yC({row:e,text:t,width:n,tabIndex:r,select:i}){let a=h7(e.tags,e9()),o=n-22-(a?13:0)-(e.restricted?18:0),s=e.lit?600:400,c=uC(e.name,12,s)+8+uC(e.shortType,12)<=o;return v.jsxs(`button`,{tabIndex:r,"data-row":e.id,className:e.lit?`lit`:e.status,onClick:i,title:`${e.name} ${e.type}`,children:[e.restricted&&v.jsx(mC,{}),v.jsx(`span`,{children:dC(uC(e.name,12,s)<=o?e.name:t,o,12,s)}),v.jsx(pC,{sensitivity:a}),c&&v.jsx(`small`,{children:e.shortType})]})}var bC=45,xC=20;function SC({card:e,width:t,tabIndex:n,actions:r}){let[i,a]=f.useState(``),[o,s]=f.useState(!1),c=f.useMemo(()=>wS(e.rows.map(e=>e.name),e=>uC(e,12)<=t-bC),[e.rows,t]),l=(t,i)=>t.map(t=>v.jsx(`li`,{children:v.jsx(yC,{row:t,text:c.get(t.name)??t.name,width:i,tabIndex:n,select:()=>r.select(e,t.id)})},t.id));if(!T9(e))return l(e.rows,t);let u=e.rows.filter(e=>e.name.toLowerCase().includes(i.trim().toLowerCase())),d=M(e.kind===`GROUP`?`filterTables`:`filterColumns`);return v.jsxs(v.Fragment,{children:[v.jsxs(`li`,{className:`filter nopan`,children:[v.jsx(`input`,{type:`search`,ref:e.kind===`GROUP`?null:of,tabIndex:n,value:i,placeholder:d,"aria-label":d,onChange:e=>a(e.target.value)}),v.jsx(`small`,{children:i?M(`hopsOf`,u.length,e.rows.length):`↕ ${e.rows.length}`})]}),v.jsx(`li`,{children:v.jsx(`ul`,{className:`scrolling nowheel nopan`,tabIndex:0,"aria-label":e.name,style:{height:E9(e)*20},onScroll:()=>s(!0),children:l(o?u:u.slice(0,E9(e)+xC),t-10)})})]})}var CC=f.memo(function({card:e,width:t,tabIndex:n,actions:r}){let i=h7(e.tags,e9());return v.jsxs(`div`,{className:`card ${e.tone} ${e.status} ${e.restricted?`restricted`:``} ${e.faded?`faded`:``} ${e.possible?`possible`:``}`,"data-card":e.id,"data-kind":e.kind,title:e.fullName,children:[e.producers.length>0&&v.jsx(`button`,{tabIndex:n,className:`gear`,onClick:()=>r.showProcess(e.producers[0].id),"aria-label":`${M(`producers`)} ${e.producers.map(e=>e.name).join(`, `)}`,title:e.producers.map(e=>e.name).join(`
+`),children:v.jsx(la,{size:12,"aria-hidden":`true`})}),v.jsxs(`button`,{tabIndex:n,className:`head`,style:{height:w9(e)-2},onClick:()=>r.select(e),"aria-pressed":e.tone===`selected`,children:[v.jsx(gC,{kind:e.icon}),v.jsx(vC,{card:e}),v.jsxs(`span`,{className:`marks`,children:[v.jsx(pC,{sensitivity:i}),v.jsx(fS,{notices:e.notices}),e.pinned&&v.jsx(ta,{size:12,"aria-label":M(`pinned`)}),e.global&&v.jsx(nr,{size:12,"aria-label":M(`global`)})]})]}),v.jsx(C7,{...e.problems&&{problems:e.problems}}),e.before>0&&v.jsxs(`button`,{tabIndex:n,className:`grow before`,onClick:()=>r.grow(e,`<`),"aria-label":`${M(`up`)}: ${M(`more`,e.before)}`,children:[`+`,e.before]}),e.after>0&&v.jsxs(`button`,{tabIndex:n,className:`grow after`,onClick:()=>r.grow(e,`>`),"aria-label":`${M(`down`)}: ${M(`more`,e.after)}`,children:[`+`,e.after]}),e.rows.length+e.copies.length>0&&v.jsxs(`ul`,{children:[v.jsx(SC,{card:e,width:t,tabIndex:n,actions:r}),e.moreRows>0&&v.jsx(`li`,{children:v.jsx(`button`,{tabIndex:n,className:`more`,onClick:()=>r.showRows(e),children:M(`moreColumns`,e.moreRows)})}),e.copies.length>0&&v.jsx(`li`,{children:v.jsxs(`button`,{tabIndex:n,className:`more copies`,"data-copies":e.copies.map(e=>e.id).join(` `),onClick:()=>r.unfold(e),title:[M(`unfold`),...e.copies.map(e=>e.name)].join(`
+`),children:[v.jsx(Sr,{size:12,"aria-hidden":`true`}),M(`copies`,e.copies.length)]})})]})]})}),wC=`lineage-incomplete`,TC=[`GAP`,`CUT`,`DEPTH`];function EC(e){let t=ep(e.filter(e=>!e.acceptance)),[n]=t;if(!n)return[];let r=n.doubts.length>1?M(`causeCount`,tp(n.doubts),n.summary):n.doubts[0].message;return[{kind:`cut`,text:t.length>1?M(`doubtCauses`,t.length):M(`doubt`,r),causes:t}]}function ew(e){let t=ep(e.filter(e=>e.acceptance)),n=t.flatMap(e=>e.doubts);if(n.length===0)return[];let r=[...new Set(n.flatMap(e=>e.acceptance?.reason??[]))].join(` · `);return[{kind:`info`,text:M(`acceptedDoubts`,tp(n))+(r&&`: ${r}`),causes:t}]}function tw(...e){let t=new Map,n=[],r=()=>e.forEach(e=>{e.error&&e.refetch()});for(let{data:i,error:a}of e){a&&_d(a)?t.set(`forbidden`,{kind:`gap`,text:`${M(`forbidden`)} (${a.message})`}):a&&t.set(`error`,{kind:`gap`,text:M(i?`stale`:`failed`,a.message),action:r}),i?.warning&&t.set(`warning`,{kind:`gap`,text:i.warning});for(let e of Object.values(i??{})){let{complete:r,truncated:i,gaps:a=[],doubts:o=[]}=e??{};for(let e of a)t.set(`region ${e.region}`,{kind:`gap`,text:M(`gap`,e.region,e.reason),region:e.region});n.push(...o.filter(e=>!TC.includes(e.kind))),(i||r===!1&&a.length===0)&&t.set(`cut`,{kind:`cut`,text:M(`truncated`,_o(i?.reason??`LIMIT`))})}}return[...t.values(),...EC(n),...ew(n)]}var nw=()=>(I(fs,{}).data?.regions.length??0)>1;function rw({open:e,outdated:t,guessed:n,results:r}){if(e)return t?`wait`:n?void 0:r[0]}var iw=`recent`,aw=()=>{try{return JSON.parse(localStorage.getItem(iw)??`[]`)}catch{return[]}},ow=e=>({id:e.id,namespace:e.namespace,name:e.name,region:e.region,kind:yu(e),path:e.__typename===`Column`?e.path:``});function sw(e){if(!e.restricted)try{localStorage.setItem(iw,JSON.stringify([ow(e),...aw().filter(t=>t.id!==e.id)].slice(0,8)))}catch{}}function cw(e){let t={tag:null,owner:null,type:null,region:null};return{text:e.replace(/(?:^|\s)(tag|owner|type|region):(\S+)/g,(e,n,r)=>(t[n]=r,``)).trim(),...t}}function lw(e,t){let n=I(us,{...cw(e),first:20},{enabled:t&&e!==``,keep:!0,refresh:e=>e?.search.indexing?3e3:0}),{edges:r=[],similar:i=[],indexing:a,pageInfo:o}=n.data?.search??{},s=[...tw(n),...a?[{kind:`cut`,text:M(`indexing`)}]:[]],{first:c,unseen:l}=g7(r.map(e=>({...e.node,edge:e})),cw(e).tag);return{found:(r.length>0?[...c,...l].map(e=>e.edge):i.map(e=>({node:e,namesakes:0}))).map(({node:e,namesakes:t})=>({...ow(e),namesakes:t,excerpt:nd(e.description)})),guessed:r.length===0&&i.length>0,more:o?.hasNextPage,missing:e?s:[],isFetching:n.isFetching,awaited:n.isPlaceholderData||n.isLoading}}function uw({large:e}){let[t,n]=f.useState(``),[r,i]=f.useState(!1),[a,o]=f.useState(0),[s,c]=f.useState(!1),l=f.useRef(null),u=f.useId(),d=nw(),p=f.useDeferredValue(t.trim()),{found:m,guessed:h,more:g,missing:_,isFetching:y,awaited:b}=lw(p,r),x=p?m:aw(),{own:S}=td(x,e=>ed(e,d)),C=p!==t.trim()||p!==``&&b;f.useEffect(()=>{if(!s)return;let e=rw({open:r,outdated:C,guessed:p!==``&&h,results:x});e!==`wait`&&(c(!1),w(e))}),f.useEffect(()=>{let e=e=>{let t=e.target instanceof HTMLInputElement||e.target instanceof HTMLTextAreaElement;(e.ctrlKey||e.metaKey?e.key!==`k`:e.key!==`/`||t)||(e.preventDefault(),l.current?.focus())};return addEventListener(`keydown`,e),()=>removeEventListener(`keydown`,e)},[]);function w(e){e&&(i(!1),n(``),l.current?.blur(),T5(),e.namesakes?bf({find:p,kind:`COLUMN`,filter:e.path}):gf(e.id))}function ee(){i(!1),n(``),l.current?.blur(),bf({find:t.trim()})}return v.jsxs(`div`,{className:e?`search large`:`search`,onBlur:e=>!e.currentTarget.contains(e.relatedTarget)&&i(!1),children:[v.jsx(aa,{size:16,"aria-hidden":`true`}),v.jsx(`input`,{ref:l,type:`search`,role:`combobox`,"aria-expanded":r,"aria-controls":u,"aria-autocomplete":`list`,"aria-label":M(`search`),"aria-activedescendant":r&&x[a]?`${u}-${a}`:void 0,placeholder:M(`search`),value:t,autoComplete:`off`,spellCheck:!1,onFocus:()=>i(!0),onChange:e=>{n(e.target.value),i(!0),o(0),c(!1)},onKeyDown:e=>{if(!(e.nativeEvent.isComposing||e.keyCode===229)){if(e.key===`ArrowDown`)o(Math.min(a+1,x.length-1));else if(e.key===`ArrowUp`)o(Math.max(a-1,0));else if(e.key===`Enter`&&e.shiftKey&&t.trim())ee();else if(e.key===`Enter`&&C)c(!0);else if(e.key===`Enter`)w(x[a]);else if(e.key===`Escape`)i(!1),l.current?.blur();else return;e.preventDefault()}}}),r&&(p||x.length>0)&&v.jsxs(`div`,{className:`results`,children:[!p&&v.jsx(`p`,{className:`quiet`,children:M(`recent`)}),p&&h&&v.jsx(`p`,{className:`warning`,role:`status`,children:M(`nearNames`)}),v.jsx(`ul`,{id:u,role:`listbox`,"aria-label":M(`search`),children:x.map((e,t)=>v.jsxs(`li`,{id:`${u}-${t}`,role:`option`,"aria-selected":t===a,onMouseEnter:()=>o(t),onMouseDown:t=>{t.preventDefault(),w(e)},children:[v.jsx(gC,{kind:e.kind}),v.jsx(`span`,{children:v.jsx(dw,{text:e.path||_u(e.name),words:cw(p).text})}),v.jsx(`small`,{children:e.namesakes?M(`inTables`,e.namesakes+1):[e.path&&_u(e.name),S(e)].filter(Boolean).join(` · `)}),e.excerpt&&v.jsx(`small`,{className:`excerpt`,children:e.excerpt})]},e.id))}),v.jsx(b5,{inPlace:!0,notes:_,busy:y&&x.length===0}),p&&x.length===0&&!y&&_.length===0&&v.jsx(`p`,{className:`quiet`,children:M(`noResults`,p)}),p&&v.jsx(`p`,{children:v.jsx(`button`,{className:`link`,onMouseDown:e=>e.preventDefault(),onClick:ee,children:M(g?`moreResults`:`allResults`)})}),v.jsx(`p`,{className:`quiet`,children:M(`searchHint`)})]})]})}function dw({text:e,words:t}){let n=t.split(/[\s.#]+/).filter(Boolean).sort((e,t)=>t.length-e.length).map(e=>e.replace(/[\\^$*+?()[\]{}|]/g,`\\$&`));return n.length===0?e:e.split(RegExp(`(${n.join(`|`)})`,`i`)).map((e,t)=>t%2==1?v.jsx(`mark`,{children:e},t):e)}function fw(){let e=I(nu,{},{refresh:15e3}).data?.regions??[],t=e.flatMap(e=>e.sources?.map(t=>({region:e.name,source:t}))??[]);if(t.length===0)return null;let n=t.filter(e=>e.source.error),r=t.reduce((e,{source:t})=>e+t.problemCount,0),i=n.length>0?M(`sourcesFailing`,n.length):M(r>0?`sourceProblems`:`sourceList`,r),a=n.length>0?xa:ci;return v.jsxs(tx,{children:[v.jsxs(rx,{className:n.length>0?`source-state failing`:`source-state`,"aria-label":i,children:[v.jsx(a,{size:14,"aria-hidden":`true`}),` `,v.jsx(`span`,{children:i})]}),v.jsx(sx,{children:v.jsx(lx,{className:`popover source-list`,"aria-label":M(`sourceList`),align:`end`,sideOffset:8,collisionPadding:8,children:[...n,...t.filter(e=>!e.source.error)].map(({region:t,source:n})=>v.jsx(pw,{source:n,region:e.length>1?t:``},`${t} ${n.name}`))})})]})}function pw({source:e,region:t}){let{name:n,kind:r,pulled:i,items:a,error:o,lastAttempt:s,lastSuccess:c}=e,l=[r,t,!i&&M(`sourceSent`),M(`sourceItems`,a)];return v.jsxs(`section`,{children:[v.jsxs(`h2`,{children:[n,` `,v.jsx(`small`,{children:l.filter(Boolean).join(` · `)})]}),o&&v.jsx(`p`,{className:`notice`,children:s?M(`sourceFailed`,yo(s),o):o}),v.jsx(`p`,{className:`quiet`,children:c?M(`lastSuccess`,yo(c)):M(`neverRead`)}),v.jsx(mw,{source:e})]})}function mw({source:{problems:e,problemCount:t}}){return t===0?null:v.jsxs(`details`,{children:[v.jsx(`summary`,{children:M(`problems`,t)}),v.jsxs(`ul`,{children:[e.map(({where:e,line:t,reason:n},r)=>v.jsxs(`li`,{children:[v.jsx(`b`,{children:[e,t].filter(Boolean).join(`:`)}),` `,n]},r)),t>e.length&&v.jsx(`li`,{children:M(`moreProblems`,t-e.length)})]})]})}var hw=5e3;function gw(e,t){let[n,r]=nf(JSON.stringify(e),t);return[n,()=>r(Math.min(hw,2*n))]}function _w({left:e,length:t,grow:n}){return e===0?null:t>=5e3?v.jsx(`p`,{className:`warning`,children:M(`narrowDown`)}):v.jsx(`button`,{className:`action`,onClick:n,children:e===null?M(`showMore`):M(`more`,e)})}function vw(){let{mutate:e,error:t,variables:n,isPending:r}=un({mutationFn:e=>e(),networkMode:`always`,onSuccess:()=>wd.invalidateQueries()});return{send:e,pending:r,error:t,failure:t&&v.jsx(y5,{error:t,retry:()=>e(n)})}}function yw(e){let t=Math.round(e/1e3),n=Math.round(t/60);return t<60?`${t}s`:n<60?`${n}m`:`${Math.floor(n/60)}h${n%60>0?`${n%60}m`:``}`}var bw=6e4,xw=[1,5,10,15,30,60,120,180,360,720,1440].map(e=>e*bw);function Sw(e,t,n){let r=xw.find(n=>(t-e)/n<8)??Math.ceil((t-e)/7/xw.at(-1))*xw.at(-1),i=n+Math.ceil((e-n)/r)*r;return Array.from({length:Math.floor((t-i)/r)+1},(e,t)=>i+t*r)}var Cw={PARTITION:`runByPartition`,TIME:`runByTime`,OVERLAP:`runByOverlap`,JOB:`runByJob`};function ww({id:e,runId:t}){let n=I(el,{of:{id:e},runId:t}),r=n.data?.runLineage;return v.jsxs(`div`,{className:`run-lineage`,role:`group`,"aria-label":M(`runLineage`),children:[v.jsx(`code`,{children:t}),v.jsx(b5,{notes:tw(n),busy:n.isLoading}),r&&v.jsxs(`dl`,{children:[v.jsx(Tw,{title:M(`runInputs`),children:r.run.inputs.map((e,t)=>v.jsx(Ew,{data:e},t))}),v.jsx(Tw,{title:M(`runOutputs`),children:r.run.outputs.map((e,t)=>v.jsx(Ew,{data:e},t))}),v.jsx(Tw,{title:M(`runProducers`),children:r.producers.map((e,t)=>v.jsx(eT,{run:e.writer,evidence:e.evidence,data:[e.through]},t))}),v.jsx(Tw,{title:M(`runConsumers`),children:r.consumers.map((e,t)=>v.jsx(eT,{run:e.reader,evidence:e.evidence,data:e.reader.outputs},t))})]})]})}function Tw({title:e,children:t}){return v.jsxs(v.Fragment,{children:[v.jsx(`dt`,{children:e}),v.jsx(`dd`,{children:t.length>0?t:v.jsx(`span`,{className:`quiet`,children:M(`runNone`)})})]})}function Ew({data:e}){let{partitions:t}=e,n=[t.length>3?`${t[0]} … ${t.at(-1)}`:t.join(`, `),e.basis===`JOB`&&M(`runByJob`),e.replacedAt&&M(`runReplaced`,vo(e.replacedAt))];return v.jsxs(`div`,{children:[e.nodeId?v.jsx(R,{to:{of:e.nodeId},children:e.name}):e.name,` `,v.jsx(`span`,{className:`quiet`,children:n.filter(Boolean).join(` · `)})]})}function eT({run:e,evidence:t,data:n}){return v.jsxs(`div`,{title:e.runId,children:[v.jsx(R,{to:{of:e.process.id},children:e.process.name}),` `,v.jsx(`span`,{className:`quiet`,children:[vo(e.startedAt),_o(e.state),M(Cw[t])].join(` · `)}),n.map((e,t)=>v.jsx(Ew,{data:e},t))]})}var tT=240,nT=f.lazy(()=>pd(()=>import(`./runchart-BhbUYAc8.js`).then(e=>({default:e.RunChart})),__vite__mapDeps([0,1,2,3,4]),import.meta.url));function rT({id:e,chart:t=!1}){let[n,r]=gw(`runs of ${e}`,30),i=I(yc,{of:{id:e},at:_7(wf()),...t&&{first:n}},{keep:t}),a=i.data?.runs,o=tw(i);return o.length===0&&(!a||a.runs.length+a.writes.length+a.tests.length===0)?null:v.jsxs(`section`,{className:`runs`,"aria-label":M(`runs`),children:[v.jsx(`h2`,{children:M(`runs`)}),v.jsx(b5,{notes:o}),a&&v.jsx(iT,{id:e,history:a,chart:t},e),t&&a?.next&&n<tT&&v.jsx(_w,{left:null,length:n,grow:r})]})}function iT({id:e,history:t,chart:n}){let{due:r,runs:i,writes:a,tests:o}=t,[s,c]=f.useState(null),l=e=>e===null?``:M(`rowCount`,e);return v.jsxs(v.Fragment,{children:[r&&v.jsxs(`p`,{children:[M(`dueAt`,vo(r.time)),` `,v.jsx(`span`,{className:`quiet`,children:r.why})]}),n&&i.length>0&&v.jsx(f.Suspense,{children:v.jsx(nT,{id:e,runs:i})}),v.jsxs(`ul`,{children:[!n&&i.map(t=>v.jsxs(`li`,{title:t.error??``,children:[v.jsx(`button`,{className:`link`,title:M(`runLineage`),"aria-expanded":s===t.runId,onClick:()=>c(s===t.runId?null:t.runId),children:v.jsx(`time`,{dateTime:t.startedAt,children:vo(t.startedAt)})}),v.jsxs(`span`,{className:t.state===`FAIL`||t.state===`ABORT`?`bad`:``,children:[_o(t.state),t.endedAt&&` · ${yw(Date.parse(t.endedAt)-Date.parse(t.startedAt))}`]}),v.jsx(`small`,{children:l(t.rows)}),s===t.runId&&v.jsx(ww,{id:e,runId:t.runId})]},t.runId)),a.map((e,t)=>v.jsxs(`li`,{title:e.partitions.join(`
+`),children:[v.jsx(`time`,{dateTime:e.time,children:vo(e.time)}),v.jsx(`span`,{children:(e.partitions.length>1?`… `:``)+(e.partitions.at(-1)??``)}),v.jsx(`small`,{children:l(e.rows)})]},t))]}),o.length>0&&v.jsx(`p`,{className:`quiet`,children:M(`testsPassed`,o.length,o.filter(e=>e.passed).length)})]})}function aT({id:e,name:t}){let[n,r]=f.useState(!1),i=I(bc,{through:{id:e}},{enabled:n}),a=i.data?.deadlines.deadlines,o=vw();return v.jsxs(`details`,{className:`settings`,onToggle:e=>r(e.currentTarget.open),children:[v.jsx(`summary`,{children:M(`deadlines`)}),v.jsx(b5,{notes:tw(i),busy:i.isLoading}),a?.length===0&&v.jsx(`p`,{className:`quiet`,children:M(`notNeeded`)}),v.jsx(`ul`,{children:a?.map(e=>v.jsx(`li`,{children:v.jsxs(`button`,{onClick:()=>_f(e.name),children:[e.node.name===e.node.id?e.name:Eu(e.node),` `,v.jsx(`small`,{children:`${e.priority} · ${_o(e.state)}`})]})},e.name+e.node.id))}),v.jsxs(`form`,{onSubmit:n=>{n.preventDefault();let r=new FormData(n.currentTarget),i=e=>r.get(e),a={at:i(`at`)||null,timeZone:i(`timeZone`),priority:i(`priority`)};o.send(()=>xd(Cc,{name:function(e,t){let n=e=>e.toLowerCase().replace(/[^a-z0-9._]+/g,`-`);return`${n(e).slice(-50)}-${n(t.slice(1,7))}`.replace(/^[-._]+/,``)}(t,e),of:{id:e},...a}))},children:[v.jsx(`input`,{type:`time`,name:`at`,"aria-label":M(`deadline`)}),v.jsx(`select`,{name:`priority`,defaultValue:`P2`,"aria-label":M(`priority`),children:[`P0`,`P1`,`P2`,`P3`].map(e=>v.jsx(`option`,{children:e},e))}),v.jsx(`input`,{name:`timeZone`,defaultValue:So,"aria-label":M(`timeZone`),required:!0}),v.jsx(`button`,{className:`action`,disabled:o.pending,children:M(`markCore`)})]}),o.failure]})}function oT({id:e}){let t=wf(),n=_7(t),r=x7(n).filter(t=>t.node.id===e),i=I(_c,{of:[e],at:n},{refresh:y7}),a=I(vc,{of:{id:e},symptom:`LATE`,at:n}).data?.rootCause,o=a?.suspects.some(e=>!e.cause.kind.startsWith(`CHANGED_`)&&!e.cause.until)??!1,s=I(yc,{of:{id:e},at:n}).data?.runs,c=s!==void 0&&s.runs.length+s.writes.length>0,l=o||c||r.length>0||(a?.doubts.every(e=>e.kind!==`NO_RUNS`)??!1),u=i.data?.health.unhealthy[0]?.problems??[],d=t.symptom===`LATE`||t.symptom===`WRONG`?t.symptom:null,f=d!==null||o||u.length+r.length>0,p=I(vc,{of:{id:e},symptom:d,at:n},{enabled:f}),m=f?p.data?.rootCause:void 0,h=e=>u.some(t=>v7(t)===v7(e.cause)),g=m?.suspects??[];return v.jsxs(`section`,{className:`why`,"aria-label":M(`causes`),children:[r.map(e=>v.jsxs(`p`,{className:`problem`,role:`note`,children:[v.jsx(`b`,{children:_o(e.state)}),` `,v.jsx(R,{to:{deadline:e.name},children:e.name}),` `,e.reason]},e.name)),u.map((t,n)=>v.jsxs(`p`,{className:`problem`,role:`note`,children:[v.jsx(`b`,{children:_o(t.kind)}),` `,t.node.id===e?t.evidence:v7(t)]},n)),v.jsx(`div`,{className:`links`,children:(l?[`LATE`,`WRONG`]:[`WRONG`]).map(e=>v.jsx(`button`,{className:`link`,"aria-pressed":d===e,onClick:()=>L({symptom:e}),children:M(e===`LATE`?`whyLate`:`whyWrong`)},e))}),v.jsx(b5,{notes:tw(i,...f?[p]:[])}),f&&!m&&!p.error&&v.jsx(_5,{}),m&&g.length===0&&v.jsx(`p`,{className:`quiet`,children:M(m.complete?l?`noSuspect`:`noSuspectWithoutRuns`:`notAllChecked`,m.examined)}),m&&g.some(e=>!h(e)||e.consequenceCount>0)&&v.jsxs(v.Fragment,{children:[v.jsxs(`h2`,{children:[M(`suspects`),` `,v.jsx(`small`,{children:M(`examined`,m.examined)})]}),v.jsx(`ol`,{children:g.map((e,t)=>v.jsx(cT,{suspect:e,brief:h(e)},`${e.cause.node.id} ${t}`))}),m.suspectCount>g.length&&v.jsx(`p`,{className:`quiet`,children:M(`moreProblems`,m.suspectCount-g.length)})]})]})}function sT({cause:e,path:t}){let n=t.filter(e=>e.__typename===`DataStore`).map(e=>e.id),r=n[0],i=n.at(-1);if(!r||!i)return gf(e.node.id);let a=e.node.__typename===`Process`?e.node.id:``;L({of:i,path:r===i?``:r,selected:r,process:a,grown:[],trail:[],table:``,about:``,tab:``,filter:``})}function cT({suspect:e,brief:t}){let{cause:n,hops:r,why:i,consequences:a,consequenceCount:o}=e;return v.jsxs(`li`,{children:[v.jsx(`button`,{className:`link`,onClick:()=>sT(e),children:Eu(n.node)}),v.jsx(`p`,{children:t?_o(n.kind):n.evidence}),v.jsx(`p`,{className:`quiet`,children:[...r>0?[M(`hopsUp`,r)]:[],...n.node.owners,...i].join(` · `)}),o>0&&v.jsxs(`details`,{children:[v.jsx(`summary`,{children:M(`consequences`,o)}),v.jsx(`ul`,{children:a.map((e,t)=>v.jsx(`li`,{children:v7(e)},t))})]})]})}var lT={DORMANT:`dormantHint`,ONE_OFF:`oneOffHint`,ENDED:`endedHint`},uT=86400,dT=e=>e>1.9*uT?M(`everyDays`,Math.round(e/uT)):M(`every`,yw(e*1e3));function fT({id:e}){let t=I(tl,{of:{id:e}}),n=t.data?.node?.__typename===`Process`?t.data.node:void 0;return v.jsxs(v.Fragment,{children:[v.jsx(b5,{notes:tw(t)}),n&&n.activity!==`ACTIVE`&&v.jsxs(`p`,{className:`notice`,role:`note`,children:[M(lT[n.activity]),` `,n.successor&&v.jsxs(v.Fragment,{children:[M(`successor`),` `,v.jsx(R,{to:{about:n.successor.id},children:n.successor.name})]})]}),n&&n.variants.length>0&&v.jsxs(`section`,{className:`variants`,children:[v.jsxs(`h2`,{children:[M(`variants`),` `,v.jsx(`small`,{children:n.variants.length})]}),v.jsx(v5,{list:n.variants,size:5,children:e=>e.map((e,t)=>v.jsxs(`p`,{children:[v.jsx(pT,{list:e.reads}),` → `,v.jsx(pT,{list:e.writes}),v.jsx(`small`,{className:`quiet`,children:[!a7(e)&&M(e.activity),e.intervalSeconds&&dT(e.intervalSeconds),e.firstSeen&&M(`firstRunAt`,vo(e.firstSeen)),e.lastSeen&&M(`lastRunAt`,vo(e.lastSeen))].filter(Boolean).join(` · `)})]},t))})]})]})}function pT({list:e}){return e.length===0?M(`runNone`):e.map((e,t)=>v.jsxs(`span`,{title:e.name,children:[t>0&&`, `,v.jsx(R,{to:{about:e.id},children:_u(e.name)})]},e.id))}function mT({label:e,busy:t,cancel:n}){return v.jsxs(`div`,{className:`links`,children:[v.jsx(`button`,{className:`action`,disabled:t,children:e}),v.jsx(`button`,{type:`button`,className:`quiet`,onClick:n,children:M(`cancel`)})]})}function hT({label:e,name:t,optional:n,options:r,choose:i}){return v.jsxs(`label`,{children:[e,v.jsxs(`select`,{name:t,required:!n,onChange:e=>i?.(e.target.value),children:[v.jsx(`option`,{value:``,children:M(`choose`)}),r.map(([e,t])=>v.jsx(`option`,{value:e,children:t},e))]})]})}var gT=e=>`${pu(e.namespace)}, ${e.region}`;function _T({node:e,optional:t=!1}){let[n,r]=f.useState(``),[i,a]=f.useState(``),o=I(_l,{text:f.useDeferredValue(n)},{enabled:n!==``,keep:!0}),s=o.data?.search.nodes.filter(e=>e.__typename===`DataStore`).filter(t=>t.id!==e.id)??[],c=s.find(e=>e.id===i)?.columns.nodes??[],l=e.__typename===`Column`&&c.length>0;return v.jsxs(v.Fragment,{children:[v.jsxs(`label`,{children:[M(`findSource`),` `,v.jsx(`input`,{type:`search`,value:n,onChange:e=>r(e.target.value)})]}),v.jsx(hT,{label:M(t?`flowSourceIfKnown`:`flowSource`),optional:t,name:l?``:`from`,choose:a,options:s.map(e=>[e.id,`${e.name} (${gT(e)})`])}),l&&v.jsx(hT,{label:M(`column`),name:`from`,options:c.map(e=>[e.id,e.path])},i),v.jsx(b5,{notes:tw(o)})]})}function vT({node:e}){let t=e.__typename===`Column`?`COLUMN`:`DATASTORE`,n=I(Ts,{of:{id:e.id},granularity:t}),{nodes:r=[],edges:i=[]}=n.data?.lineage??{},a=r.map(e=>e.node).filter(t=>!t.restricted&&i.some(n=>n.from===t.id&&n.to===e.id));return v.jsxs(v.Fragment,{children:[v.jsx(hT,{label:M(`flowSource`),name:`from`,options:a.map(e=>[e.id,`${Tu(e.name,`path`in e?e.path:null)} (${gT(e)})`])}),v.jsx(b5,{notes:tw(n),busy:n.isLoading})]})}var yT={DataStore:[`FLOW`,`OWNER`,`DESCRIPTION`,`TAG`],Column:[`FLOW`,`DESCRIPTION`,`TAG`],Process:[`OWNER`,`DESCRIPTION`,`TAG`]};function bT({node:e,tagging:t,busy:n,save:r,cancel:i}){let a=yT[e.__typename].flatMap(e=>[`DECLARE ${e}`,`REMOVE ${e}`]),[o,s]=f.useState(t?`DECLARE TAG`:a[0]),c=vd(e.description)?``:e.description??``,l=t=>{let[n,i]=o.split(` `),{from:a,value:s=null,why:c=null}=Object.fromEntries(new FormData(t));r({kind:i,action:n,of:{id:e.id},from:a?{id:a}:null,value:s,why:c})};return v.jsxs(`form`,{onSubmit:e=>{e.preventDefault(),l(e.currentTarget)},children:[v.jsxs(`label`,{children:[M(`correction`),v.jsx(`select`,{autoFocus:!0,value:o,onChange:e=>s(e.target.value),children:a.map(e=>v.jsx(`option`,{value:e,children:M(e)},e))})]}),o===`DECLARE FLOW`&&v.jsx(_T,{node:e}),o===`REMOVE FLOW`&&v.jsx(vT,{node:e}),o===`DECLARE OWNER`&&v.jsxs(`label`,{children:[M(`owner`),` `,v.jsx(`input`,{name:`value`,required:!0,maxLength:80}),` `,v.jsx(`small`,{children:M(`ownerHint`)})]}),o===`REMOVE OWNER`&&v.jsx(hT,{label:M(`owner`),name:`value`,options:e.owners.map(e=>[e,e])}),o===`DECLARE DESCRIPTION`&&v.jsxs(`label`,{children:[M(`description`),` `,v.jsx(`textarea`,{name:`value`,required:!0,rows:4,defaultValue:c})]}),o===`DECLARE TAG`&&v.jsx(xT,{}),o===`REMOVE TAG`&&v.jsx(ST,{node:e}),v.jsxs(`label`,{children:[M(`why`),` `,v.jsx(`input`,{name:`why`})]}),v.jsx(mT,{label:M(`save`),busy:n,cancel:i})]})}function xT(){let e=f.useId(),t=E7(),n=new Set([...t?.definitions.map(e=>e.name)??[],...t?.levels??[]]);return v.jsxs(`label`,{children:[M(`tag`),` `,v.jsx(`input`,{name:`value`,required:!0,list:e,autoComplete:`off`}),` `,v.jsx(`small`,{children:M(`tagHint`)}),v.jsx(`datalist`,{id:e,children:[...n].map(e=>v.jsx(`option`,{value:e},e))})]})}function ST({node:e}){let t=[...e.tags,...e.__typename===`DataStore`?e.columnTags:[]],n=[...new Set(t.map(e=>e.name))];return v.jsxs(v.Fragment,{children:[v.jsx(hT,{label:M(`tag`),name:`value`,options:n.map(e=>[e,e])}),v.jsx(`small`,{children:M(`exceptionHint`)})]})}var CT={DataStore:`correct`,Column:`correctColumn`,Process:`correctProcess`};function wT(e,t){return un({mutationFn:e=>xd(Es,{change:e}),networkMode:`always`,onSuccess:async()=>{await t9(e.id),await wd.invalidateQueries(),t?.()}})}function TT({node:e,editable:t}){let{mutate:n,error:r,variables:i,isPending:a}=wT(e);return e.declarations.length===0?null:v.jsxs(`section`,{className:`declarations`,children:[v.jsx(`h2`,{children:M(`declarations`)}),v.jsx(`ul`,{children:e.declarations.map((r,i)=>v.jsxs(`li`,{children:[v.jsx(`span`,{children:eE(r,e)}),t&&v.jsx(`button`,{disabled:a,onClick:()=>n(tE(r,e)),children:M(`withdraw`)}),v.jsx(`small`,{children:[r.who,yo(r.time),r.why].filter(Boolean).join(` · `)})]},i))}),r&&v.jsx(y5,{error:r,retry:()=>n(i)})]})}function ET({node:e}){let[t,n]=f.useState(!1),{mutate:r,error:i,variables:a,isPending:o,reset:s}=wT(e,()=>n(!1)),c=e=>{s(),n(e)};return v.jsxs(`section`,{className:`declarations`,children:[t?v.jsx(bT,{node:e,tagging:t===`tag`,busy:o,save:r,cancel:()=>c(!1)}):v.jsxs(`div`,{className:`choices`,children:[v.jsxs(`button`,{className:`link`,onClick:()=>c(`tag`),children:[v.jsx(ya,{size:12,"aria-hidden":`true`}),` `,M(`DECLARE TAG`)]}),v.jsxs(`button`,{className:`link`,onClick:()=>c(`any`),children:[v.jsx(Ei,{size:12,"aria-hidden":`true`}),` `,M(CT[e.__typename])]})]}),i&&v.jsx(y5,{error:i,retry:()=>r(a)})]})}function eE(e,t){let n={FLOW:M(`declaredFlow`,e.from?Tu(e.from.name,e.fromColumn):``),OWNER:M(`declaredOwner`,e.value??``),DESCRIPTION:M(`description`),TAG:M(e.removed?`tagException`:`declaredTag`,e.value??``),JOB:M(e.from?e.removed?`notSameJob`:`sameJobAs`:`ownJob`,e.of.name,e.from?.name??``)}[e.kind],r=e.column&&t.__typename!==`Column`?`${n} (${e.column})`:n;return e.removed&&e.kind!==`TAG`&&e.kind!==`JOB`?M(`removedFact`,r):r}function tE(e,{id:t,region:n,namespace:r,name:i}){return{kind:e.kind,action:`WITHDRAW`,of:e.kind===`JOB`?e.of:e.column?{region:n,namespace:r,name:i,column:e.column}:{id:t},from:e.from&&{region:e.from.region,namespace:e.from.namespace,name:e.from.name,column:e.fromColumn},value:e.value}}function nE({node:e}){let t=e.__typename===`Column`?e:void 0,n=I(lc,{of:{id:t?.dataStore.id??e.id}}),r=n.data?.flowFlags.filter(e=>!t||e.toColumn===t.path)??[],i=tw(n),a=vw(),o=({number:t},n)=>a.send(()=>xd(dc,{number:t,accept:n}).then(()=>t9(e.id)));return r.length===0&&i.length===0?null:v.jsxs(`section`,{className:`flags`,"aria-label":M(`openFlags`),children:[v.jsx(`h2`,{children:M(`openFlags`)}),v.jsx(b5,{notes:i}),r.map(e=>v.jsxs(`div`,{className:`notice`,children:[v.jsx(`b`,{children:function(e,t){let n=e.from&&Tu(e.from.name,e.fromColumn),r=n?M(`flagged ${e.kind}`,n):M(`flag MISSING`);return t&&e.toColumn?`${r} (${e.toColumn})`:r}(e,!t)}),e.why&&v.jsx(`p`,{children:e.why}),v.jsx(`small`,{children:`${e.who} · ${yo(e.at)}`}),v.jsxs(`div`,{className:`links`,children:[v.jsx(`button`,{className:`link`,disabled:a.pending,title:M(e.from?`accept ${e.kind}`:`acceptOnly`),onClick:()=>o(e,!0),children:M(`accept`)}),v.jsx(`button`,{className:`link`,disabled:a.pending,onClick:()=>o(e,!1),children:M(`reject`)})]})]},e.number)),a.failure]})}function rE({node:e}){let[t,n]=f.useState(`closed`),r=vw();return v.jsxs(`section`,{className:`declarations`,children:[t===`open`?v.jsxs(v.Fragment,{children:[v.jsx(iE,{node:e,busy:r.pending,save:e=>r.send(()=>xd(uc,e).then(()=>n(`sent`))),cancel:()=>n(`closed`)}),r.failure]}):v.jsxs(`button`,{className:`link`,onClick:()=>n(`open`),children:[v.jsx(ii,{size:12,"aria-hidden":`true`}),` `,M(`flagFlow`)]}),v.jsx(`p`,{className:`quiet`,role:`status`,children:t===`sent`&&M(`flagSent`)})]})}function iE({node:e,busy:t,save:n,cancel:r}){let[i,a]=f.useState(`WRONG`);return v.jsxs(`form`,{onSubmit:t=>{t.preventDefault();let{from:r,why:a}=Object.fromEntries(new FormData(t.currentTarget));n({kind:i,from:r?{id:r}:null,to:{id:e.id},why:a||null})},children:[v.jsxs(`label`,{children:[M(`flagKind`),v.jsxs(`select`,{autoFocus:!0,value:i,onChange:e=>a(e.target.value),children:[v.jsx(`option`,{value:`WRONG`,children:M(`flag WRONG`)}),v.jsx(`option`,{value:`MISSING`,children:M(`flag MISSING`)})]})]}),i===`WRONG`?v.jsx(vT,{node:e}):v.jsx(_T,{node:e,optional:!0}),v.jsxs(`label`,{children:[M(i===`WRONG`?`why`:`because`),` `,v.jsx(`input`,{name:`why`,required:i===`MISSING`})]}),v.jsx(mT,{label:M(`sendFlag`),busy:t,cancel:r})]})}var aE=(e,t)=>[e.startsWith(t)&&e[t.length],t.startsWith(e)&&t[e.length]].some(e=>e===`.`||e===`[`);function oE({nodes:e,edges:t},n,r){let[i,a]=r===`upstream`?[`to`,`from`]:[`from`,`to`],o=new Map(e.map(({node:e})=>[e.id,e])),s=e=>o.get(e)?.dataStore?.id??e,c=e=>o.get(e)?.path?.toLowerCase()??``,l=e=>e.to===s(e.to)&&e.kinds.some(e=>!F.includes(e)),u=Su(t.filter(e=>!e.coarse),e=>s(e[i])),d={hops:new Map([[n,0]]),edges:new Set},f=[{id:n,hops:0,allRows:!1}];for(let{id:e,hops:t,allRows:n}of f)for(let o of u.get(s(e))??[]){let s=o[i]===e||aE(c(o[i]),c(e)),u=r===`upstream`?l(o):n;!d.edges.has(o)&&(s||u)&&(d.edges.add(o),d.hops.has(o[i])||d.hops.set(o[i],t),d.hops.has(o[a])||d.hops.set(o[a],t+1),f.push({id:o[a],hops:t+1,allRows:l(o)}))}return d}function sE(e,t){let[n,r]=[oE(e,t,`upstream`),oE(e,t,`downstream`)],i=e.nodes.map(e=>({...e,upstream:n.hops.get(e.node.id)??null,downstream:r.hops.get(e.node.id)??null})).filter(e=>e.upstream!==null||e.downstream!==null);return{...e,nodes:i,edges:e.edges.filter(e=>n.edges.has(e)||r.edges.has(e))}}function cE(e,t){let n=new Set(e.filter(t).flatMap(e=>[e.from,e.to]));for(let r of e.filter(e=>!t(e)))n.delete(r.from),n.delete(r.to);return n}function lE({unseen:e},t,n,r){return(e?!n:t===0)?[]:[{kind:`info`,text:e?M(`unseenShown`):M(`unseenFolded`,t),title:M(`unseenHint`),action:()=>r({unseen:!e})}]}function uE(e){let t=new Map(e.flatMap(e=>e.nodes.map(({node:e})=>[e.id,e]))),n=e=>{let n=t.get(e);return n&&`dataStore`in n?n.dataStore.id:e},r=new Map;for(let i of e){let e=new Set(i.edges.filter(e=>e.probe===`SEEN`).map(e=>lu(e.from,n(e.to))));for(let{from:n,to:a,probe:o,sources:s}of i.edges){let[i,c]=[t.get(n),t.get(a)];if(!o||!i||!c)continue;let l=lu(n,a);if(o!==`SEEN`&&e.has(l))continue;let u=`${Eu(i)} → ${Eu(c)}`;r.set(l,{key:l,label:u,probe:o,nodes:[n,a,...s.flatMap(e=>e.process?.id??[])]})}}return[...r.values()].sort((e,t)=>Number(o7(e))-Number(o7(t))||e.label.localeCompare(t.label))}var dE=e=>e.trail.length>0||e.path!==``||e.compare,fE=e=>!e.unseen&&!dE(e),pE=(e,t,n,r)=>dE(e)?[]:lE(e,t,n.some(o7),r);function mE(e,t,n,r){let i=(e,i)=>mu(e,t.starts,i,e=>!n.has(e)&&!r.has(e)).keys(),a=new Set(e.trail.length>0?e.trail:[...i(t.before,e.up),...i(t.after,e.down)]);for(let i of e.grown){let e=i.slice(0,-1);if(!(r.has(e)||n.has(e)&&!a.has(e)))for(let n of(i.endsWith(`<`)?t.before:t.after).get(e)??[])r.has(n)||a.add(n)}for(let t of e.pinned)a.add(t);for(let t of e.hidden)a.delete(t);return a}function hE(e,t){let n={edges:[...t.edges.values()],starts:t.starts,storeOf:e=>e},[r,i]=[c7(n),new Set],a=e.path?new Set(t.nodes.keys()):mE(e,t,i,i);if(dE(e))return{shown:a,out:i,faded:r,folded:0,foreign:0};let o=new Set([``,...[...t.starts].map(e=>bu(t.nodes.get(e)))]),s=e=>!o.has(bu(t.nodes.get(e))),c=e.production?l7(n,s):i,l=s7(n,t=>a7(t)||t.sources.some(t=>t.process?.id===e.of)),u=new Set(l.size>t.starts.size?[...r.keys()].filter(e=>!l.has(e)):[]),[d,f]=[mE(e,t,i,c),mE(e,t,u,c)],p=[...a].filter(s).length;return{shown:e.inactive?d:f,out:c,faded:r,folded:d.size-f.size,foreign:p}}function gE(e,t){let n=sE(t,e.selected);if(dE(e)||n.edges.length===0)return{lineage:t,possible:0};let r=({node:e})=>`dataStore`in e?e.dataStore.id:e.id,i=new Set(n.nodes.flatMap(e=>[e.node.id,r(e)])),a=new Set(t.nodes.filter(e=>!i.has(e.node.id)).map(r)).size;return{lineage:e.possible||a===0?t:n,possible:a}}function _E(e,t){let{lineage:n,possible:r}=gE(e,t),i=new Map(n.nodes.map(({node:e})=>[e.id,e.__typename===`Column`?e.dataStore:e])),a=e=>i.get(e)?.id??e,o={edges:n.edges,starts:[e.selected],storeOf:a},s=c7(o);if(dE(e))return{lineage:n,faded:s,folded:0,foreign:0};let c=[``,bu(i.get(e.selected))],l=e=>!c.includes(bu(i.get(e))),u=l7(o,t=>e.production&&l(t)),d=s.size>0&&s7(o,a7).size>1,f=e=>d&&!u.has(e)&&s.has(a(e)),p=t=>!u.has(t)&&(e.inactive||!f(t)),m=e=>new Set([...i.keys()].filter(e).map(a)).size,h=n.nodes.filter(e=>p(e.node.id)),g=n.edges.filter(e=>p(e.from)&&p(e.to));return{lineage:{...n,nodes:h,edges:g},faded:s,folded:m(f),foreign:m(l),possible:r}}function vE(e,{folded:t,foreign:n,possible:r},i){let{inactive:a,production:o}=e,s=[];if(r&&s.push({kind:`info`,text:M(e.possible?`possibleShown`:`possibleFolded`,r),action:()=>i({possible:!e.possible,columnUp:-1,columnDown:-1})}),t>0){let e=M(a?`inactiveShown`:`inactiveFolded`,t);s.push({kind:`info`,text:e,action:()=>i({inactive:!a})})}if(n>0){let e=M(o?`foreignHidden`:`foreignShown`,n);s.push({kind:`info`,text:e,action:()=>i({production:!o})})}return s}function yE(e,t,n){let r={unimportant:n.unimportant,skipUnseen:fE(n)};return I(bl,{of:{id:e},asOf:t||null,dependencies:n.direct?F:null,...r},{enabled:e!==``})}function bE({operator:e,snippet:t},n){let r=e=>e.toLowerCase().replace(/["`[\]]/g,``).split(`.`).reverse(),[i,a]=[r(t?.split(/\s/)[0]??``),r(n)];return e===`SCAN`&&i.slice(0,a.length).every((e,t)=>e===a[t])}function xE(e,t){let n=new Set,r=!0;for(let{table:i,operators:a}of t){let t=a.some(e=>e.snippet!==null),o=new Set;for(let n of e){let e=n.inputs.some(e=>o.has(e)),r=a.some(e=>e.kind===n.operator&&e.snippet===n.snippet);(t?r&&(e||n.inputs.length===0)||e&&n.operator===`WRITE`:e||bE(n,i))&&o.add(n.number)}for(let e of o)n.add(e);r&&=t}return{way:n,exact:r}}var SE=8;function CE(e){let t=new Map(e.map(e=>[e.number,e])),n=new Set,r=e=>{let i=[];for(let a=t.get(e);a;a=t.get(a.inputs[0]??-1)){let e=n.has(a.number)&&a.inputs.length>0;if(n.add(a.number),i.push({operator:a,repeated:e,branches:e?[]:a.inputs.slice(1).map(r)}),e)break}return i},i=new Set(e.flatMap(e=>e.inputs));return e.filter(e=>!i.has(e.number)).map(e=>r(e.number))}function wE({process:e,plan:t}){let n=wf(),r=fu(n.selected)?n.selected:``,i=(yE(r,_7(n)??``,n).data?.lineage)?.edges.filter(t=>t.sources.some(t=>t.process?.id===e)).map(e=>e.to)??[],a=i.includes(r)?[r]:[...new Set(i)].slice(0,SE),o=sn({queries:a.map(e=>{let t={of:{id:e},asOf:_7(n),dependencies:F};return{queryKey:[`InputsOfColumn`,t],queryFn:()=>xd(ws,t)}})}),s=o.flatMap(e=>e.data?.lineage??[]),c=new Map(s.flatMap(e=>e.nodes.map(({node:e})=>[e.id,e]))),{way:l,exact:u}=xE(t,s.flatMap(e=>e.edges).flatMap(t=>t.sources.filter(t=>t.process?.id===e).map(e=>({...e,table:c.get(t.from)?.name??``})))),d=a.flatMap(e=>c.get(e)??[]).map(e=>`path`in e?e.path:e.name);return v.jsxs(`section`,{className:`plan`,"aria-label":M(`operators`),children:[v.jsx(`h2`,{children:M(`operators`)}),v.jsx(b5,{notes:tw(...o)}),l.size>0&&v.jsx(`p`,{className:`legend`,children:M(u?`wayOf`:`wayOfTables`,d.join(`, `))}),CE(t).map(e=>v.jsx(EE,{items:e,way:l},e[0].operator.number))]})}function TE({operator:e,snippet:t},n){let r=e===`JOIN`&&n?.snippet;return(r&&t?.startsWith(r)?t.slice(r.length).trim():t)??``}function EE({items:e,way:t}){return v.jsx(`ol`,{children:e.map(({operator:n,branches:r,repeated:i},a)=>{let o=e[a+1]?.operator,s=t.has(n.number),c=s&&o&&t.has(o.number);return v.jsxs(`li`,{className:`${s?`passed`:``} ${c?`fed`:``}`,children:[v.jsxs(`div`,{className:`operator`,title:n.snippet??``,"aria-current":s,children:[v.jsx(`b`,{children:_o(n.operator)}),` `,i&&v.jsxs(`small`,{children:[M(`drawnAbove`),` `]}),v.jsx(`code`,{children:TE(n,o)})]}),v.jsx(`div`,{className:`tip`}),r.map((e,n)=>v.jsx(EE,{items:e,way:t},n))]},n.number)})})}var eD=5;function tD({node:e,editable:t,always:n}){let r=I(ec,{of:{id:e.id}}).data?.node,{mutate:i,error:a,variables:o,isPending:s}=un({mutationFn:e=>xd(Es,{change:e}),networkMode:`always`,onSuccess:()=>wd.invalidateQueries()});if(!r||r.__typename===`Column`)return null;let c=r.__typename===`Process`,l=c&&t?r.writes.flatMap(e=>e.producers):[],u=t=>e.declarations.some(e=>e.kind===`JOB`&&e.from?.name===t),d=[...new Map(l.map(e=>[e.id,e])).values()].filter(t=>t.id!==e.id&&!u(t.name)),f=d.length<=eD?d:[];if(r.reportedBy.length<2&&f.length===0&&!n)return null;let p=(e,t)=>v.jsx(`button`,{disabled:s,onClick:()=>i({kind:`JOB`,...t}),children:e});return v.jsxs(`section`,{className:`declarations`,children:[v.jsx(`h2`,{children:M(`reportedBy`)}),v.jsx(`ul`,{children:r.reportedBy.map((n,r)=>v.jsxs(`li`,{className:n.until?`history`:``,children:[v.jsxs(`span`,{children:[v.jsx(`b`,{children:M(`authority ${n.authority}`)}),` `,n.name.id===e.id?n.origin:n.name.name]}),c&&t&&n.evidence&&p(M(`splitOff`),{action:`REMOVE`,of:{id:n.name.id}}),v.jsx(`small`,{children:nD(n)})]},r))}),f.length>0&&v.jsx(`h2`,{children:M(`otherWriters`)}),v.jsx(`ul`,{children:f.map(t=>v.jsxs(`li`,{children:[v.jsx(`span`,{children:t.name}),v.jsxs(`span`,{className:`choices`,children:[p(M(`sameJob`),{action:`DECLARE`,of:{id:t.id},from:{id:e.id}}),p(M(`anotherJob`),{action:`REMOVE`,of:{id:e.id},from:{id:t.id}})]})]},t.id))}),a&&v.jsx(y5,{error:a,retry:()=>i(o)})]})}function nD(e){let t=e.facts.filter(t=>!e.overruled.includes(t)).map(e=>M(`fact ${e}`)),n=e.until?M(`reportedUntil`,yo(e.until)):e.since&&M(`reportedSince`,yo(e.since));return[t.join(`, `),n,e.evidence].filter(Boolean).join(` · `)}var rD=new Map([...Object.entries({DATABASE:`PostgreSQL:postgres,PostgreSQL,MySQL,MariaDB,Oracle,SQL Server:sqlserver,SQL Server:mssql,SQLite,Db2,MongoDB,Cassandra,HBase,Elasticsearch,SQL`,WAREHOUSE:`Hive,Doris,StarRocks,Trino,Presto,Impala,Spark,Snowflake,BigQuery,Redshift,ClickHouse,DuckDB,Databricks,Teradata,Vertica,Iceberg,Athena:awsathena`,TOPIC:`Kafka,Pulsar,Kinesis,RabbitMQ`,KEY_VALUE:`Redis,Memcached`,FILE:`S3,S3:s3a,HDFS,Cloud Storage:gs,SFTP,FTP,OSS`,DASHBOARD:`Superset,Metabase,Grafana,Tableau,Looker`}).flatMap(([e,t])=>t.split(`,`).map(t=>{let[n=``,r=n.toLowerCase()]=t.split(`:`);return[r,{name:n,icon:e}]})),[`http`,{name:M(`web`),icon:`PAGE`}],[`https`,{name:M(`web`),icon:`PAGE`}],[`service`,{name:M(`services`),icon:`ENDPOINT`}],[`file`,{name:M(`files`),icon:`FILE`}]]),iD=e=>rD.get(e??``)??{name:e??``,icon:`GROUP`},aD=e=>/^(https?|service|file)$/.test(e??``)?``:iD(e).name,oD=({platform:e,namespace:t})=>e??/^([a-z0-9+-]+):\/\//.exec(t)?.[1]??null;function sD(e){let t=f7(e);return t===`certain`?void 0:M(t===`loads`?`onlyLoads`:`possible`)}function cD({node:e,tags:t}){if(t.length===0)return null;let n=t.filter(e=>e.why===null),r=t.filter(e=>e.why!==null),i=e.__typename===`DataStore`?e.columnTags.filter(e=>f7(e)===`certain`):[],a=e=>f7(e)===`loads`?i.find(t=>t.name===e.name):void 0;return v.jsxs(`section`,{className:`tag-list`,"aria-label":M(`tags`),children:[n.length>0&&v.jsx(`p`,{className:`tags`,children:n.map((e,t)=>v.jsx(lD,{tag:e},t))}),r.map((t,n)=>v.jsxs(`div`,{children:[v.jsxs(`p`,{className:`tags`,children:[v.jsx(lD,{tag:a(t)??t}),v.jsx(`small`,{children:[a(t)?M(`alsoLoads`):sD(t),t.level!==t.name&&t.level,t.why].filter(Boolean).join(` · `)})]}),t.from&&v.jsx(uD,{id:e.id,tag:t.name})]},n))]})}function lD({tag:e}){let t=h7([e],e9())!==``,n=sD(e);return v.jsx(`span`,{className:`${t?`violet`:``} ${n?`possible`:``}`,title:n,children:e.value?`${e.name}=${e.value}`:e.name})}function uD({id:e,tag:t}){let n=I(sc,{of:{id:e},tag:t}),r=n.data?.tagged.places.find(t=>t.node.id===e)?.path.slice(0,-1)??[];return v.jsxs(v.Fragment,{children:[v.jsx(b5,{notes:tw(n),busy:n.isLoading}),r.length>0&&v.jsx(`ol`,{"aria-label":M(`tagPath`,t),children:r.map(e=>v.jsx(`li`,{children:v.jsxs(`button`,{onClick:()=>e.__typename===`Column`?gf(e.dataStore.id,e.id):gf(e.id),children:[v.jsx(gC,{kind:xu(e),size:12}),` `,Eu(e)]})},e.id))})]})}function dD(e){let t=e=>`"${e.replace(/^[\s=+@＝＋＠－-]/,`'$&`).replaceAll(`"`,`""`)}"`;return`﻿`+e.map(e=>e.map(t).join(`,`)+`\r
+`).join(``)}var fD=e=>/^https?:\/\//i.test(e);function pD({owners:e,producers:t=[]}){let n=e.length>0?e:[...new Set(t.flatMap(e=>e.owners))].sort();return{names:n,ofJobs:n.length>e.length}}function mD(...e){let t=[...e,`headwater`].filter(Boolean).join(` · `);f.useEffect(()=>(document.title=t,()=>void(document.title=`headwater`)),[t])}var hD=()=>new URL(`.`,location.origin+location.pathname).href.slice(0,-1),gD=e=>/^[\w:/.,=-]+$/.test(e)?e:`'${e.replaceAll(`'`,`'\\''`)}'`;function _D(){let[e,t]=f.useState(!1);return[e,async e=>{try{await navigator.clipboard.writeText(e)}catch{prompt(M(`copyByHand`),e);return}t(!0),setTimeout(()=>t(!1),1500)}]}function vD(){let e=gD(hD());return v.jsxs(`section`,{className:`first-steps`,children:[v.jsx(`h1`,{children:M(`nothing`)}),v.jsx(yD,{purpose:M(`stepScan`),text:`headwater scan --server ${e} .`}),v.jsx(yD,{purpose:M(`stepOpenLineage`),text:`export OPENLINEAGE_URL=${e}`}),v.jsx(yD,{purpose:M(`stepLoad`),text:`headwater load --server ${e} events.ndjson`}),v.jsx(`p`,{className:`quiet`,children:M(`stepToken`)})]})}function yD({purpose:e,text:t}){let[n,r]=_D();return v.jsxs(`div`,{role:`group`,"aria-label":e,children:[v.jsx(`p`,{children:e}),v.jsxs(`div`,{className:`command`,children:[v.jsx(`code`,{children:t}),v.jsxs(`button`,{onClick:()=>void r(t),children:[v.jsx(n?cr:Sr,{size:14,"aria-hidden":`true`}),` `,M(n?`copied`:`copy`)]})]})]})}var bD=`notify: [{name: on-call, kind: slack, urlFile: /etc/headwater/slack.url}]`;function xD({node:{id:e,namespace:t,name:n}}){let[r,i]=f.useState(!1),a=I(wc,{of:{id:e}},{enabled:r}),o=a.data?.notificationReceivers,s=vw(),c=t=>{t.preventDefault();let n=new FormData(t.currentTarget),r={of:{id:e},receiver:n.get(`receiver`),upstream:n.has(`upstream`)};s.send(()=>xd(Tc,{rule:r}))};return v.jsxs(`details`,{className:`settings`,onToggle:e=>i(e.currentTarget.open),children:[v.jsx(`summary`,{children:M(`watch`)}),v.jsx(b5,{notes:tw(a),busy:a.isLoading}),v.jsx(`ul`,{children:a.data?.notificationRules.map(({name:e,receiver:t,upstream:n})=>v.jsxs(`li`,{className:`rule`,children:[M(n?`watchedUpstream`:`watched`,t),v.jsx(`button`,{className:`link`,onClick:()=>s.send(()=>xd(Ec,{name:e})),children:M(`unwatch`)})]},e))}),o?.length===0&&v.jsxs(v.Fragment,{children:[v.jsx(yD,{purpose:M(`noReceivers`),text:bD}),v.jsx(yD,{purpose:M(`tryWatching`),text:[`headwater notify dry-run --upstream --server`,...[hD(),t,n].map(gD)].join(` `)})]}),o&&o.length>0&&v.jsxs(`form`,{onSubmit:c,children:[v.jsx(`select`,{name:`receiver`,"aria-label":M(`receiver`),children:o.map(e=>v.jsx(`option`,{children:e.name},e.name))}),v.jsxs(`label`,{className:`check`,children:[v.jsx(`input`,{type:`checkbox`,name:`upstream`,defaultChecked:!0}),` `,M(`alsoUpstream`)]}),v.jsx(`button`,{className:`action`,disabled:s.pending,children:M(`watch`)})]}),s.failure]})}function SD({node:e,hasFlags:t}){let n=e.__typename!==`Column`&&!e.deletedAt;return v.jsxs(v.Fragment,{children:[n&&v.jsx(xD,{node:e}),n&&v.jsx(aT,{id:e.id,name:e.name}),v.jsx(ET,{node:e}),t&&v.jsx(rE,{node:e})]})}var CD=f.lazy(()=>pd(()=>import(`./markdown-CLsdOm99.js`),[],import.meta.url)),wD=/[`*[|#\n]|__|https?:/,TD=1e4,[ED,eO,tO]=[60,900,14];function nO({text:e}){let[t,n]=f.useState(!1);if(!e)return null;if(vd(e))return v.jsx(`p`,{className:`quiet`,children:e});let r=e.length>eO||e.split(`
+`).length>tO,i=v.jsx(`p`,{className:`plain`,children:e});return v.jsxs(`div`,{className:`description`,children:[v.jsx(`div`,{className:r&&!t?`folded`:``,onFocus:()=>n(!0),children:wD.test(e)&&e.length<=TD?v.jsx(f.Suspense,{fallback:i,children:v.jsx(CD,{text:e})}):i}),r&&v.jsx(`button`,{className:`link`,"aria-expanded":t,onClick:()=>n(!t),children:M(t?`showLess`:`showAll`)})]})}function rO({id:e,text:t}){let[n,r]=nf(`description of ${e}`,!1);return n||!t||t.length<=ED&&!wD.test(t)?v.jsx(nO,{text:t}):v.jsx(`button`,{className:`one-line`,"aria-expanded":!1,title:M(`showAll`),onClick:()=>r(!0),children:nd(t)||t})}function iO(e,t){for(let n=e.lastIndexOf(`.`);n>0;n=e.lastIndexOf(`.`,n-1))if(t.has(e.slice(0,n).toLowerCase()))return e.slice(0,n);return``}function aO(e,t){let n=new Set(e.map(e=>e.path.toLowerCase())),r=new Map;for(let t of e){let e=iO(t.path,n),i=r.get(e.toLowerCase())??[];i.push({column:t,name:t.path.slice(e?e.length+1:0)}),r.set(e.toLowerCase(),i)}let i=(e,n)=>(r.get(e)??[]).flatMap(({column:e,name:a})=>{let o=e.path.toLowerCase(),s=o?r.get(o)?.length??0:0,c={column:e,name:a,depth:n,fields:s,isOpen:s>0&&t(e)};return c.isOpen?[c,...i(o,n+1)]:[c]});return i(``,0)}function oO({column:e,fields:t}){let n=e.type?.toLowerCase();return t>0?n?.replace(/\s*[<(].*[>)]/s,``):n}function sO(e,t=!1){let[n,r]=f.useState({}),i=e=>`${t} ${e.id}`,a=aO(e,e=>n[i(e)]??t),o=a.some(e=>e.fields>0);return[a,({column:e,depth:t,fields:a,isOpen:s})=>o&&v.jsx(`span`,{className:`field-handle`,style:{marginLeft:14*Math.min(t,8)},children:a>0&&v.jsx(`button`,{"aria-expanded":s,"aria-label":M(`fieldsOf`,e.path),title:M(`fieldsOf`,e.path),onClick:()=>r({...n,[i(e)]:!s}),children:s?v.jsx(ur,{size:14,"aria-hidden":`true`}):v.jsx(fr,{size:14,"aria-hidden":`true`})})})]}function cO({text:e}){return v.jsx(`span`,{children:e.length<24?e:e.split(/(?<=[._/])(?![._/])/).map((e,t)=>v.jsxs(f.Fragment,{children:[e,v.jsx(`wbr`,{})]},t))})}function lO({tests:e}){return v.jsx(v5,{list:e,size:500,children:t=>v.jsxs(`table`,{className:`test-list stacking`,children:[e.every(e=>e.outcome===`unknown`)&&v.jsx(`caption`,{className:`quiet`,children:M(`noTestResults`)}),v.jsx(`thead`,{children:v.jsxs(`tr`,{children:[v.jsx(`th`,{children:M(`name`)}),v.jsx(`th`,{children:M(`columns`)}),v.jsx(`th`,{children:M(`arguments`)})]})}),v.jsx(`tbody`,{children:t.map((e,t)=>v.jsx(uO,{test:e},t))})]})})}function uO({test:e}){let{name:t,label:n,outcome:r,columns:i,sql:a}=e;return v.jsxs(`tr`,{children:[v.jsxs(`td`,{children:[v.jsx(`b`,{children:v.jsx(cO,{text:n})}),` `,r!==`unknown`&&v.jsx(`span`,{className:r,children:M(`test ${r}`)}),t!==n&&v.jsx(`small`,{children:v.jsx(cO,{text:t})})]}),v.jsx(`td`,{children:i.join(`, `)}),v.jsxs(`td`,{children:[e.arguments.map(({name:e,value:t})=>v.jsxs(`div`,{children:[v.jsxs(`span`,{className:`quiet`,children:[e,`:`]}),` `,v.jsx(`code`,{children:t})]},e)),a&&v.jsx(`code`,{children:a.trim().replace(/\n\s*\n/g,`
+`)})]})]})}var dO={passed:`✓ `,failed:`✗ `,unknown:``};function fO({tests:e}){return e.map((e,t)=>v.jsx(`span`,{className:e.outcome===`failed`?`red`:``,title:[`${e.name}: ${M(`test ${e.outcome}`)}`,...e.arguments.map(e=>`${e.name}: ${e.value}`)].join(`
+`),children:v.jsx(`button`,{onClick:()=>L({tab:`tests`}),children:dO[e.outcome]+e.label})},t))}var pO=8;function mO({id:e,isWritten:t,tests:n}){let{filter:r}=wf(),i=f.useDeferredValue(r.trim().toLowerCase()),a=I(ps,{of:{id:e}}),o=I(tu,{of:{id:e}}).data?.usage,s=a.data?.node,c=s&&`columns`in s?s.columns.nodes:[],l=e=>[e.path,e.type,e.description,...e.tags.map(e=>e.name)].join(` `).toLowerCase(),u=c.filter(e=>i.split(` `).every(t=>l(e).includes(t))),[d,p]=sO(u,i!==``);if(a.error&&!s)return v.jsx(y5,{error:a.error,retry:()=>void a.refetch()});if(!s||!(`columns`in s))return v.jsx(_5,{});let m=Su(n.flatMap(e=>e.columns.map(t=>({...e,column:t}))),e=>e.column.toLowerCase()),h=o?.logged?new Map(o.columns.map(e=>[e.path.toLowerCase(),e.reads])):void 0,{totalCount:g}=s.columns,_=c.some(e=>e.type),y=c.some(e=>m.has(e.path.toLowerCase()));return v.jsxs(v.Fragment,{children:[v.jsxs(`div`,{className:`fields`,children:[v.jsx(`input`,{type:`search`,value:r,placeholder:M(`filterColumns`),"aria-label":M(`filterColumns`),onChange:e=>L({filter:e.target.value},!0)}),i&&v.jsx(`span`,{role:`status`,children:M(`hopsOf`,u.length,c.length)})]}),v.jsx(b5,{notes:tw(a)}),v.jsx(v5,{list:d,size:500,children:n=>v.jsxs(`table`,{className:`column-list stacking`,children:[v.jsx(`thead`,{children:v.jsxs(`tr`,{children:[v.jsx(`th`,{className:`name`,children:M(`name`)}),_&&v.jsx(`th`,{className:`type`,children:M(`type`)}),v.jsx(`th`,{className:`meaning`,children:M(`description`)}),y&&v.jsx(`th`,{className:`tests`,children:M(`tests`)}),o&&h&&v.jsxs(`th`,{className:`reads number`,children:[M(`queries`),` `,v.jsx(`small`,{children:M(`inLoggedDays`,o.days.length)})]}),v.jsx(`th`,{className:`questions-of`,children:M(`lineage`)})]})}),v.jsx(`tbody`,{children:n.map(n=>{let r=n.column;return v.jsxs(`tr`,{children:[v.jsxs(`td`,{children:[p(n),r.restricted&&v.jsx(mC,{}),` `,v.jsx(R,{to:{of:e,selected:r.id},children:v.jsx(cO,{text:n.name})})]}),_&&v.jsx(`td`,{className:`quiet`,children:oO(n)}),v.jsxs(`td`,{className:`meaning`,children:[d.length>pO?v.jsx(rO,{id:r.id,text:r.description}):v.jsx(nO,{text:r.description}),v.jsx(`span`,{className:`tags`,children:r.tags.map((e,t)=>v.jsx(lD,{tag:e},t))})]}),y&&v.jsx(`td`,{children:v.jsx(`span`,{className:`tags`,children:v.jsx(fO,{tests:m.get(r.path.toLowerCase())??[]})})}),h&&v.jsx(`td`,{className:`number`,children:(h.get(r.path.toLowerCase())??0).toLocaleString(po)}),v.jsxs(`td`,{className:`questions-of`,children:[t&&v.jsx(R,{to:{of:e,selected:r.id,table:`up`},children:M(`howComputed`)}),v.jsx(R,{to:{of:e,selected:r.id,table:`down`,change:`DROP`},children:M(`whatBreaks`)})]})]},r.id)})})]})}),g>c.length&&v.jsx(`p`,{className:`warning`,children:M(`moreColumns`,g-c.length)}),o&&o.readsOfUnknownColumns>0&&v.jsx(`p`,{className:`warning`,children:M(`unknownColumns`,o.readsOfUnknownColumns)})]})}var hO=({nodes:e})=>new Map(e.flatMap(({node:e})=>e.__typename===`Process`?[]:[[e.id,e.__typename===`Column`?e.dataStore:e]]));function gO(e,t,n){let r=new Map([...hO(n),...hO(t)]),i=e=>new Set([...e].map(e=>r.get(e)?.id)),a=i(hO(t).keys()),o=fu(e)?i(oE(t,e,`downstream`).hops.keys()):a,s=Su(n.edges,e=>r.get(e.to)?.id),c=new Map([...r.values()].map(e=>[e.id,e]));return c.delete(r.get(e)?.id??e),[...c.values()].map(e=>{let t=o.has(e.id)?`traced`:a.has(e.id)?`possible`:`unseen`;return{store:e,certainty:t,probe:{traced:[`SEEN`],possible:[],unseen:[`UNDECIDED`,`NOT_SEEN`]}[t].find(t=>s.get(e.id)?.some(e=>e.probe===t))}}).sort((e,t)=>e.store.name.localeCompare(t.store.name))}var _O={DASHBOARD:`dashboards`,PAGE:`pages`,ENDPOINT:`endpoints`},vO=Object.keys(_O);function yO({id:e}){let t=wf(),n={of:{id:e},granularity:fu(e)?`COLUMN`:`DATASTORE`,kinds:vO,asOf:!t.compare&&t.at||null,unimportant:t.unimportant},r=I(eu,{...n,skipUnseen:!0}),i=(r.data?.lineage.hidden.unseen??0)>0,a=I(eu,{...n,skipUnseen:!1},{enabled:i}),o=f.useMemo(()=>r.data?gO(e,r.data.lineage,(a.data??r.data).lineage):[],[e,r.data,a.data]),s=tw(r,a);return!o.some(e=>e.store.kind in _O)&&s.length===0?null:v.jsxs(`div`,{className:`destinations`,children:[v.jsx(b5,{notes:s}),vO.map(e=>v.jsx(bO,{title:M(_O[e]),list:o.filter(t=>t.store.kind===e)},e))]})}function bO({title:e,list:t}){if(t.length===0)return null;let n=e=>t.filter(t=>t.certainty===e),[r,i,a]=[n(`traced`),n(`possible`),n(`unseen`)];return v.jsxs(`section`,{className:`dashboards`,"aria-label":e,children:[v.jsxs(`h2`,{children:[e,` `,v.jsx(`small`,{children:r.length<t.length?M(`tracedCount`,r.length):t.length})]}),v.jsx(xO,{list:r}),i.length>0&&v.jsxs(`details`,{children:[v.jsx(`summary`,{children:M(`possibleCount`,i.length)}),v.jsx(xO,{list:i})]}),a.length>0&&v.jsxs(`details`,{children:[v.jsx(`summary`,{title:M(`unseenHint`),children:M(`unseenCount`,a.length)}),v.jsx(xO,{list:a})]})]})}function xO({list:e}){return e.length===0?null:v.jsx(v5,{list:e,size:25,children:e=>v.jsx(`ul`,{children:e.map(e=>v.jsx(SO,{destination:e},e.store.id))})})}function SO({destination:{store:e,probe:t}}){let n=gu(e.name)[1],r=e.kind===`DASHBOARD`,i=pD(e).names.join(`, `)||(r?M(`noOwner`):``);return v.jsxs(`li`,{children:[v.jsxs(`button`,{onClick:()=>gf(e.id),title:`${e.namespace} ${e.name}`,children:[v.jsx(gC,{kind:e.kind,size:13}),v.jsx(`span`,{children:r?n:e.name}),v.jsx(`small`,{children:t?M(`probe ${t}`):i})]}),e.url&&fD(e.url)&&v.jsx(`a`,{href:e.url,target:`_blank`,rel:`noreferrer`,title:e.url,"aria-label":M(`openDashboard`,n),children:v.jsx(ei,{size:13,"aria-hidden":`true`})})]})}var CO=e=>typeof e==`string`?e:``;function wO({node:e,past:t}){let{data:n}=I(ru,{of:{id:e.id}},{enabled:!t}),r=!t&&n?.node?.facets?.task||{},[i,a,o]=[CO(r.file),CO(r.url),CO(r.timeZone)],s=e=>e&&(o?`${e} (${o})`:e),c=[[`file`,fD(a)&&v.jsxs(`a`,{href:a,target:`_blank`,rel:`noreferrer`,children:[i||a,` `,v.jsx(ei,{size:12,"aria-hidden":`true`})]})||i!==e.name&&i],[`schedule`,s(CO(r.schedule))],[`deadline`,s(CO(r.deadline))],[`priority`,CO(r.priority)],[`version`,CO(r.version)]].filter(([,e])=>e),l=e.tags.find(e=>e.name===wC),u=Array.isArray(r.problems)?r.problems.map(CO):[l?.value];return c.length===0&&!l?null:v.jsxs(`section`,{className:`task`,children:[v.jsx(`h2`,{children:M(`task`)}),c.length>0&&v.jsx(`dl`,{children:c.map(([e,t])=>v.jsxs(f.Fragment,{children:[v.jsx(`dt`,{children:M(e)}),v.jsx(`dd`,{children:t})]},e))}),l&&v.jsxs(`div`,{className:`notice`,role:`note`,children:[v.jsx(`b`,{children:M(`incomplete`)}),v.jsx(`ul`,{children:u.map((e,t)=>v.jsx(`li`,{children:e},t))})]})]})}var TO=864e5;function EO(e,t,n){let r=new Map(n.map(e=>[e.day,e.reads])),i=Math.max(t,...n.map(e=>Date.parse(e.day))),a=[];for(let t=Date.parse(e);t<=i;t+=TO){let e=new Date(t).toISOString().slice(0,10);a.push({day:e,reads:r.get(e)})}return a}var ek=160;function tk({need:{statement:e}}){return e?e.length<=ek?v.jsx(`code`,{children:e}):v.jsxs(`details`,{children:[v.jsx(`summary`,{children:M(`statement`)}),v.jsx(`code`,{children:e})]}):null}function nk({need:e}){let t=e.callsPerDay?.toLocaleString(po,{maximumSignificantDigits:2}),n=[t&&(e.observedDays?M(`callsPerDay`,t,e.observedDays):M(`runsPerDay`,t)),e.lastUsedAt&&M(`lastUsed`,yo(e.lastUsedAt)),e.version&&M(`inVersion`,e.version)].filter(Boolean);return n.length>0&&v.jsx(`div`,{className:`quiet`,children:n.join(` · `)})}function rk({list:e}){return v.jsx(v5,{list:e,size:5,children:e=>e.map((e,t)=>v.jsxs(`div`,{className:`need`,children:[e.other&&v.jsx(R,{to:{about:e.other.id},children:v.jsx(cO,{text:e.other.name})}),e.kind===`TASK`&&e.name&&` · ${e.name}`,v.jsx(`div`,{className:`quoted`,children:v.jsx(tk,{need:e})}),v.jsx(nk,{need:e}),e.doubt&&v.jsx(`div`,{className:`warning`,children:M(`inDoubt`,e.doubt)})]},t))})}function ik({id:e}){let t=I(al,{of:{id:e}}),n=t.data?.needs.needs.map(e=>({...e,other:e.dataStore}))??[],r=tw(t);return n.length+r.length===0?null:v.jsxs(`section`,{className:`usage`,"aria-label":M(`neededTables`),children:[v.jsx(`h2`,{children:M(`neededTables`)}),v.jsx(b5,{notes:r}),v.jsx(rk,{list:n})]})}var ak=[`TABLE`,`VIEW`,`MATERIALIZED_VIEW`],ok=5;function sk({id:e,kind:t}){return[`ENDPOINT`,`API`].includes(t)?v.jsx(ik,{id:e}):v.jsx(ck,{id:e,kind:t})}function ck({id:e,kind:t}){let n=I(tu,{of:{id:e}}),r=n.data?.usage,i=tw(n);return!r?.logged&&(!ak.includes(t)||!r&&i.length===0)?null:v.jsxs(`section`,{className:`usage`,"aria-label":M(`usage`),children:[v.jsx(`h2`,{children:M(`usage`)}),v.jsx(b5,{notes:i}),r?.logged&&v.jsx(lk,{usage:r,now:n.dataUpdatedAt}),r?.complete&&!r.logged&&v.jsx(`p`,{className:`quiet`,children:M(`notLogged`)}),r&&r.traced.length>0&&v.jsxs(v.Fragment,{children:[v.jsx(`h2`,{children:M(`tracedUse`)}),v.jsx(rk,{list:r.traced})]})]})}function lk({usage:e,now:t}){let n=EO(e.from,t,e.days),r=Math.max(1,...e.days.map(e=>e.reads)),i=M(`loggedDays`,e.days.length,n.length),a=e.columns.slice(0,ok).map(e=>`${e.path} (${e.reads.toLocaleString(po)})`);return v.jsxs(v.Fragment,{children:[v.jsx(`div`,{className:`days`,role:`img`,"aria-label":i,children:n.map(({day:e,reads:t})=>v.jsx(`i`,{className:t===void 0?`unknown`:``,style:{height:`${100*(t??0)/r}%`},title:`${e}: ${t===void 0?M(`noLog`):t.toLocaleString(po)}`},e))}),v.jsx(`p`,{className:`quiet`,children:i}),v.jsxs(`dl`,{children:[v.jsx(`dt`,{children:M(`queries`)}),v.jsx(`dd`,{children:e.reads.toLocaleString(po)}),v.jsx(`dt`,{children:M(`users`)}),v.jsx(`dd`,{children:e.users.toLocaleString(po)}),e.lastRead&&v.jsxs(v.Fragment,{children:[v.jsx(`dt`,{children:M(`lastRead`)}),v.jsx(`dd`,{children:yo(e.lastRead)})]}),a.length>0&&v.jsxs(v.Fragment,{children:[v.jsx(`dt`,{children:M(`mostRead`)}),v.jsx(`dd`,{children:a.join(`, `)+(e.columns.length>ok?` …`:``)})]})]}),e.readsOfUnknownColumns>0&&v.jsx(`p`,{className:`warning`,children:M(`unknownColumns`,e.readsOfUnknownColumns)})]})}function uk(e,t=!1){let n=I(xs,{of:e.map(e=>e.id),withDoubts:t},{enabled:e.length>0,refresh:y7});return[new Map(n.data?.health.unhealthy.map(e=>[e.id,e.problems.map(v7)])),n]}function dk({nodes:e,problems:t,inFolder:n=!1,namesakes:r,verdicts:i}){let[a,o,s]=[nw(),e9(),wf()];if(e.length===0)return null;let c=td(e,e=>ed(e,a)),l=td(e,e=>[e.owners.join(`, `)]),u=e.some(l.own),d=e.some(e=>e.description),f=[!n&&c.shared,l.shared].filter(Boolean).join(` · `);return v.jsxs(v.Fragment,{children:[v.jsxs(`table`,{className:`nodes stacking`,children:[v.jsx(`thead`,{children:v.jsxs(`tr`,{children:[v.jsx(`th`,{children:M(`name`)}),v.jsx(`th`,{children:M(`kind`)}),d&&v.jsx(`th`,{children:M(`description`)}),u&&v.jsx(`th`,{children:M(`owner`)})]})}),v.jsx(`tbody`,{children:e.map(e=>{let a=e.__typename===`Column`?e:void 0,f=e.__typename===`DataStore`?[...e.tags,...e.columnTags]:e.tags,p=e.__typename===`DataStore`?e.columns.totalCount:0,m=r?.get(e.id)??0,h=i?.get(e.id),g=a?{...m>0?{...s,kind:`COLUMN`}:{about:a.dataStore.id},filter:a.path}:{about:e.id},_=a&&m>0?a.path:n?gu(e.name)[1]:Eu(e);return v.jsxs(`tr`,{children:[v.jsxs(`td`,{children:[v.jsxs(`span`,{className:`node`,children:[v.jsx(gC,{kind:xu(e)}),v.jsx(R,{to:g,title:e.name,children:v.jsx(cO,{text:_})}),v.jsx(pC,{sensitivity:h7(f,o)}),v.jsx(C7,{problems:t?.get(e.id)??[]})]}),v.jsx(`small`,{children:m>0?M(`inTables`,m+1):c.own(e)})]}),v.jsx(`td`,{className:`quiet`,children:[e.__typename===`Process`?M(`job`):_o(yu(e)),p>0?M(`columnCount`,p):a?.type,h&&M(`probe ${h}`)].filter(Boolean).join(` · `)}),d&&v.jsx(`td`,{children:v.jsx(`span`,{className:`excerpt`,children:nd(e.description)})}),u&&v.jsx(`td`,{children:l.own(e)})]},e.id)})})]}),f&&v.jsx(`small`,{children:M(`allRows`,f)})]})}var fk=f.lazy(()=>pd(()=>import(`./code-BcusbSE_.js`),__vite__mapDeps([5,6]),import.meta.url));function pk({id:e,named:t}){let n=I(Cl,{of:{id:e}}),{line:r}=wf(),i=n.data?.node;return i?.__typename===`Process`?v.jsxs(`section`,{className:`definition`,children:[t&&v.jsxs(`h2`,{children:[M(`producers`),` `,v.jsx(R,{to:{about:e},children:i.name}),` `,v.jsx(`small`,{children:i.dialect})]}),v.jsx(wO,{node:i,past:!1}),i.unresolved.length>0&&v.jsx(`p`,{className:`warning`,children:`${M(`unresolved`)}: ${i.unresolved.join(`, `)}`}),i.sql||i.source?v.jsx(f.Suspense,{fallback:v.jsx(_5,{}),children:v.jsxs(`div`,{className:`codes`,children:[i.source&&v.jsx(fk,{title:M(`sourceCode`),...i.source}),i.sql&&v.jsx(fk,{title:M(i.source?`compiledSql`:`sql`),text:i.sql,language:`sql`,job:e,line:Number(r)})]})}):v.jsx(`p`,{className:`quiet`,children:M(`noSql`)})]}):v.jsx(b5,{notes:tw(n),busy:n.isLoading})}function mk({store:e}){let t=I(hs,{of:{id:e.id}}),n=t.data?.lineage.nodes.toSorted((e,t)=>e.node.name.localeCompare(t.node.name));return v.jsxs(v.Fragment,{children:[v.jsx(b5,{notes:tw(t),busy:t.isLoading}),n&&[`upstream`,`downstream`].map(r=>{let i=n.filter(e=>e[r]).map(e=>e.node),a=function(e,t,n){let[r,i]=t===`upstream`?[`to`,`from`]:[`from`,`to`];return new Map(n.flatMap(t=>t.probe&&t[r]===e?[[t[i],t.probe]]:[]))}(e.id,r,t.data?.lineage.edges??[]);return v.jsxs(`section`,{children:[v.jsxs(`h2`,{children:[M(r===`upstream`?`madeOf`:`feeds`),` `,v.jsx(`small`,{children:i.length})]}),v.jsx(v5,{list:i,children:e=>v.jsx(dk,{nodes:e,verdicts:a})})]},r)}),v.jsx(hk,{title:M(`consumers`),list:e.consumers}),e.storeKind!==`DASHBOARD`&&v.jsx(yO,{id:e.id}),v.jsx(sk,{id:e.id,kind:e.storeKind})]})}function hk({title:e,list:t}){return t.length===0?null:v.jsxs(`section`,{children:[v.jsxs(`h2`,{children:[e,` `,v.jsx(`small`,{children:t.length})]}),v.jsx(v5,{list:t.toSorted((e,t)=>e.name.localeCompare(t.name)),children:e=>v.jsx(`ul`,{children:e.map(e=>v.jsx(`li`,{children:v.jsx(R,{to:{about:e.id},title:e.name,children:Eu(e)})},e.id))})})]})}var gk=30,_k=864e5;function vk({node:e}){let[t]=f.useState(Date.now),n=e=>new Date(t-e*_k).toISOString().slice(0,19)+`Z`,r=I(gs,{of:{id:e.id},since:n(gk)}),i=r.data?.rootCause,a=i?.suspects.flatMap(e=>[e.cause,...e.consequences]).filter(e=>e.kind.startsWith(`CHANGED_`)).toSorted((e,t)=>Date.parse(t.since)-Date.parse(e.since)),o=tw(r);return i&&(i.suspectCount>i.suspects.length||i.suspects.some(e=>e.consequenceCount>e.consequences.length))&&o.push({kind:`cut`,text:M(`moreChanges`)}),v.jsxs(v.Fragment,{children:[v.jsx(`p`,{className:`links`,children:[1,7,gk].map(t=>v.jsx(R,{to:{of:e.id,at:n(t),compare:!0},children:M(`compareDays`,t)},t))}),v.jsxs(`section`,{children:[v.jsx(`h2`,{children:M(`changesUpstream`,gk)}),v.jsx(b5,{notes:o,busy:r.isLoading}),a?.length===0&&v.jsx(`p`,{className:`quiet`,children:M(`noneKnown`)}),v.jsx(`ul`,{className:`history-list`,children:a?.map((e,t)=>v.jsxs(`li`,{children:[v.jsx(`time`,{dateTime:e.since,children:yo(e.since)}),v.jsxs(`span`,{children:[v.jsx(R,{to:{about:e.node.id},children:Eu(e.node)}),` `,e.evidence]})]},t))})]})]})}function yk(e,t){let n=({name:e,column:t})=>`${e} ${t?.toLowerCase()??``}`,r=new Map(t.map(e=>[n(e),e.passed?`passed`:`failed`])),i=new Set(e.map(n)),a=t.filter(e=>!i.has(n(e))).map(({name:e,column:t})=>({name:e,column:t,kind:null,columns:t?[t]:[],arguments:[],sql:null}));return[...e,...a].map(e=>({...e,label:e.kind??e.name,outcome:r.get(n(e))??`unknown`}))}function bk({node:e,isWhole:t}){let[n,r]=gu(e.name),i=I(yc,{of:{id:e.id},at:null}).data?.runs,a=i!==void 0&&i.runs.length+i.writes.length+i.tests.length>0,o=e.tags.filter(e=>e.name!==`lineage-incomplete`&&(e.name!==`title`||e.value!==r)),s=e.tags.find(e=>e.name===wC),c=E7()!==void 0&&e.__typename===`DataStore`&&!e.deletedAt&&!e.restricted,l=e.__typename===`DataStore`&&aD(oD(e)),u=nw()&&e.region,d=e.__typename===`DataStore`,f=I(ps,{of:{id:e.id}},{enabled:d}),p=I(ms,{of:{id:e.id}},{enabled:d}),m=f.data?.node,h=yk(m&&`tests`in m?m.tests:[],p.data?.runs.tests??[]);return mD(r),v.jsxs(v.Fragment,{children:[v.jsxs(`div`,{className:`heading`,children:[v.jsxs(`div`,{children:[v.jsxs(`h1`,{children:[v.jsx(gC,{kind:xu(e),size:20}),` `,r]}),v.jsx(`p`,{className:`quiet`,children:[e.__typename===`Process`&&yu(e)===`UNKNOWN`?M(`job`):_o(yu(e)),l,n.replace(/[./]$/,``),!e.restricted&&e.namespace,u].filter(Boolean).join(` · `)})]}),v.jsxs(R,{className:`action primary`,to:{of:e.id},children:[v.jsx(eo,{size:14,"aria-hidden":`true`}),` `,M(`lineage`)]}),v.jsx(R,{className:`action`,to:{of:e.id,table:`down`,change:`DROP`},children:M(`impact`)}),!e.restricted&&v.jsx(Sk,{node:e,hasFlags:c})]}),e.deletedAt&&v.jsx(`p`,{className:`notice`,children:`${M(`deleted`)}: ${yo(e.deletedAt)}`}),e.restricted&&v.jsx(`p`,{children:M(`restrictedHint`)}),v.jsx(pS,{node:e}),!e.restricted&&v.jsx(xk,{node:e,runs:i,isWhole:t}),v.jsx(nO,{text:e.description}),e.__typename===`Process`&&v.jsx(fT,{id:e.id}),!e.deletedAt&&v.jsx(oT,{id:e.id}),s&&v.jsxs(`p`,{className:`notice`,role:`note`,children:[v.jsx(`b`,{children:M(`incomplete`)}),` `,s.value]}),v.jsx(cD,{node:e,tags:o}),c&&v.jsx(nE,{node:e}),v.jsx(TT,{node:e,editable:!e.restricted}),t&&v.jsx(b5,{notes:tw(f,p)}),v.jsx(wk,{sections:Ck(e,a,h)})]})}function xk({node:e,runs:t,isWhole:n}){let[r,i]=[t?.runs[0],t?.writes[0]],a=e.__typename===`DataStore`?e.url:null,o=e.__typename===`DataStore`?e.producers.find(Tf):void 0,s=(I(Cl,{of:{id:o?.id??``}},{enabled:o!==void 0}).data?.node)?.tags.filter(e=>e.value&&!e.from&&e.name!==`lineage-incomplete`)??[],{names:c,ofJobs:l}=pD(e),u=c.map(e=>v.jsx(R,{to:{find:`*`,owner:e},children:e},e));l&&u.push(v.jsx(`small`,{children:M(`ownerOfJob`)},``));let d=[[`owner`,u.length>0?u:M(n?`noOwner`:`notKnown`)],[`environment`,bu(e)],[`lastRun`,r&&`${_o(r.state)} · ${vo(r.endedAt??r.startedAt)}`],[`lastWritten`,i&&vo(i.time)],[`due`,t?.due&&v.jsx(`span`,{title:t.due.why,children:vo(t.due.time)})],[`changed`,e.updatedAt&&vo(e.updatedAt)],[`link`,a&&fD(a)?v.jsxs(`a`,{href:a,target:`_blank`,rel:`noreferrer`,children:[a,` `,v.jsx(ei,{size:12,"aria-hidden":`true`})]}):a]];return v.jsxs(`dl`,{className:`facts`,children:[d.filter(([,e])=>e).map(([e,t])=>v.jsxs(`div`,{children:[v.jsx(`dt`,{children:M(e)}),v.jsx(`dd`,{children:t})]},e)),s.map(({name:e,value:t},n)=>v.jsxs(`div`,{children:[v.jsx(`dt`,{children:e}),v.jsx(`dd`,{children:t})]},n))]})}function Sk({node:e,hasFlags:t}){return v.jsxs(tx,{children:[v.jsxs(rx,{className:`action`,children:[v.jsx(Tr,{size:14,"aria-hidden":`true`}),` `,M(`actions`)]}),v.jsx(sx,{children:v.jsx(lx,{className:`popover pane actions`,sideOffset:6,align:`end`,"aria-label":M(`actions`),children:v.jsx(SD,{node:e,hasFlags:t})})})]})}function Ck(e,t,n){let r=[],i=(e,t,n,i)=>{n&&r.push({key:e,title:i?`${M(t)} ${i}`:M(t),content:n})},a=e.__typename===`DataStore`?e.partitions.nodes:[];if(e.__typename===`DataStore`){let{id:t,columns:r,producers:a}=e;i(`columns`,`columns`,r.totalCount>0&&v.jsx(mO,{id:t,isWritten:a.length>0,tests:n}),r.totalCount),i(`sql`,`code`,a.length>0&&v.jsx(v5,{list:a,size:3,children:e=>e.map(e=>v.jsx(pk,{id:e.id,named:!0},e.id))})),i(`tests`,`tests`,n.length>0&&v.jsx(lO,{tests:n}),n.length),i(`use`,`inputsAndReaders`,v.jsx(mk,{store:e}))}else e.__typename===`Process`&&(i(`sql`,e.sql||e.source?`code`:`task`,v.jsx(pk,{id:e.id,named:!1})),i(`use`,`readsAndWrites`,e.reads.length+e.writes.length>0&&v.jsxs(v.Fragment,{children:[v.jsx(hk,{title:M(`reads`),list:e.reads}),v.jsx(hk,{title:M(`writes`),list:e.writes})]})),i(`plan`,`operators`,e.plan.length>0&&v.jsx(wE,{process:e.id,plan:e.plan})));return i(`runs`,`runsTab`,(t||a.length>0)&&v.jsxs(v.Fragment,{children:[t&&v.jsx(rT,{id:e.id,chart:e.__typename===`Process`},e.id),a.length>0&&v.jsxs(`section`,{children:[v.jsx(`h2`,{children:M(`partitions`)}),a.map((e,t)=>v.jsx(`div`,{children:e.name},t))]})]})),i(`history`,`history`,!e.deletedAt&&!e.restricted&&v.jsx(vk,{node:e})),i(`sources`,`reportedBy`,!e.restricted&&v.jsx(tD,{node:e,editable:!0,always:!0})),r}function wk({sections:e}){let{tab:t}=wf(),n=e.find(e=>e.key===t)??e[0];return n?v.jsxs(Tx,{value:n.key,onValueChange:e=>L({tab:e},!0),children:[v.jsx(e5,{className:`tabs`,"aria-label":M(`details`),children:e.map(e=>v.jsx(n5,{value:e.key,children:e.title},e.key))}),e.map(e=>v.jsx(i5,{value:e.key,className:`tab`,children:e.content},e.key))]}):null}function Tk({brief:e=!1}){return(I(nu,{}).data?.regions.flatMap(e=>e.sources??[])??[]).map(({name:t,description:n},r)=>n&&v.jsxs(`section`,{className:`overview`,children:[v.jsx(`h2`,{children:t}),e?v.jsxs(`p`,{className:`description`,children:[nd(n),` … `,v.jsx(R,{to:{browse:`DATASTORE`},children:M(`showAll`)})]}):v.jsx(nO,{text:n})]},r))}function Ek({kind:e,tiles:t}){return t.length===0?null:v.jsx(`ul`,{className:`folders`,children:t.map(({path:t,count:n})=>v.jsx(`li`,{children:v.jsxs(R,{to:iu(e,t),children:[v.jsx(ui,{size:15,"aria-hidden":`true`}),` `,v.jsx(cO,{text:t.at(-1)||`–`}),v.jsx(`small`,{children:n.toLocaleString(po)})]})},t.at(-1)))})}var eA=24,tA=200,nA=e=>e.reduce((e,{count:t})=>e+t,0);async function rA(e){let{browse:t}=await xd(cs,{kind:`DATASTORE`,path:e.path,first:tA}),n=t.nodes.flatMap(({name:t,count:n,node:r})=>r?[]:{path:[...e.path,t],count:n});return t.totalCount<=tA&&2*nA(n)>e.count?n:[e]}async function iA(e){let t=e;for(let e of[1,2]){if(t.filter(t=>t.path.length===e).length>eA)break;t=(await Promise.all(t.map(t=>t.path.length===e?rA(t):[t]))).flat()}return t}function aA({servers:e}){let{data:t=e,isLoading:n}=ln({queryKey:[`schemas`,e],queryFn:()=>iA(e)});return n?v.jsx(_5,{}):[...Su(t,e=>JSON.stringify(e.path.slice(0,-1)))].sort(([,e],[,t])=>nA(t)-nA(e)).map(([e,t])=>{let n=t[0].path.slice(0,-1);return v.jsxs(`section`,{children:[n.length>0&&v.jsxs(`h2`,{children:[v.jsx(R,{to:iu(`DATASTORE`,n),children:n.at(-1)||`–`}),` `,n.length>1&&v.jsx(`small`,{children:n[0]})]}),v.jsx(Ek,{kind:`DATASTORE`,tiles:t})]},e)})}function oA({kind:e,path:t}){let[n,r]=gw([e,t],200),i=I(ls,{kind:e,path:t,first:n},{keep:!0,refresh:e=>P(e?.browse.doubts)}),a=i.data?.browse,o=a?.nodes.flatMap(e=>e.node??[])??[],[s,c]=uk(o),l=t.at(-1)??M(`tree ${e}`);if(mD(l),i.error&&!a)return v.jsx(y5,{error:i.error,retry:()=>void i.refetch()});if(!a)return v.jsx(_5,{});let u=a.nodes.flatMap(({name:e,count:n,node:r})=>r?[]:{path:[...t,e],count:n}),d=e===`DATASTORE`&&t.length===0&&!i.isPlaceholderData;return v.jsxs(v.Fragment,{children:[v.jsxs(`div`,{children:[t.length>0&&v.jsx(sA,{kind:e,path:t.slice(0,-1)}),v.jsx(`h1`,{children:l||`–`})]}),v.jsx(b5,{notes:tw(i,c),busy:i.isPlaceholderData}),a.totalCount===0&&a.complete&&v.jsx(`p`,{className:`quiet`,children:M(`emptyFolder`)}),d&&v.jsx(Tk,{}),d?v.jsx(aA,{servers:u}):v.jsx(Ek,{kind:e,tiles:u}),v.jsx(dk,{nodes:o,problems:s,inFolder:!0}),v.jsx(_w,{left:a.totalCount-a.nodes.length,length:n,grow:r})]})}function sA({kind:e,path:t}){return v.jsxs(`p`,{className:`breadcrumbs`,children:[v.jsx(R,{to:iu(e,[]),children:M(`tree ${e}`)}),t.map((n,r)=>v.jsxs(f.Fragment,{children:[` / `,v.jsx(R,{to:iu(e,t.slice(0,r+1)),children:n||`–`})]},r))]})}var cA=({reason:e,path:t})=>t.reduce((e,t)=>`path`in t?e.replaceAll(`${t.name}#${t.path}`,()=>Tu(t.name,t.path)):e,e);function lA({text:e,number:t,estimated:n},r,i){let a=t===null?e:uA(t,r,i);return a===null?`–`:n?`~${a}`:a}function uA(e,t,n){switch(t){case`PERCENT`:return e.toLocaleString(n,{style:`percent`,maximumFractionDigits:1});case`SECONDS`:return e<10?`${e.toLocaleString(n,{maximumFractionDigits:2})}s`:yw(e*1e3);case`TIME`:return new Date(e*1e3).toLocaleString(n,{dateStyle:`medium`,timeStyle:`short`,hourCycle:`h23`});default:return e.toLocaleString(n,Math.abs(e)<1?{maximumSignificantDigits:2}:{maximumFractionDigits:2})}}function dA({columns:e,rows:t},n){let r=e=>(e?.text??e?.number??null)!==null;return e.map((e,t)=>({...e,index:t})).filter(({key:e})=>e!==`column_names`).filter(({key:e,index:i})=>e===n||t.some(e=>r(e.cells[i])))}function fA(e,t,n){let r=n!==`TEXT`;return e.sort===t?e.descending===r?{sort:t,descending:!r}:{sort:``,descending:!1}:{sort:t,descending:r}}var pA=e=>e.__typename===`Column`?[e.dataStore.id]:e.__typename===`DataStore`?[e.id]:[];function mA(e,t){let n=[...new Set([...t,e].flatMap(pA))],r=n.length>1?n:[];return e.__typename===`Column`?{of:e.dataStore.id,selected:e.id,trail:r}:{of:e.id,trail:r}}var hA=e=>e.map(e=>{let[t=``,...n]=e.split(`=`);return{name:t,value:n.join(`=`)}});function gA({columns:e,rows:t}){let n=({text:t,number:n},r)=>n===null?t??``:e[r]?.type===`TIME`?new Date(n*1e3).toISOString():String(n),r=t=>e.filter((e,n)=>t.cells[n]?.estimated).map(e=>e.key);return[[`kind`,`namespace`,`name`,...e.map(e=>e.key),`estimated`,`reason`,`owners`,`path`],...t.map(e=>[e.kind,e.namespace??``,e.name,...e.cells.map(n),r(e).join(` `),e.reason,e.node?.owners.join(`, `)??``,e.path.map(e=>e.name+(`path`in e?`#`+e.path:``)).join(` → `)])]}var _A=e=>e.replaceAll(`-`,` `);function vA({options:e,kinds:t,children:n,status:r}){let i=wf(),[a,o]=f.useState(i.options.length>0),s=t.find(e=>e.name===i.kind);return v.jsxs(`div`,{className:`selection`,children:[v.jsxs(`div`,{className:`fields`,children:[(t.length>1||i.kind)&&v.jsxs(`label`,{children:[M(`kind`),v.jsxs(`select`,{value:i.kind,onChange:e=>L({kind:e.target.value}),children:[v.jsx(`option`,{value:``,children:M(`all`)}),i.kind&&!s&&v.jsx(`option`,{value:i.kind,children:_A(i.kind)}),t.map(e=>v.jsx(`option`,{value:e.name,children:_A(e.name)},e.name))]})]}),[`owner`,`namespace`].filter(e=>i[e]||e===(i.report===`owners`?`namespace`:`owner`)).map(e=>v.jsxs(`label`,{children:[M(e===`owner`?`owner`:`NAMESPACE`),v.jsx(xA,{type:`search`,value:i[e],placeholder:M(`all`),apply:t=>L({[e]:t})})]},e)),n]}),e.length>0&&v.jsxs(`details`,{className:`options`,open:a,onToggle:e=>o(e.currentTarget.open),children:[v.jsx(`summary`,{children:M(`options`)}),v.jsx(`div`,{className:`fields`,children:e.map(e=>v.jsx(bA,{option:e},e.name))})]}),r,s&&v.jsx(`p`,{className:`quiet kind`,children:s.description})]})}function yA(){let{tag:e}=wf(),{definitions:t=[],levels:n=[]}=E7()??{},r=t.map(e=>e.name);return r.length===0&&!e?null:v.jsxs(`label`,{children:[M(`tag`),v.jsxs(`select`,{value:e,onChange:e=>L({tag:e.target.value}),children:[v.jsx(`option`,{value:``,children:M(`all`)}),[...new Set([...r,...n,e])].filter(Boolean).map(e=>v.jsx(`option`,{children:e},e))]})]})}function bA({option:{name:e,description:t,choices:n,default:r}}){let{options:i}=wf(),a=hA(i).find(t=>t.name===e)?.value??r,o=t=>{let n=i.filter(t=>!t.startsWith(`${e}=`));L({options:t===``||t===r?n:[...n,`${e}=${t}`]})};return v.jsxs(`label`,{title:t,children:[_A(e),n.length>0?v.jsx(`select`,{value:a,onChange:e=>o(e.target.value),children:n.map(e=>v.jsx(`option`,{children:e},e))}):v.jsx(xA,{type:`number`,min:0,value:a,apply:o})]})}function xA({value:e,apply:t,...n}){let[r,i]=f.useState(null),a=n=>{i(null),n.trim()!==e&&t(n.trim())};return v.jsx(`input`,{...n,value:r??e,onChange:e=>n.type===`search`&&e.target.value===``?a(``):i(e.target.value),onBlur:e=>a(e.target.value),onKeyDown:e=>e.key===`Enter`&&a(e.currentTarget.value)})}var SA=[`TABLE`,`VIEW`,`COLUMN`,`JOB`,`TOPIC`,`FILE`,`DASHBOARD`,`METRIC`,`PAGE`,`ENDPOINT`];function CA(){let e=wf(),t=e.find===`*`?``:e.find,n=cw(t),r=e.tag||n.tag,i={...n,...function(e,t){return e===`COLUMN`||e===`JOB`?{kinds:[e===`JOB`?`PROCESS`:e],type:null}:{kinds:e||!t?[`DATASTORE`,`PROCESS`]:null,type:e||null}}(e.kind||(n.type??``).toUpperCase(),n.text!==``||r!==null),owner:e.owner||n.owner,tag:r},[a,o]=gw([i,e.unhealthy,e.filter],e.unhealthy||e.filter?1e3:100),s=I(us,{...i,first:a,counted:!0},{keep:!0,refresh:e=>e?.search.indexing?3e3:0}),c=s.data?.search,l=c?.edges.map(e=>e.node)??[],u=new Map(c?.edges.map(e=>[e.node.id,e.namesakes])),[d,f]=uk(l,e.unhealthy);mD(t,M(`searchResults`));let p=l.filter(t=>!e.filter||`path`in t&&t.path.toLowerCase()===e.filter.toLowerCase()),m=p.filter(t=>!e.unhealthy||d.has(t.id)),{first:h,unseen:g}=g7(m,r),_=e.unseen?[...h,...g]:h,y=tw(s,f);c?.indexing&&y.push({kind:`cut`,text:M(`indexing`)}),e.unhealthy&&c?.pageInfo.hasNextPage&&y.push({kind:`cut`,text:M(`checkedFirst`,a)}),p.length<l.length&&y.push({kind:`info`,text:M(`otherNames`,l.length-p.length),action:()=>L({filter:``})}),y.push(...lE(e,g.length,g.length>0,L));let b=s.isPlaceholderData||e.unhealthy&&f.isLoading,x=e.unhealthy||e.filter!==``?c?.pageInfo.hasNextPage?null:m.length:c?.totalCount??null;return v.jsxs(v.Fragment,{children:[v.jsx(`h1`,{children:M(`searchResults`)}),v.jsx(wA,{typed:t,found:l.flatMap(e=>e.__typename===`DataStore`?e.storeKind:[])}),v.jsx(b5,{notes:y,busy:b}),!c&&(s.error?v.jsx(y5,{error:s.error,retry:()=>void s.refetch()}):v.jsx(_5,{})),c&&!b&&v.jsx(`p`,{className:`quiet`,role:`status`,children:x===null?M(`atLeastMatches`,m.length):M(`matches`,x)}),c&&c.similar.length>0&&v.jsx(`p`,{className:`warning`,children:M(`nearNames`)}),v.jsx(dk,{nodes:_.length>0?_:c?.similar??[],problems:d,namesakes:u}),c?.pageInfo.hasNextPage&&v.jsx(_w,{left:c.totalCount?c.totalCount-l.length:null,length:a,grow:o})]})}function wA({typed:e,found:t}){let n=wf();return v.jsxs(`div`,{className:`fields`,children:[v.jsxs(`label`,{children:[M(`words`),v.jsx(xA,{type:`search`,value:e,apply:e=>L({find:e||`*`,filter:``})})]}),v.jsxs(`label`,{children:[M(`kind`),v.jsxs(`select`,{value:n.kind,onChange:e=>L({kind:e.target.value,filter:``}),children:[v.jsx(`option`,{value:``,children:M(`all`)}),[...new Set([...SA,...t,n.kind])].filter(Boolean).map(e=>v.jsx(`option`,{value:e,children:e===`JOB`?M(`job`):_o(e)},e))]})]}),v.jsxs(`label`,{children:[M(`owner`),v.jsx(xA,{type:`search`,value:n.owner,placeholder:M(`all`),apply:e=>L({owner:e})})]}),v.jsxs(`label`,{children:[M(`tag`),v.jsx(xA,{type:`search`,value:n.tag,placeholder:M(`all`),apply:e=>L({tag:e})})]}),v.jsxs(`label`,{children:[v.jsx(`input`,{type:`checkbox`,checked:n.unhealthy,onChange:e=>L({unhealthy:e.target.checked})}),M(`onlyProblems`)]})]})}var TA=40,EA=360;function ej({storageKey:e,standard:t}){try{return Number(localStorage.getItem(e))||t}catch{return t}}function tj(e,t,n=0){let{side:r,storageKey:i,standard:a,narrowest:o}=e,s=()=>Math.max(o,innerWidth-EA),c=e=>Math.round(Math.max(o,Math.min(s(),e))),[l,u]=f.useState(),d=l??c(Math.max(ej(e),n)),p=e=>{u(c(e));try{localStorage.setItem(i,String(c(e)))}catch{}},m=e=>{let t=r===`left`?TA:-40,n={ArrowLeft:d-t,ArrowRight:d+t,Home:o,End:s()}[e.key];n!==void 0&&(e.preventDefault(),p(n))},h=e=>r===`left`?e:innerWidth-e;return[d,v.jsx(`div`,{role:`separator`,"aria-orientation":`vertical`,"aria-label":t,"aria-valuenow":d,"aria-valuemin":o,"aria-valuemax":s(),tabIndex:0,onKeyDown:m,onDoubleClick:()=>p(a),onPointerDown:e=>e.currentTarget.setPointerCapture(e.pointerId),onPointerMove:e=>e.currentTarget.hasPointerCapture(e.pointerId)&&p(h(e.clientX))})]}var nj={side:`right`,storageKey:`paneWidth`,standard:360,narrowest:280};function rj({label:e,wide:t,children:n}){let[r,i]=tj(nj,M(`paneWidth`),t?innerWidth/2:0);return v.jsxs(`aside`,{className:`side`,"aria-label":e,style:{"--width":`${r}px`},children:[i,v.jsx(`div`,{className:`pane`,tabIndex:-1,ref:of,children:n})]})}var ij={side:`left`,storageKey:`treeWidth`,standard:300,narrowest:200};function aj({place:e}){let[t,n]=tj(ij,M(`treeWidth`));return v.jsxs(`nav`,{className:`side browse`,"aria-label":M(`browse`),style:{"--width":`${t}px`},children:[v.jsxs(`div`,{className:`tree`,onKeyDown:oj,children:[v.jsx(`button`,{className:`skip`,onClick:()=>document.querySelector(`article`)?.focus(),children:M(`skipTree`)}),v.jsx(`div`,{className:`kinds`,children:[`DATASTORE`,`PROCESS`].map(t=>v.jsx(R,{to:iu(t,[]),"aria-current":t===e.kind,children:M(`tree ${t}`)},t))}),v.jsx(fj,{path:[],place:e,width:t},e.kind)]}),n]})}function oj(e){let t=e.target.closest(`.folder, .leaf`),n=[...e.currentTarget.querySelectorAll(`.folder, .leaf`)],r=t?.querySelector(`button`);if(!(e.altKey||e.metaKey||!e.key.startsWith(`Arrow`))){if(e.preventDefault(),e.key===`ArrowDown`||e.key===`ArrowUp`){let r=n[(t?n.indexOf(t):-1)+(e.key===`ArrowDown`?1:-1)];(r?.querySelector(`a`)??r)?.focus()}else r?.ariaExpanded===String(e.key===`ArrowLeft`)&&r.click()}}var sj=e=>e?.scrollIntoView({block:`nearest`}),cj=500,[lj,uj,dj]=[13,14,64];function fj({path:e,place:t,width:n}){let r=I(cs,{kind:t.kind,path:e,first:cj},{refresh:e=>P(e?.browse.doubts)}),{nodes:i=[],totalCount:a=0}=r.data?.browse??{},o=nw(),s=n-dj-uj*e.length,c=f.useMemo(()=>function(e,t){let n=e.filter(e=>uC(e,lj)>t),r=wS(n,e=>uC(e,lj)<=t);return new Map(n.map(e=>[e,dC(r.get(e)??e,t,lj)]))}(r.data?.browse.nodes.map(e=>e.name)??[],s),[r.data,s]),l=e=>[e-1,e+1].some(t=>i[t]?.node&&i[t].name===i[e].name);return v.jsxs(v.Fragment,{children:[(e.length===0||r.error)&&v.jsx(b5,{notes:tw(r),busy:r.isLoading}),v.jsxs(`ul`,{children:[i.map(({name:r,count:i,node:s},u)=>s?v.jsx(`li`,{children:v.jsxs(R,{className:`leaf`,to:{about:s.id},title:r,"aria-label":c.has(r)?r:void 0,"aria-current":s.id===t.node&&`page`,ref:s.id===t.node?sj:void 0,children:[v.jsx(gC,{kind:s.__typename===`DataStore`?s.storeKind:`JOB`,size:14}),v.jsx(`span`,{children:c.get(r)??r}),o&&l(u)&&v.jsx(`small`,{children:s.region})]})},s.id):v.jsx(pj,{path:[...e,r],count:i,place:t,alone:a===1,width:n},r)),a>i.length&&v.jsx(`li`,{children:v.jsx(R,{className:`leaf`,to:iu(t.kind,e),children:M(`more`,a-i.length)})})]})]})}function pj({path:e,count:t,place:n,alone:r,width:i}){let a=ou(n.path,e),[o,s]=f.useState({open:a||r,onTheWay:a});o.onTheWay!==a&&s({open:o.open||a,onTheWay:a});let c=e.at(-1),l=e.length===1?iD(oD({platform:null,namespace:c})):void 0,u=o.open?ur:fr,d=a&&n.path.length===e.length&&!n.node;return v.jsxs(`li`,{children:[v.jsxs(`div`,{className:`folder`,children:[v.jsx(`button`,{"aria-expanded":o.open,"aria-label":c||`–`,onClick:()=>s({open:!o.open,onTheWay:a}),children:v.jsx(u,{size:14,"aria-hidden":`true`})}),v.jsxs(R,{to:iu(n.kind,e),title:c,"aria-current":d&&`page`,ref:d?sj:void 0,children:[l?.name&&v.jsx(`b`,{children:l.name}),v.jsx(`span`,{children:(l?pu(c):c)||`–`}),v.jsx(`small`,{children:t.toLocaleString(po)})]})]}),o.open&&v.jsx(fj,{path:e,place:n,width:i})]})}function mj(){let e=wf(),t=I(Cl,{of:{id:e.about}},{enabled:e.about!==``}),n=e.about?t.data?.node:void 0,r=n?.__typename===`Process`,i=I(ru,{of:{id:e.about}},{enabled:r}).data?.node?.facets?.task,a=r&&i?.file;f.useEffect(()=>{n?.__typename===`Column`?L({about:n.dataStore.id,tab:`columns`,filter:n.path},!0):n&&sw(n)},[n]);let o=e.browse===`PROCESS`||r7(e.about)?`PROCESS`:`DATASTORE`,s=n?su(n,typeof a==`string`?a:``):au(e),c={kind:o,path:s,node:e.about};return v.jsxs(`main`,{className:`catalog`,children:[v.jsx(aj,{place:c}),v.jsx(`article`,{className:`pane`,tabIndex:-1,ref:of,children:e.find?v.jsx(CA,{}):e.about?t.error&&!n?v.jsx(y5,{error:t.error,retry:()=>void t.refetch()}):n===null?v.jsx(`p`,{className:`empty`,children:M(`notFound`)}):!n||n.__typename===`Column`?v.jsx(_5,{}):v.jsxs(v.Fragment,{children:[v.jsx(b5,{notes:tw(t)}),v.jsx(bk,{node:n,isWhole:!t.data?.warning})]}):v.jsx(oA,{kind:o,path:s})},e.about||(e.find?`find`:e.folder.join(` `)))]})}var hj=matchMedia(`(prefers-color-scheme: dark)`);function gj(){try{return localStorage.getItem(`theme`)}catch{return null}}var _j=(e=gj()??(hj.matches?`dark`:`light`))=>{document.documentElement.dataset.theme=e};_j(),hj.addEventListener(`change`,()=>_j());function vj(){let e=document.documentElement.dataset.theme===`dark`?`light`:`dark`;_j(e);try{localStorage.setItem(`theme`,e)}catch{}}var yj=f.lazy(()=>pd(()=>import(`./platform-64D7o2hF.js`).then(e=>({default:e.Platform})),__vite__mapDeps([7,8,9,10,11,12]),import.meta.url)),bj=f.lazy(()=>pd(()=>import(`./lineage-BnCpbKYR.js`).then(e=>({default:e.Lineage})),__vite__mapDeps([13,10,8,11,14,15,16,17]),import.meta.url)),xj=f.lazy(()=>pd(()=>import(`./affected-Bcwa1dDj.js`).then(e=>({default:e.Affected})),__vite__mapDeps([18,19,14,16,15,8]),import.meta.url)),Sj=f.lazy(()=>pd(()=>import(`./deadlines-BMwY705P.js`).then(e=>({default:e.Deadlines})),[],import.meta.url)),Cj=f.lazy(()=>pd(()=>import(`./reports-C2qtO3Ix.js`).then(e=>({default:e.Reports})),__vite__mapDeps([20,16,12,11]),import.meta.url)),wj=f.lazy(()=>pd(()=>import(`./table-DVrncBtM.js`).then(e=>({default:e.LineageTable})),__vite__mapDeps([21,19,16,15,8]),import.meta.url)),Tj=f.lazy(()=>pd(()=>import(`./incidents-D8DS76f3.js`).then(e=>({default:e.Incidents})),__vite__mapDeps([22,1,2,23,3]),import.meta.url)),Ej=f.lazy(()=>pd(()=>import(`./operations-CQtnqx-5.js`).then(e=>({default:e.Operations})),__vite__mapDeps([24,23,1,2,25]),import.meta.url));function eM(e){return e.report?v.jsx(Cj,{}):e.deadline?v.jsx(Sj,{}):e.incidents?v.jsx(Tj,{}):e.operations?v.jsx(Ej,{}):e.about||e.browse||e.find?v.jsx(mj,{}):e.of?e.table===`down`?v.jsx(xj,{}):e.table?v.jsx(wj,{}):v.jsx(bj,{}):null}var tM=[{name:`browse`,Icon:oi,open:()=>bf({browse:`DATASTORE`})},{name:`incidents`,Icon:pa,open:()=>bf({incidents:!0})},{name:`deadlines`,Icon:Tn,open:()=>_f(`*`)},{name:`reports`,Icon:vr,open:()=>Sf(`*`)},{name:`operations`,Icon:sa,open:()=>bf({operations:`cluster`})}];function nM(){let e=wf(),t=[`of`,`about`].find(t=>e[t]&&!n7(e[t])),n=t?v.jsx(i7,{field:t,name:e[t],children:eM(e)}):eM(e);return v.jsxs(v.Fragment,{children:[v.jsxs(`header`,{children:[v.jsxs(`a`,{href:location.pathname,className:`logo`,onClick:e=>{!e.metaKey&&!e.ctrlKey&&(e.preventDefault(),Cf())},children:[v.jsx(`svg`,{width:`20`,height:`20`,viewBox:`0 0 32 32`,"aria-hidden":`true`,children:v.jsx(`path`,{d:`M4 8c8 0 8 8 12 8s4-8 12-8M4 24c8 0 8-8 12-8s4 8 12 8`,fill:`none`,stroke:`currentColor`,strokeWidth:`3`,strokeLinecap:`round`})}),`headwater`]}),n&&v.jsx(uw,{}),v.jsx(`span`,{className:`space`}),v.jsx(fw,{}),tM.filter(({name:e})=>!0).map(({name:e,Icon:t,open:n})=>v.jsxs(`button`,{className:`to-section to-${e}`,onClick:n,"aria-label":M(e),children:[v.jsx(t,{size:16,"aria-hidden":`true`}),` `,v.jsx(`span`,{children:M(e)})]},e)),v.jsx(`a`,{href:`graphiql`,className:`quiet`,children:M(`editor`)}),v.jsx(`select`,{value:po,onChange:e=>function(e){localStorage.setItem(`language`,e),location.reload()}(e.target.value),"aria-label":M(`language`),children:Object.entries(fo).map(([e,t])=>v.jsx(`option`,{value:e,children:t},e))}),v.jsx(`span`,{className:`quiet zone`,title:M(`timesIn`,So),children:So.split(`/`).at(-1).replaceAll(`_`,` `)}),v.jsx(e7,{}),v.jsx(`button`,{onClick:vj,"aria-label":M(`theme`),title:M(`theme`),children:v.jsx(ha,{size:16,"aria-hidden":`true`})}),v.jsx(f5,{})]}),v.jsx(op,{children:v.jsx(S5,{resetOn:e,children:v.jsx(f.Suspense,{fallback:v.jsx(_5,{}),children:n??v.jsx(yj,{})})})})]})}var rM=new URLSearchParams(location.search).has(`of`)&&pd(()=>import(`./lineage-BnCpbKYR.js`).then(e=>{bj=e.Lineage}),__vite__mapDeps([13,10,8,11,14,15,16,17]),import.meta.url);Promise.allSettled([rM,document.fonts.load(`13px "Inter Variable"`)]).then(()=>co.createRoot(document.getElementById(`page`)).render(v.jsx(f.StrictMode,{children:v.jsx(x,{client:wd,children:v.jsx(T7,{children:v.jsx(nM,{})})})})));export{fT as $,Tu as $n,ac as $r,lx as $t,pD as A,d as Ai,V as An,bc as Ar,cS as At,vE as B,_f as Bn,bs as Br,_7 as Bt,nO as C,ei as Ci,Sh as Cn,nl as Cr,fS as Ct,gD as D,ln as Di,dm as Dn,Cs as Dr,sS as Dt,hD as E,un as Ei,gm as En,il as Er,eS as Et,aD as F,xf as Fn,tc as Fr,t9 as Ft,pE as G,nf as Gn,gl as Gr,a7 as Gt,_E as H,bf as Hn,ys as Hr,x7 as Ht,iD as I,vf as In,dl as Ir,e9 as It,lE as J,vd as Jn,sl as Jr,_5 as Jt,cE as K,bd as Kn,pl as Kr,o7 as Kt,tD as L,yf as Ln,vl as Lr,E7 as Lt,dD as M,s as Mi,Ef as Mn,mc as Mr,uS as Mt,cD as N,l as Ni,R as Nn,Ss as Nr,E9 as Nt,_D as O,sn as Oi,sm as On,ll as Or,w9 as Ot,oD as P,uf as Pn,Cl as Pr,rS as Pt,mT as Q,pd as Qn,ul as Qr,tx as Qt,wE as R,L as Rn,cl as Rr,y7 as Rt,aO as S,vi as Si,cg as Sn,_s as Sr,pS as St,vD as T,A as Ti,rh as Tn,vs as Tr,oS as Tt,hE as U,Sf as Un,xl as Ur,f7 as Ut,gE as V,gf as Vn,yl as Vr,S7 as Vt,fE as W,wf as Wn,El as Wr,h7 as Wt,nE as X,xd as Xn,ol as Xr,v5 as Xt,sE as Y,wd as Yn,fs as Yr,b5 as Yt,TT as Z,I as Zn,rc as Zr,l5 as Zt,wO as _,So as _i,v_ as _n,gu as _r,mC as _t,_A as a,nu as ai,mb as an,_u as ar,vw as at,sO as b,eo as bi,_g as bn,P as br,uC as bt,lA as c,fc as ci,db as cn,du as cr,mw as ct,mA as d,xo as di,b1 as dn,cu as dr,nw as dt,ic as ei,sx as en,nd as er,oT as et,cA as f,vo as fi,o1 as fn,yu as fr,wC as ft,tk as g,_o as gi,g_ as gn,pu as gr,_C as gt,nk as h,M as hi,m_ as hn,mu as hr,gC as ht,yA as i,Sc as ii,o8 as in,Su as ir,Sw as it,fD as j,o as ji,fp as jn,hc as jr,C9 as jt,mD as k,_ as ki,cm as kn,xc as kr,lS as kt,fA as l,Tl as li,Ey as ln,xu as lr,uw as lt,sk as m,po as mi,l1 as mn,vu as mr,CC as mt,vA as n,ml as ni,d8 as nn,td as nr,ww as nt,gA as o,wl as oi,gb as on,lu as or,_w as ot,Tk as p,yo as pi,c1 as pn,uu as pr,tw as pt,uE as q,_d as qn,Sl as qr,y5 as qt,xA as r,gc as ri,m8 as rn,ed as rr,yw as rt,dA as s,pc as si,bb as sn,bu as sr,gw as st,rj as t,fl as ti,rx as tn,Eu as tr,rT as tt,hA as u,bo as ui,Sv as un,fu as ur,sw as ut,yO as v,go as vi,__ as vn,F as vr,pC as vt,SD as w,Sr as wi,hh as wn,hl as wr,dS as wt,oO as x,bi as xi,pg as xn,nc as xr,oC as xt,cO as y,oo as yi,Eg as yn,iu as yr,dC as yt,yE as z,hf as zn,rl as zr,v7 as zt};
