@@ -63,7 +63,7 @@ func jobs(out, log io.Writer) []job {
 		{"usage", "[NAMESPACE] NAME | views | check",
 			"show how often tables and materialized views are read, or check lineage against HDFS logs",
 			usageCommand(plain)},
-		{"reads", "[[NAMESPACE] NAME]", "show who has read a tagged table, or which tagged tables a user has read", readsCommand(plain)},
+		{"reads", "[[NAMESPACE] NAME]", "show who has read tagged tables, by table, user or tag", readsCommand(plain)},
 		{"report", "[NAME]",
 			"run a report on the whole graph, such as heat, cost, unused, layers, security, quality or drift; omit " +
 				"the name to list the reports", reportCommand(plain, plainWriter{log})},

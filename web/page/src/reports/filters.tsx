@@ -5,6 +5,7 @@ import {useTagSettings} from '../tagsettings'
 import {show, useView} from '../view'
 import type {ReportInfo} from './questions'
 import {parseOptions, type Report} from './rows'
+import {word} from './words'
 
 /** Returns the name of a kind or an option as words. */
 export const spaced = (name: string): string => name.replaceAll('-', ' ')
@@ -43,7 +44,7 @@ export function Filters({options, kinds, children, status}: Props) {
           .filter(field => view[field] || field === (view.report === 'owners' ? 'namespace' : 'owner'))
           .map(field => (
             <label key={field}>
-              {t(field === 'owner' ? 'owner' : 'NAMESPACE')}
+              {field === 'owner' ? t('owner') : word('namespace')}
               <Input type="search" value={view[field]} placeholder={t('all')} apply={text => show({[field]: text})} />
             </label>
           ))}

@@ -2,6 +2,7 @@
 import {translator} from '../messages'
 
 export const word = translator({
+  namespace: ['Namespace', '名前空間', '命名空间'],
   otherFigures: ['Other figures', 'その他の指標', '其他指标'],
   understood: [
     'Written tables with known inputs and no doubts',
