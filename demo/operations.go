@@ -28,10 +28,8 @@ func (p *Platform) openReceiver(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("start the receiver %s: %w", onCall, err)
 	}
-	webhook := &http.Server{
-		ReadHeaderTimeout: time.Minute,
-		Handler:           http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "ok") }),
-	}
+	accept := func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "ok") }
+	webhook := &http.Server{ReadHeaderTimeout: time.Minute, Handler: http.HandlerFunc(accept)}
 	context.AfterFunc(ctx, func() { _ = webhook.Close() })
 	p.running.Go(func() {
 		if err := webhook.Serve(ln); !errors.Is(err, http.ErrServerClosed) {

@@ -25,7 +25,8 @@ func TestDeadLettersInGraphQL(t *testing.T) {
 		t.Fatal(err)
 	}
 	resolve := func(verb string, i int) string {
-		return fmt.Sprintf(`mutation { %sDeadLetter(region: %q, key: %q) }`, verb, s.region.config.Region, letters[i].ID)
+		return fmt.Sprintf(`mutation { %sDeadLetter(region: %q, key: %q) }`,
+			verb, s.region.config.Region, letters[i].ID)
 	}
 	s.want(`{ deadLetters(first: 1) { letters { reason } hasMore } }`, `[{"reason":"invalid"}],"hasMore":true`)
 	s.want(resolve("replay", 0), "still can't be decoded")
@@ -47,7 +48,8 @@ func TestOperatorsAndAuditorsAskAllRegions(t *testing.T) {
 	}
 	d.await(`{ reads(tag: "pii") { readers { user reads } complete } }`,
 		`[{"user":"ann","reads":1},{"user":"bob","reads":1}],"complete":true`)
-	d.await(fmt.Sprintf(`mutation { setRegion(name: "asia", addresses: [%q]) { changed } }`, freeAddress(t)), `"changed":`)
+	d.await(fmt.Sprintf(`mutation { setRegion(name: "asia", addresses: [%q]) { changed } }`, freeAddress(t)),
+		`"changed":`)
 	d.await(`{ regionCopies { copies { region primary } gaps { region } } }`,
 		`[{"region":"eu","primary":true},{"region":"us","primary":true}],"gaps":[{"region":"asia"}]`)
 	d.await(`{ deadLetters { letters { key } gaps { region } } }`, `[],"gaps":[{"region":"asia"}]`)

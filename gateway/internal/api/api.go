@@ -104,7 +104,7 @@ type Options struct {
 	Declare func(ctx context.Context, changes []declared.Change) (positions string, err error)
 	// Undo retracts reports or retires jobs, or previews that. If it is nil, these mutations are refused.
 	Undo func(ctx context.Context, q undo.Request) (undo.Result, []view.Gap, error)
-	// Operator has the copies and the dead letters of the regions. If it is nil, the fields about them are refused.
+	// Operator has the copies and the dead letters of the regions. If it is nil, there are none.
 	Operator operator.Regions
 	// Usage asks the regions of the names in a question, or all if it has none. If it is nil, nothing is known about usage.
 	Usage func(ctx context.Context, q usage.Question) (usage.Answer, []view.Gap, error)

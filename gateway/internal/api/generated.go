@@ -2638,11 +2638,11 @@ type Incident {
   id: ID! @filtered
   "Whether the incident is over, or somebody has acted on it."
   state: IncidentState! @filtered
-  "The acknowledgement that is in effect, if any. For a resolved incident, it is the one at its end."
+  "The acknowledgement, unless there is none or it was withdrawn."
   acknowledgement: IncidentAction @filtered
   "The person or team that the incident is assigned to, if any."
   assignee: String @filtered
-  "The mute that is in effect, if any. For a resolved incident, it is the one at its end."
+  "The mute that is in effect, if any. It can outlast the incident, and then applies if the problem returns."
   mute: IncidentAction @filtered
   "The last 50 actions that people have taken on the incident, oldest first."
   actions: [IncidentAction!]! @filtered

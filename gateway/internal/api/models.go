@@ -622,11 +622,11 @@ type Incident struct {
 	ID string `json:"id"`
 	// Whether the incident is over, or somebody has acted on it.
 	State IncidentState `json:"state"`
-	// The acknowledgement that is in effect, if any. For a resolved incident, it is the one at its end.
+	// The acknowledgement, unless there is none or it was withdrawn.
 	Acknowledgement *IncidentAction `json:"acknowledgement"`
 	// The person or team that the incident is assigned to, if any.
 	Assignee *string `json:"assignee"`
-	// The mute that is in effect, if any. For a resolved incident, it is the one at its end.
+	// The mute that is in effect, if any. It can outlast the incident, and then applies if the problem returns.
 	Mute *IncidentAction `json:"mute"`
 	// The last 50 actions that people have taken on the incident, oldest first.
 	Actions []*IncidentAction `json:"actions"`

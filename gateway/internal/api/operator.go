@@ -3,27 +3,19 @@ package api
 import (
 	"context"
 
-	"headwater/access"
 	"headwater/internal/cluster/operator"
+	"headwater/internal/cluster/undo"
 )
 
 // maxDeadLetters is how many dead letters an answer can list for each region.
 const maxDeadLetters = 1000
 
-// regionsForOperator returns Options.Operator, and keeps the answer out of the cache.
-func (s *session) regionsForOperator() (operator.Regions, error) {
-	if regions := s.untracked().Operator; regions != nil {
-		return regions, nil
-	}
-	return nil, &clientError{code: codeUnavailable, message: "this server does not manage regions"}
-}
-
 // RegionCopies implements the GraphQL field Query.regionCopies.
 func (q *query) RegionCopies(ctx context.Context) (*RegionCopies, error) {
 	s := sessionOf(ctx)
-	regions, err := s.regionsForOperator()
-	if err != nil {
-		return nil, err
+	regions := s.untracked().Operator
+	if regions == nil {
+		return &RegionCopies{}, nil
 	}
 	ctx, cancel := s.readContext(ctx)
 	defer cancel()
@@ -48,9 +40,9 @@ func (q *query) DeadLetters(ctx context.Context, first int) (*DeadLetters, error
 		return nil, badInput("first: must be from 1 to %d", maxDeadLetters)
 	}
 	s := sessionOf(ctx)
-	regions, err := s.regionsForOperator()
-	if err != nil {
-		return nil, err
+	regions := s.untracked().Operator
+	if regions == nil {
+		return &DeadLetters{}, nil
 	}
 	ctx, cancel := s.readContext(ctx)
 	defer cancel()
@@ -83,15 +75,12 @@ func (m *mutation) DropDeadLetter(ctx context.Context, region, key string) (bool
 }
 
 func (m *mutation) resolveDeadLetter(ctx context.Context, a operator.Action) (bool, error) {
-	regions, err := sessionOf(ctx).regionsForOperator()
-	if err != nil {
-		return false, err
+	if m.options.Operator == nil {
+		return false, &clientError{code: codeUnavailable, message: "this server does not accept changes"}
 	}
-	if who := access.FromContext(ctx); who != nil {
-		a.Who = who.Name
-	}
+	a.Who = undo.SenderOf(ctx).Client
 	ctx, cancel := context.WithTimeout(ctx, m.options.Timeout)
 	defer cancel()
-	err = regions.ResolveDeadLetter(ctx, a)
+	err := m.options.Operator.ResolveDeadLetter(ctx, a)
 	return err == nil, err
 }
