@@ -287,8 +287,10 @@ func (h *history) check() {
 			h.t.Fatalf("%s has become visible: %s", name, answer)
 		}
 	}
-	visible := h.nodes(h.reader)
-	for id, name := range h.nodes("admin") {
+
+	// The admin asks first, or a service whose traces are stored in between would count as hidden.
+	existing, visible := h.nodes("admin"), h.nodes(h.reader)
+	for id, name := range existing {
 		if visible[id] == "" {
 			h.hidden[id] = name
 		}

@@ -323,6 +323,10 @@ func (c *policyCluster) checkPage() {
 		if operation.Operation != ast.Query || slices.Contains([]string{"StarterPreview", "RunLineage", "DoubtCauses"}, operation.Name) {
 			continue
 		}
+		// The views for operators and auditors say which role or access they need.
+		if slices.Contains(strings.Fields("RegionCopies Gateways DeadLetters Receivers SentAlerts AlertPreview Reads"), operation.Name) {
+			continue
+		}
 		variables := map[string]any{}
 		for _, v := range operation.VariableDefinitions {
 			switch d := schema.Types[v.Type.Name()]; {

@@ -150,7 +150,8 @@ func BindFlags(f *flag.FlagSet, c Config) func() error {
 		}
 		for _, s := range set {
 			env := variableOf(s.flag)
-			v := strings.TrimRight(os.Getenv(env), "\r\n") // as from a Kubernetes Secret that was made from a file
+			// A Kubernetes Secret that was made from a file usually ends with a line break.
+			v := strings.TrimRight(os.Getenv(env), "\r\n")
 			ok := v != "" // an empty variable counts as unset
 			if flagged, byFlag := values[s.flag]; byFlag {
 				v, ok, env = flagged, true, "-"+s.flag

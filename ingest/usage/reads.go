@@ -87,6 +87,9 @@ func Keep(s ingest.State, r Read, query uint64) {
 	s.Set(prefix+"u/"+userKey(r.User)+"/"+string(position)+table, value)
 }
 
+// tableKeySize is the length of the idKey of a data store.
+const tableKeySize = 16
+
 func userKey(user string) string {
 	hash := sha256.Sum256([]byte(strings.ToLower(user)))
 	return string(hash[:12])
@@ -111,11 +114,27 @@ func (s *Store) reads(ctx context.Context, q *Question, days []time.Time, a *Ans
 			indexes = append(indexes, "t/"+table+"/")
 		}
 	}
+	if q.Topic == AllReads {
+		indexes = []string{"t/"}
+	}
 	readers := map[[2]string]*Reader{}
+	keepNewest := func() {
+		slices.SortFunc(a.Reads, compareReads)
+		a.Reads = a.Reads[:min(len(a.Reads), q.First+1)]
+	}
 	for _, t := range days {
 		for _, index := range indexes {
-			listed := 0
-			if err := s.scan(ctx, ingest.DayKey(readPrefix, t)+index, func(position string, value []byte) error {
+			listed, table := 0, ""
+			if err := s.scan(ctx, ingest.DayKey(readPrefix, t)+index, func(key string, value []byte) error {
+				// In a scan of all tables, the key begins with the table, whose reads are sorted apart from the others.
+				position := key
+				if q.Topic == AllReads {
+					if prefix := key[:tableKeySize+1]; prefix != table {
+						listed, table = 0, prefix
+						keepNewest()
+					}
+					position = key[len(table):]
+				}
 				r, err := graph.Decode(value, "read", codeRead)
 				if err != nil || !q.selects(&r, tables) {
 					return err
@@ -128,8 +147,7 @@ func (s *Store) reads(ctx context.Context, q *Question, days []time.Time, a *Ans
 			}); err != nil {
 				return err
 			}
-			slices.SortFunc(a.Reads, compareReads)
-			a.Reads = a.Reads[:min(len(a.Reads), q.First+1)]
+			keepNewest()
 		}
 	}
 	for _, r := range readers {

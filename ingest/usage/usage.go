@@ -59,6 +59,8 @@ const (
 	Disagreements Topic = "disagreements"
 	Totals        Topic = "totals"
 	Version       Topic = "version"
+	// AllReads is Reads without a user or names, to which earlier releases would answer that there are none.
+	AllReads Topic = "all-reads"
 )
 
 // A Question asks a region about the time from From to before To. Only reads are selected by less than whole days.
@@ -161,7 +163,7 @@ type Store struct {
 // Answer answers a question at a time. It returns an error if ctx ends before.
 func (s *Store) Answer(ctx context.Context, q Question, now time.Time) (a Answer, err error) {
 	retention := s.Retention.Counts
-	if q.Topic == Reads {
+	if q.Topic == Reads || q.Topic == AllReads {
 		retention = s.Retention.Reads
 	}
 	if first := FirstDay(now, retention); q.From.Before(first) {
@@ -175,7 +177,7 @@ func (s *Store) Answer(ctx context.Context, q Question, now time.Time) (a Answer
 	switch q.Topic {
 	case Counts:
 		err = s.counts(&q, days, &a)
-	case Reads:
+	case Reads, AllReads:
 		err = s.reads(ctx, &q, days, &a)
 	case Views:
 		err = s.views(ctx, days, &a)

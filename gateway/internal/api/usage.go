@@ -157,12 +157,10 @@ func (q *query) Reads(ctx context.Context, user *string, of *NodeRef, tag, from,
 	case invalid != nil:
 		return nil, badInput("after: must be the `next` value from a previous page")
 	}
-	var a usageAnswer
 	if question.User == "" && of == nil {
-		a, err = q.askReadsByTag(ctx, question)
-	} else {
-		a, err = q.askUsage(ctx, question, of)
+		question.Topic = usage.AllReads
 	}
+	a, err := q.askUsage(ctx, question, of)
 	if err != nil {
 		return nil, err
 	}

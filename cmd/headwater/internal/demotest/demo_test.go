@@ -115,7 +115,7 @@ func checkDemoQuery(t *testing.T, base string) {
 		}
 		to = hop.from
 	}
-	if fmt.Sprint(a.Lineage.Doubts) != "[{the lineage goes on upstream after 10 hops}]" || len(a.Lineage.Nodes) != 45 || len(a.Lineage.Edges) != 46 {
+	if len(a.Lineage.Doubts) > 0 || len(a.Lineage.Nodes) != 56 || len(a.Lineage.Edges) != 55 {
 		t.Errorf("%d nodes, %d edges, doubts %v", len(a.Lineage.Nodes), len(a.Lineage.Edges), a.Lineage.Doubts)
 	}
 }
