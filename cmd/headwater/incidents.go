@@ -132,7 +132,7 @@ func (a incidentAction) findIncident(ctx context.Context, c client, args []strin
 		return "", err
 	}
 
-	// The returns of a problem share its mute, so the latest of them stands for all.
+	// The returns of a problem share its mute, so only the latest of them is listed.
 	var ids, choices, muted []string
 	for _, in := range r.Incidents.Nodes {
 		problem := fmt.Sprint(in.Cause.Node.Name, in.Cause.Kind, in.Mute.Until)

@@ -67,7 +67,7 @@ func (j *job) check(ctx context.Context, s *state) error {
 		return err
 	}
 	switch {
-	case s.Replicas == len(s.pods):
+	case !s.changesSize():
 	case s.Component == gatewayComponent:
 		if err := j.changeGateways(ctx, s, membership.Change{}); err != nil {
 			return fmt.Errorf("gateway.replicas: %w", err)
@@ -89,11 +89,14 @@ var errOtherToken = errors.New("cluster-token: pods with the new value could not
 	"first set it to 'OLD NEW', then to 'NEW OLD', and then to 'NEW'. " +
 	"Or set rollout.allowDowntime=true for one upgrade, which restarts all pods at once")
 
+// changesSize reports whether pods are added or removed. A StatefulSet that somebody has scaled to zero only resumes.
+func (s *state) changesSize() bool { return len(s.pods) > 0 && s.Replicas != len(s.pods) }
+
 // checkPods returns an error if the pods are in no state for the planned change.
 func (s *state) checkPods(allowDowntime bool) error {
 	// A single pod with another token was restarted after a change of the Secret. The rollout repairs it.
 	strangers := s.count(func(p pod) bool { return p.otherToken })
-	changesSize := s.Replicas != len(s.pods)
+	changesSize := s.changesSize()
 	if strangers > s.count(pod.works) {
 		if changesSize {
 			return fmt.Errorf("%s.replicas: replace the cluster token in a separate upgrade", s.Component)
