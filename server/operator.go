@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"headwater/graph"
 	"headwater/graph/view"
@@ -24,6 +25,14 @@ func (o regionOperator) Copies(context.Context) ([]operator.Copy, []view.Gap, er
 	if s.standbys != nil {
 		copies[0].Address = cmp.Or(s.standbys.Roster().Primary.Address, s.Address())
 		copies = append(copies, s.standbys.Standbys()...)
+	}
+
+	// A copy that has been down since a takeover, or for long, is no longer in the roster.
+	for _, address := range s.config.Failover {
+		isListed := slices.ContainsFunc(copies, func(c operator.Copy) bool { return c.Address == address })
+		if !isListed && s.standbys.Roster().Primary.Address != "" { // otherwise it may be this copy's own
+			copies = append(copies, operator.Copy{Region: s.config.Region, Address: address})
+		}
 	}
 	return copies, nil, nil
 }

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"encoding/json"
 	"regexp"
 	"strings"
 	"testing"
@@ -37,6 +38,8 @@ func TestWorkingOnIncidents(t *testing.T) {
 	want("--state open", 0, "0 matching incidents")
 	if _, text := runLine(t, url, "admin audit"); strings.Count(text, "incident.act") != 3 {
 		t.Errorf("the audit trail is\n%s", text)
+	} else {
+		wantParts(t, text, "load: acknowledge", "load: assign to team:data", "copy: mute until")
 	}
 
 	// The history has an incident with its actions. Its return is a new one, which only a mute still covers.
@@ -63,4 +66,42 @@ func TestWorkingOnIncidents(t *testing.T) {
 	}
 	want("mute load --until 100d", 1, "at most 90 days")
 	want("--state closed", 1, "not one of open, acknowledged")
+}
+
+func TestPagesOfIncidentsStayWhileTheyAreWorkedOn(t *testing.T) {
+	t.Parallel()
+	url, jobs := serveForTest(t), strings.Fields("a b c d e")
+	for _, job := range jobs {
+		post(t, url, notifyRun(job, "source", "of_"+job, time.Now(), time.Now(), "FAIL"))
+	}
+	settle(t, url)
+	api, visited := client{server: url}, 0
+	for after, more := "", true; more; {
+		var response struct {
+			Data struct {
+				Incidents struct {
+					Nodes    []struct{ ID string }
+					PageInfo struct {
+						EndCursor   string
+						HasNextPage bool
+					}
+				}
+			}
+		}
+		const query = `query($after: String) { incidents(first: 2, after: $after, filter: {states: OPEN}) {
+			nodes { id } pageInfo { endCursor hasNextPage } } }`
+		body, _ := json.Marshal(map[string]any{"variables": map[string]string{"after": after}, "query": query})
+		if err := api.do(t.Context(), "POST", "/graphql", body, &response); err != nil {
+			t.Fatal(err)
+		}
+		page := response.Data.Incidents
+		for _, in := range page.Nodes {
+			runLine(t, url, "incidents ack --note postgres://bob:hunter2@db/shop "+in.ID)
+			visited++
+		}
+		after, more = page.PageInfo.EndCursor, page.PageInfo.HasNextPage
+	}
+	if _, text := runLine(t, url, "incidents"); visited != len(jobs) || strings.Contains(text, "hunter2") {
+		t.Errorf("visited %d of\n%s", visited, text)
+	}
 }

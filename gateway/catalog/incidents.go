@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"iter"
 	"slices"
+	"strings"
 	"time"
 
 	"headwater/graph"
@@ -100,8 +101,19 @@ func (c ActOnIncident) apply(d *draft) error {
 	a := c.IncidentAction
 	a.Version, a.Who, a.At = d.version+1, d.who, d.at
 	setEntry(d, &d.incidentActions, a.key(), a)
-	d.subject = a.Cause.Of.Graph().String()
+	d.subject = a.Cause.Of.Graph().String() + ": " + a.summary()
 	return nil
+}
+
+// summary says in a few words what was done.
+func (a IncidentAction) summary() string {
+	switch a.Verb {
+	case Assign:
+		return "assign to " + a.Assignee
+	case Mute:
+		return "mute until " + time.Unix(0, a.Until).UTC().Format(time.RFC3339)
+	}
+	return strings.ToLower(string(a.Verb))
 }
 
 // IncidentActions returns the last 5000 actions, oldest first.

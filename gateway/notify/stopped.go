@@ -81,7 +81,22 @@ func (e *detection) findStops(ctx context.Context) error {
 		return nil
 	})
 	e.note("", false, slices.Concat(gaps, more, index.Gaps))
-	return err
+	if err != nil {
+		return err
+	}
+
+	// A problem of a node that has got another name is found under that name, and is not over.
+	for _, id := range e.open {
+		resolved, err := v.Resolve(ctx, id)
+		if err != nil {
+			return err
+		}
+		if resolved != id {
+			e.found.stops[id.String()] = stop{reason: "It was merged with another job or table. " +
+				"If the problem lasts, it is reported under that name."}
+		}
+	}
+	return nil
 }
 
 // stopOf returns why the cause of an incident that is over had stopped by then, or "". A test of a data store does not

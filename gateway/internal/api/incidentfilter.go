@@ -10,6 +10,22 @@ import (
 	"headwater/graph/view"
 )
 
+// pageOfIncidents returns a page of the incidents that match a filter. Cursors refer to the list of all incidents, so
+// that acting on those of one page does not move the next.
+func (a *runAnalysis) pageOfIncidents(
+	ctx context.Context, p page, all []incident, f *IncidentFilter,
+) (*IncidentConnection, []incident, error) {
+	start, _ := pageBounds(p, all, incident.key)
+	matching, err := a.filterIncidents(ctx, all, f)
+	from, _ := slices.BinarySearchFunc(matching, start, func(in incident, index int) int { return in.index - index })
+	shown := matching[from:min(from+p.first, len(matching))]
+	return &IncidentConnection{
+		Nodes: make([]*Incident, 0, len(shown)), TotalCount: new(len(matching)),
+		cursor:      func(i int) string { return p.cursor(shown[i].index, shown[i].key()) },
+		hasPrevious: from > 0, hasNext: from+len(shown) < len(matching),
+	}, shown, err
+}
+
 // filterIncidents returns the incidents that match all parts of a filter, which may be nil.
 func (a *runAnalysis) filterIncidents(ctx context.Context, all []incident, f *IncidentFilter) ([]incident, error) {
 	if f == nil {

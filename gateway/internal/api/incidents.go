@@ -32,6 +32,8 @@ type incident struct {
 	cause.Incident
 	endangers []*deadline.Prediction
 	triage    triage.Status
+	// index is its position among all incidents.
+	index int
 }
 
 func (in incident) key() string {
@@ -73,11 +75,10 @@ func (q *query) Incidents(
 	if err != nil {
 		return nil, fmt.Errorf("incidents: %w", err)
 	}
-	if found, err = a.filterIncidents(ctx, found, filter); err != nil {
+	list, shown, err := a.pageOfIncidents(ctx, p, found, filter)
+	if err != nil {
 		return nil, err
 	}
-
-	list, shown := newConnection[*Incident](p, found, incident.key)
 	if err := a.loadIncidents(ctx, shown); err != nil {
 		return nil, fmt.Errorf("incidents: %w", err)
 	}
@@ -92,7 +93,6 @@ func (q *query) Incidents(
 		in.addTriage(converted, a.at)
 		list.Nodes = append(list.Nodes, converted)
 	}
-	list.TotalCount = new(len(found))
 	list.coverage, err = a.coverageOf(ctx, all, b)
 	return list, err
 }
@@ -160,9 +160,9 @@ func (a *runAnalysis) findIncidents(ctx context.Context, from time.Time, all *ex
 		}
 	}
 
-	actions, err := triage.Load(readCtx, a.catalogState(ctx), a.view)
+	actions, err := a.incidentActions(readCtx)
 	for i, in := range incidents {
-		incidents[i].triage = actions.Of(&in.Cause.Problem, a.at)
+		incidents[i].triage, incidents[i].index = actions.Of(&in.Cause.Problem, a.at), i
 	}
 	return incidents, err
 }

@@ -13,8 +13,10 @@ import (
 	"headwater/analysis/health"
 	"headwater/gateway/catalog"
 	"headwater/gateway/internal/triage"
+	"headwater/gateway/policy"
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/ingest/redact"
 )
 
 // incidentID returns the ID of the incident that a problem causes: its node, its beginning, and what kind it is.
@@ -90,7 +92,7 @@ func (m *mutation) actOnIncident(
 	if isOver(p, a.at) && !outlasts {
 		return nil, badInput("incident: it has been over since %s", formatTime(p.Until))
 	}
-	action.Cause, action.Note = triage.CauseOf(name, p), strings.TrimSpace(deref(note))
+	action.Cause, action.Note = triage.CauseOf(name, p), redact.Text(strings.TrimSpace(deref(note)))
 	return m.change(ctx, id, catalog.ActOnIncident{IncidentAction: action})
 }
 
@@ -127,6 +129,44 @@ func (m *mutation) MuteIncident(ctx context.Context, incident string, until, not
 		action.Verb, action.Until = catalog.Mute, end.UnixNano()
 	}
 	return m.actOnIncident(ctx, incident, action, note, id)
+}
+
+// incidentActions returns all actions. Those on a hidden node belong to its placeholder, and their texts are withheld.
+func (a *runAnalysis) incidentActions(ctx context.Context) (triage.Actions, error) {
+	v := a.view.restricted
+	all, err := triage.Load(ctx, a.catalogState(ctx), concealingResolver{a.view})
+	for id, actions := range all {
+		if v == nil || !isPlaceholder(v, id) {
+			continue
+		}
+		for i, action := range actions {
+			actions[i].Note, actions[i].Assignee = withheldIfSet(action.Note), withheldIfSet(action.Assignee)
+		}
+	}
+	return all, err
+}
+
+func isPlaceholder(v *policy.View, id graph.ID) bool {
+	_, revealed := v.Unrestricted(id)
+	return revealed[0] != id
+}
+
+func withheldIfSet(text string) string {
+	if text == "" {
+		return ""
+	}
+	return graph.Withheld
+}
+
+// A concealingResolver resolves the IDs in the catalog to those that the reader knows.
+type concealingResolver struct{ view *sharedView }
+
+func (r concealingResolver) Resolve(ctx context.Context, id graph.ID) (graph.ID, error) {
+	shown, err := r.view.restricted.Conceal(ctx, id)
+	if err != nil {
+		return id, err
+	}
+	return r.view.Resolve(ctx, shown[0])
 }
 
 // state returns the state of an incident at a time.
