@@ -76,7 +76,7 @@ func (p *Platform) addTaggedReads(ctx context.Context, now time.Time) error {
 	} {
 		messages = append(messages, map[string]any{"query": map[string]any{
 			"namespace": "hive://metastore.shop.example:9083", "user": q.user, "statement": q.statement,
-			"time": now.AddDate(0, 0, -1).Add(-time.Duration(i) * time.Minute),
+			"time": now.UTC().Truncate(24 * time.Hour).Add(-12*time.Hour - time.Duration(i)*time.Minute),
 		}})
 	}
 	body, err := json.Marshal(messages)

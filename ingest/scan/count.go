@@ -12,7 +12,6 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest"
-	"headwater/ingest/internal/program"
 	"headwater/ingest/metadata"
 	"headwater/ingest/task"
 	"headwater/internal/doubt"
@@ -118,7 +117,6 @@ func (s *scanner) countLineage() {
 	tables := s.tables()
 	s.countReports(tables)
 	sourced, traced := map[graph.Name]bool{}, map[graph.Name]map[string]bool{}
-	isBlurred := map[graph.Name]bool{} // a program computes its rows, and the columns were lost on the way
 	write := func(n graph.Name, hasSource bool) map[string]bool {
 		if tables[n], sourced[n] = true, sourced[n] || hasSource; traced[n] == nil {
 			traced[n] = map[string]bool{}
@@ -128,9 +126,7 @@ func (s *scanner) countLineage() {
 	for _, j := range s.jobs {
 		for _, step := range j.steps {
 			for _, out := range step.Outputs {
-				n := nameOf(out.Ref)
-				columns := write(n, step.SQL == "" && len(step.Inputs) > 0 || s.fills(j, &step, program.Originated))
-				isBlurred[n] = isBlurred[n] || isByTable(out) && s.fills(j, &step, program.Computed)
+				columns := write(nameOf(out.Ref), step.SQL == "" && len(step.Inputs) > 0)
 				for _, c := range out.Columns {
 					columns[strings.ToLower(c.Name)] = columns[strings.ToLower(c.Name)] || len(c.From) > 0
 				}
@@ -163,7 +159,7 @@ func (s *scanner) countLineage() {
 	}
 	counts := &s.listing.Counts
 	counts.Tables, counts.Written = len(tables), len(traced)
-	s.countDoubts(tables, sourced, isBlurred)
+	s.countDoubts(tables, sourced)
 	for n, columns := range traced {
 		if sourced[n] {
 			counts.Sourced++
@@ -189,7 +185,7 @@ func (s *scanner) countLineage() {
 }
 
 // countDoubts counts what is not understood, as the report on quality does. written has whether each written table has a source.
-func (s *scanner) countDoubts(tables, written, isBlurred map[graph.Name]bool) {
+func (s *scanner) countDoubts(tables, written map[graph.Name]bool) {
 	leads := doubt.OfTwins(doubt.PossibleTwins(maps.Keys(written), maps.Keys(tables)), nil)
 	for i := range s.listing.Unread {
 		leads = append(leads, doubt.OfUnread(s.name, &s.listing.Unread[i]))
@@ -197,7 +193,7 @@ func (s *scanner) countDoubts(tables, written, isBlurred map[graph.Name]bool) {
 	known := doubt.Knowledge{Parts: []*doubt.Part{{Leads: leads}}}
 	t := known.Tally(func(yield func(doubt.Written) bool) {
 		for n, sourced := range written {
-			if !yield(doubt.Written{ID: n.ID(), Name: n.Name, Sourced: sourced && !isBlurred[n]}) {
+			if !yield(doubt.Written{ID: n.ID(), Name: n.Name, Sourced: sourced}) {
 				return
 			}
 		}

@@ -132,10 +132,10 @@ func (repo *Repository) Read(env Env, p Program) *Result {
 		}
 		r.finishTasks()
 		r.reportUnknownOrigins(&r.result.Work)
-		r.noteFills(&r.result.Work)
+		r.noteCopies(&r.result.Work)
 		for _, t := range r.result.Tasks {
 			r.reportUnknownOrigins(&t.Work)
-			r.noteFills(&t.Work)
+			r.noteCopies(&t.Work)
 		}
 		r.reportMistakes(source)
 		repo.record(p.Path, reached, r.Traces)

@@ -33,8 +33,6 @@ type Transfer struct {
 	ByPosition bool
 	// isGenerated is set if the program lists the rows or makes them up.
 	isGenerated bool
-	// isDescribed is set if a rule of the user says all that there is to know about it.
-	isDescribed bool
 }
 
 // A Source is a data store, or else a query. It is one kind of eval.Rows, and a DataFrame of Spark is the other.

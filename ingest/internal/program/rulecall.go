@@ -260,7 +260,6 @@ func (c *ruleCall) write(to side, targets []storeName, values ...eval.Value) {
 // store adds a transfer to a data store, unless that is not known.
 func (c *ruleCall) store(to side, target storeName, t Transfer, values ...eval.Value) {
 	if t.To = to.ref(target); t.To.Name != "" {
-		t.isDescribed = !c.isBuiltIn
 		to.noteInsert(t.To, values...)
 		c.r.transfer(t, values...)
 	}

@@ -25,40 +25,19 @@ type Traces struct {
 	Declared []string
 	// Unfinished are the files that it had loaded, read or listed when it exceeded a limit.
 	Unfinished []string
-	// Fills say how its transfers fill their data stores, where the lineage does not show that.
-	Fills []Fill
+	// Copies are the transfers that keep all columns of their source, under the same names.
+	Copies []Copy
 }
 
-// A Fill is the way in which a transfer fills a data store. The names are as the program has them.
-type Fill struct {
-	Kind FillKind
-	// From is empty unless the kind is Copied.
-	From, To string
-}
+// A Copy has the names of two data stores, as the program has them.
+type Copy struct{ From, To string }
 
-// A FillKind says what is known about the rows of a transfer.
-type FillKind int
-
-const (
-	// Copied rows have all columns of their source, under the same names.
-	Copied FillKind = iota
-	// Originated rows are known to come from no data store.
-	Originated
-	// Computed rows come from known data stores, through code that has not been followed by column.
-	Computed
-)
-
-// noteFills adds those of some work to the traces.
-func (t *Traces) noteFills(w *Work) {
+// noteCopies adds those of some work to the traces.
+func (t *Traces) noteCopies(w *Work) {
 	for _, x := range w.Transfers {
-		switch {
-		case x.To.Name == "":
-		case x.isGenerated:
-			t.Fills = append(t.Fills, Fill{Kind: Originated, To: x.To.Name})
-		case x.IsCopy && x.Unchanged && x.Columns == nil:
-			t.Fills = append(t.Fills, Fill{Kind: Copied, From: x.From[0].Table.Name, To: x.To.Name})
-		case x.From != nil && !x.Unchanged && !x.isDescribed:
-			t.Fills = append(t.Fills, Fill{Kind: Computed, To: x.To.Name})
+		isWhole := x.IsCopy && x.Unchanged && x.Columns == nil
+		if isWhole && x.To.Name != "" && !x.isGenerated {
+			t.Copies = append(t.Copies, Copy{x.From[0].Table.Name, x.To.Name})
 		}
 	}
 }
@@ -82,7 +61,7 @@ func (repo *Repository) record(program string, reached []eval.Position, t Traces
 		slices.Concat(before.Followed, t.Followed), slices.Concat(before.Confined, t.Confined),
 		slices.Concat(before.Reaches, t.Reaches), union(before.Described, t.Described),
 		union(before.Declared, t.Declared),
-		union(before.Unfinished, t.Unfinished), slices.Concat(before.Fills, t.Fills),
+		union(before.Unfinished, t.Unfinished), slices.Concat(before.Copies, t.Copies),
 	}
 }
 

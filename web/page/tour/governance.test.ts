@@ -86,7 +86,7 @@ test('a report is filtered and sorted, and a link restores it', {timeout: patien
   await eventually(() => page.getByRole('button', {name: 'team:web'}).count()).toBe(0)
   expect(await page.getByRole('searchbox', {name: 'Owner'}).inputValue()).toBe('team:finance')
   await click('Heat')
-  await click('Reads')
+  await page.getByRole('columnheader').getByRole('button', {name: 'Reads', exact: true}).click()
   await page.getByText('Options', {exact: true}).click()
   await page.getByLabel('days').fill('7')
   await page.keyboard.press('Enter')

@@ -1,7 +1,5 @@
 package scan
 
-// This file uses what programs and rules tell about their transfers beside the lineage.
-
 import (
 	"cmp"
 	"slices"
@@ -11,8 +9,8 @@ import (
 	"headwater/ingest/task"
 )
 
-// fills reports whether a step of a job is a transfer of some kind.
-func (s *scanner) fills(j *job, step *task.Step, kind program.FillKind) bool {
+// isCopy reports whether a step of a job copies all columns of a data store.
+func (s *scanner) isCopy(j *job, step *task.Step) bool {
 	if step.SQL != "" || len(step.Outputs) != 1 {
 		return false
 	}
@@ -20,9 +18,8 @@ func (s *scanner) fills(j *job, step *task.Step, kind program.FillKind) bool {
 	isOnly := func(name string, list []task.Dataset) bool {
 		return len(list) == 1 && (name == list[0].Name || strings.HasSuffix(list[0].Name, "."+name))
 	}
-	return slices.ContainsFunc(s.programs.TracesOf(cmp.Or(j.program, j.File)).Fills, func(f program.Fill) bool {
-		hasSource := kind != program.Copied || isOnly(f.From, step.Inputs)
-		return f.Kind == kind && isOnly(f.To, step.Outputs) && hasSource
+	return slices.ContainsFunc(s.programs.TracesOf(cmp.Or(j.program, j.File)).Copies, func(c program.Copy) bool {
+		return isOnly(c.From, step.Inputs) && isOnly(c.To, step.Outputs)
 	})
 }
 
@@ -31,7 +28,7 @@ func (s *scanner) fills(j *job, step *task.Step, kind program.FillKind) bool {
 func (s *scanner) completeCopies(j *job) {
 	for i := range j.steps {
 		step := &j.steps[i]
-		if !s.fills(j, step, program.Copied) || len(step.Outputs[0].Columns) > 0 {
+		if !s.isCopy(j, step) || len(step.Outputs[0].Columns) > 0 {
 			continue
 		}
 		from, out := step.Inputs[0].Ref, &step.Outputs[0]
