@@ -40,6 +40,7 @@ func TestActionsOnIncidentsSurviveKills(t *testing.T) {
 	c.region.kill(t)
 	c.region.start(t)
 	successor := c.awaitLeader(t)
+	leader.start(t)
 	eventually(t, "the successor has the actions", func() bool {
 		return strings.Contains(output(t, successor.url, "incidents --state muted"), "acknowledged by")
 	})
