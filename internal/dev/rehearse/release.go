@@ -118,7 +118,7 @@ func (r *release) fails(what, words, verb string, args ...string) {
 		twoDown := stopWatching()
 		log.Printf("       %s: %s: Helm says:\n%s", r.name, what, strings.TrimSpace(out))
 		if err == nil || !strings.Contains(out, words) {
-			return fmt.Errorf("Helm does not fail with %q", words)
+			return fmt.Errorf("there is no error with %q", words)
 		}
 		if verb == "install" {
 			return nil

@@ -54,7 +54,7 @@ type answer struct {
 
 // ask asks the pod at an address. One that does not respond gets the zero answer.
 func (m members) ask(ctx context.Context, address string) (a answer) {
-	header, err := m.get(ctx, "http://"+address+"/readyz")
+	header, _ := m.get(ctx, "http://"+address+"/readyz") // it has its role whatever the status is
 	a.primary = header.Get("Headwater-Role") == "primary"
 	if header == nil || !m.hasClusterToken {
 		return a
@@ -63,11 +63,11 @@ func (m members) ask(ctx context.Context, address string) (a answer) {
 	// Each side checks the other's token in the handshake. A second failure, of a pod that still responds without TLS,
 	// rules out a restart.
 	for range 2 {
-		if _, err = m.get(ctx, "https://"+address+"/healthz"); err == nil || errors.Is(err, context.DeadlineExceeded) {
+		if _, err := m.get(ctx, "https://"+address+"/healthz"); err == nil || errors.Is(err, context.DeadlineExceeded) {
 			return a
 		}
 	}
-	_, err = m.get(ctx, "http://"+address+"/healthz")
+	_, err := m.get(ctx, "http://"+address+"/healthz")
 	a.otherToken = err == nil
 	return a
 }

@@ -23,7 +23,7 @@ import (
 var regionNames = []string{"eu", "us", "ap"}
 
 // aboutTheCluster has the queries whose answers describe the regions or the rules that join them, which one server has not.
-var aboutTheCluster = []string{"regions", "catalog", "catalogFile", "compareCatalogFile"}
+var aboutTheCluster = []string{"regions", "catalog", "catalogFile", "compareCatalogFile", "regionCopies", "deadLetters"}
 
 // aboutTheGraph has all others. A new query must be added to one of the lists.
 var aboutTheGraph = strings.Fields(`node search browse incidents reports report lineage overview recentChanges runs health rootCause deadlines usage reads
