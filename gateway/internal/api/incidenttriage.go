@@ -13,7 +13,6 @@ import (
 	"headwater/analysis/health"
 	"headwater/gateway/catalog"
 	"headwater/gateway/internal/triage"
-	"headwater/gateway/policy"
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/ingest/redact"
@@ -133,10 +132,9 @@ func (m *mutation) MuteIncident(ctx context.Context, incident string, until, not
 
 // incidentActions returns all actions. Those on a hidden node belong to its placeholder, and their texts are withheld.
 func (a *runAnalysis) incidentActions(ctx context.Context) (triage.Actions, error) {
-	v := a.view.restricted
 	all, err := triage.Load(ctx, a.catalogState(ctx), concealingResolver{a.view})
 	for id, actions := range all {
-		if v == nil || !isPlaceholder(v, id) {
+		if !a.view.restricted.IsPlaceholder(id) {
 			continue
 		}
 		for i, action := range actions {
@@ -144,11 +142,6 @@ func (a *runAnalysis) incidentActions(ctx context.Context) (triage.Actions, erro
 		}
 	}
 	return all, err
-}
-
-func isPlaceholder(v *policy.View, id graph.ID) bool {
-	_, revealed := v.Unrestricted(id)
-	return revealed[0] != id
 }
 
 func withheldIfSet(text string) string {
