@@ -15,19 +15,6 @@ import (
 	"headwater/internal/retry"
 )
 
-const (
-	// troubleTime is how long a pod may fail to run, or a volume to grow, before the rollout stops. It is below Helm's
-	// default timeout, after which Helm would not show the reason.
-	troubleTime = 3 * time.Minute
-	// calmTime is how long a container must run before its trouble counts as over.
-	calmTime = 30 * time.Second
-	// startTime is how long a pod that runs may take to get ready. It is the time that the startup probe allows.
-	startTime = time.Hour
-	// failoverTime is how long the primary is kept while it could not hand over. A removed standby counts for 30
-	// seconds.
-	failoverTime = time.Minute
-)
-
 // roll is the job that runs after Helm has changed the StatefulSets.
 func (j *job) roll(ctx context.Context) error {
 	errs := make([]error, len(j.Sets))
@@ -115,55 +102,35 @@ func (s *state) isSafeToResume() bool {
 
 // rollSet takes steps until a Set is as planned.
 func (j *job) rollSet(ctx context.Context, set Set) error {
-	r := setRollout{job: j, set: set}
-	for progressed, moving := time.Now(), time.Now(); ; retry.Sleep(ctx, pollInterval) {
+	r := setRollout{job: j, set: set, patience: newPatience(time.Now())}
+	for ; ; retry.Sleep(ctx, pollInterval) {
 		next, err := r.advance(ctx)
 		if err != nil { // the API server and the gateways may fail for a moment
 			next = step{awaits: err.Error(), stuck: true}
 		}
-		switch {
-		case len(next.replace) > 0:
-			progressed, moving = time.Now(), time.Now()
-		case next.awaits == "":
+		if len(next.replace) == 0 && next.awaits == "" {
 			j.log.Printf("%s is up to date", set.Name)
 			return nil
-		case next.stuck && time.Since(moving) > troubleTime, time.Since(progressed) > startTime:
-			return errors.Join(errors.New(next.awaits), r.abandon(ctx))
-		case !next.stuck && time.Since(r.lastStuck) > calmTime:
-			moving = time.Now()
 		}
-		r.note(next)
+		now := time.Now()
+		if !r.patience.lasts(next, now) {
+			return errors.Join(errors.New(next.awaits), r.abandon(ctx))
+		}
+		if r.patience.isWorthLogging(next, now) {
+			j.log.Print("waiting: ", next.awaits)
+		}
 	}
 }
 
 // A setRollout is the rollout of one Set.
 type setRollout struct {
 	*job
-	set Set
+	set      Set
+	patience patience
 	// last is the state that was observed last.
 	last *state
-	// lastStuck is when it was last stuck. A container that crashes seems to be starting in between.
-	lastStuck time.Time
-	// keptSince is when the primary was first kept, because it could not hand over.
-	keptSince time.Time
 	// trimmed is set once the cluster has no gateways that are not planned.
 	trimmed bool
-	// awaited is what it has waited for since awaitedSince.
-	awaited      string
-	awaitedSince time.Time
-}
-
-// note logs what the rollout waits for, once a minute, if that takes longer than usual.
-func (r *setRollout) note(next step) {
-	if next.stuck {
-		r.lastStuck = time.Now()
-	}
-	if next.awaits != r.awaited || next.awaits == "" {
-		r.awaited, r.awaitedSince = next.awaits, time.Now()
-	} else if time.Since(r.awaitedSince) > time.Minute {
-		r.awaitedSince = time.Now()
-		r.log.Print("waiting: ", next.awaits)
-	}
 }
 
 // advance takes one step, and returns it.
@@ -225,13 +192,7 @@ func (r *setRollout) checkHandover(ctx context.Context, s *state, pods []pod) er
 		return nil
 	}
 	err := r.members.checkFailover(ctx, p.address)
-	if err == nil {
-		return nil
-	}
-	if r.keptSince.IsZero() {
-		r.keptSince = time.Now()
-	}
-	if time.Since(r.keptSince) > failoverTime {
+	if err == nil || !r.patience.keepsPrimary(time.Now()) {
 		return nil
 	}
 	return fmt.Errorf("%s cannot hand over yet: %w", p.name, err)
