@@ -27,13 +27,13 @@ func (a *Analysis) RowClauses(c Clip) (clauses []RowClause) {
 	}
 	o := outlineOf(c.Target.Statement.Tree)
 	write := int32(c.Target.Plan[len(c.Target.Plan)-1].ID)
-	onPath := a.influences(c, write, o)
+	onPath, needed := a.influences(c, write, o)
 	byStart := map[int32]RowClause{}
 	for _, id := range a.r.nodesBelow(write) {
 		n := &a.r.nodes[id]
 		if x, ok := n.tree.(*syntax.Pivot); ok && len(x.For) > 0 {
 			at := x.For[0].Range()
-			clause := RowClause{Text: a.pivotCondition(x), Line: a.Line(at.Start)}
+			clause := RowClause{Text: a.pivotCondition(n, x, needed), Line: a.Line(at.Start)}
 			clause.OnPath = onPath[id] || byStart[at.Start].OnPath
 			clause.Query, clause.Block = o.locate(at)
 			byStart[at.Start] = clause
@@ -62,14 +62,23 @@ func (a *Analysis) RowClauses(c Clip) (clauses []RowClause) {
 	return clauses
 }
 
-// pivotCondition returns the part of a PIVOT that selects the rows for each of its columns.
-func (a *Analysis) pivotCondition(x *syntax.Pivot) string {
+// pivotCondition returns the part of a PIVOT that selects the rows for the needed columns, or for all of its columns
+// if only grouping keys are needed.
+func (a *Analysis) pivotCondition(n *planNode, x *syntax.Pivot, needed map[int32]bool) string {
 	var keys, values []string
 	for _, e := range x.For {
 		keys = append(keys, syntax.Flat(a.Text, a.Script.Dialect, e.Range(), nil))
 	}
+	var pivoted []int32
+	if n.clauseRefs != nil {
+		pivoted = n.pivoted
+	}
+	isNeeded := func(column int32) bool { return needed[column] }
+	all, each := !slices.ContainsFunc(pivoted, isNeeded), len(x.Aggregates)
 	for i := range x.In {
-		values = append(values, syntax.Flat(a.Text, a.Script.Dialect, x.In[i].Span, nil))
+		if all || slices.ContainsFunc(pivoted[i*each:(i+1)*each], isNeeded) {
+			values = append(values, syntax.Flat(a.Text, a.Script.Dialect, x.In[i].Span, nil))
+		}
 	}
 	text := "PIVOT FOR " + strings.Join(keys, ", ")
 	if len(values) > 0 { // otherwise the values come from the data

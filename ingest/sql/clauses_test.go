@@ -26,7 +26,9 @@ func TestRowClauses(t *testing.T) {
 		{"select a.x from p left join (select * from e where k) a on a.id = p.id", "a:k"},
 		{"with p as (select id, v from t where b), a as (select id from p where v) " +
 			"select p.v from p left join a on a.id = p.id", "p:b | [a:v]"},
-		{"select a from t pivot (avg(v) for k in ('a' as a, 'b'))", "PIVOT FOR k IN ('a' as a, 'b')"},
+		{"select a from t pivot (avg(v) for k in ('a' as a, 'b'))", "PIVOT FOR k IN ('a' as a)"},
+		{"select a + c x from t pivot (avg(v) for k in ('a', 'b', 'c'))", "PIVOT FOR k IN ('a', 'c')"},
+		{"select g from (select g, k, v from t) pivot (avg(v) for k in ('a', 'b'))", "PIVOT FOR k IN ('a', 'b')"},
 		{"select v, (select max(x) from e where e.k) m from p", "[(subquery):e.k]"},
 		{"select (select max(x) from e where e.k) m from p", "(subquery):e.k"},
 	} {

@@ -18,8 +18,8 @@ type influenceFinder struct {
 	found, whole map[int32]bool
 }
 
-// influences returns these operators for the columns of a clip.
-func (a *Analysis) influences(c Clip, write int32, o *outline) map[int32]bool {
+// influences returns these operators for the columns of a clip, and the columns that these need.
+func (a *Analysis) influences(c Clip, write int32, o *outline) (operators, columns map[int32]bool) {
 	f := influenceFinder{
 		r: a.r, outline: o, columns: map[int32]bool{}, computing: map[int32]bool{}, items: map[syntax.Node]bool{},
 	}
@@ -32,7 +32,7 @@ func (a *Analysis) influences(c Clip, write int32, o *outline) map[int32]bool {
 		known, f.found, f.whole = len(f.columns), map[int32]bool{}, map[int32]bool{}
 		f.visit(write, known == 0)
 	}
-	return f.found
+	return f.found, f.columns
 }
 
 func (f *influenceFinder) need(id int32) {

@@ -50,7 +50,8 @@ func (f *fromBuilder) bindPivot(x *syntax.Pivot) int32 {
 	for i := range x.In {
 		for k := range x.Aggregates {
 			name := r.pivotName(&x.In[i], &x.Aggregates[k], len(x.Aggregates))
-			valueColumns = append(valueColumns, outputColumn{name, values[k], false})
+			id, refs := r.newColumn(r.columns[values[k]]), r.ensureClauseRefs(node)
+			valueColumns, refs.pivoted = append(valueColumns, outputColumn{name, id, false}), append(refs.pivoted, id)
 		}
 	}
 	list := r.acquireList()

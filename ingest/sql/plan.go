@@ -19,6 +19,7 @@ type planNode struct {
 type clauseRefs struct {
 	columns   []int32    // IDs of all columns in the clause
 	conjuncts []conjunct // for a Filter or Join: its conditions that concern a single scan
+	pivoted   []int32    // for a Pivot: IDs of the columns for each value of its IN list, and each aggregate
 }
 
 // ensureClauseRefs returns the clauseRefs of an operator, and allocates them if they are nil.

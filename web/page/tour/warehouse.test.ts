@@ -32,7 +32,7 @@ afterAll(async () => {
 }, patience)
 
 test.each([
-  ['marts.p.a', "PIVOT FOR k IN ('a' as a, 'b' as b)"],
+  ['marts.p.a', "PIVOT FOR k IN ('a' as a)"],
   ['marts.c.n', 'is computed without the values of any known column'],
 ])('the steps of %s', slow, async (column, text) => {
   await page.goto(`${server.url}/?of=${column}`)
