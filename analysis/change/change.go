@@ -13,8 +13,6 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/view"
-	"headwater/ingest/derive"
-	"headwater/ingest/task"
 	"headwater/internal/columntype"
 	"headwater/internal/mention"
 	"headwater/internal/phrase"
@@ -221,17 +219,10 @@ func compareFacts(was, now *view.Node) (changes []Change) {
 	return changes
 }
 
-// analysisTags only describe headwater's analysis.
-var analysisTags = []string{
-	task.IncompleteTag, derive.TimedOutTag, mention.UnresolvedTag, mention.RemovedTag, mention.PositionalTag,
-	mention.UnclearTag, mention.UnknownTablesTag, mention.TemplateTag, mention.StarTag, mention.MaskedTag,
-	mention.CutTag, mention.UnprobedTag,
-}
-
-// missingTags returns the tags that others lacks, as text, except analysisTags.
+// missingTags returns the tags that others lacks, as text, except those of the analysis.
 func missingTags(tags, others []graph.Tag) (missing []string) {
 	for _, t := range tags {
-		if slices.Contains(analysisTags, t.Name) || slices.Contains(others, t) {
+		if mention.IsAnalysisTag(t.Name) || slices.Contains(others, t) {
 			continue
 		}
 		text := t.Name

@@ -9,7 +9,7 @@ import (
 )
 
 // indexVersion changes with the saved form of an index, and with how texts are split into words.
-const indexVersion = 2
+const indexVersion = 3
 
 // The saved forms of the parts of an index. Arrays are strings here, which gob encodes faster.
 type (

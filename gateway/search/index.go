@@ -106,7 +106,7 @@ func (x *Index) Set(n *view.Node) {
 	for i := range columns {
 		columns[i] = x.columnNumber(n.ID, &all[i])
 	}
-	names, description, class := namesOf(n), clipDescription(n.Facts.Description), x.classNumber(n)
+	names, description, class := namesOf(n), descriptionOf(n), x.classNumber(n)
 	e := entry{id: [16]byte(n.ID[:16]), texts: xxhash.Sum64String(names + "\x00" + description)}
 	if at, ok := x.positions[e.id]; ok {
 		if x.entries[at].texts == e.texts && slices.Equal(x.columnsOf(int(at)), columns) {

@@ -9,6 +9,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/internal/mention"
 )
 
 // maxTerms is how many terms a query may have: one for each bit of a termSet.
@@ -260,7 +261,7 @@ func (q *Query) Matches(n *view.Node) bool {
 		c.name, c.dataStore, c.isColumn = q.matchText(n.Name.Column), c.name, true
 		c.context |= q.matchText(columnContext)
 	}
-	c.description = q.matchText(clipDescription(n.Facts.Description)).terms(atStart)
+	c.description = q.matchText(descriptionOf(n)).terms(atStart)
 	return q.score(c) > 0
 }
 
@@ -286,6 +287,23 @@ func contextOf(n *view.Node) string {
 	}
 	return strings.Join(parts, " ")
 }
+
+// descriptionOf returns the description of a node. That of a data store or process includes the values of its tags.
+func descriptionOf(n *view.Node) string {
+	text := clipDescription(n.Facts.Description)
+	if n.ID.IsColumn() {
+		return text
+	}
+	for _, t := range n.Facts.Tags {
+		if t.Column == "" && t.Value != "" && len(t.Value) <= maxTagValue && !mention.IsAnalysisTag(t.Name) {
+			text += " " + t.Value
+		}
+	}
+	return text
+}
+
+// maxTagValue is the length of the longest value of a tag that is searched. Longer ones are settings or hashes.
+const maxTagValue = 30
 
 // maxDescription is how many bytes of a description are searched.
 const maxDescription = 2000

@@ -158,7 +158,7 @@ func (l *changeLog) add(e *feed.Event) {
 }
 
 func textsOf(n *view.Node) changedNode {
-	names, others := []string{namesOf(n)}, []string{contextOf(n), columnContext, clipDescription(n.Facts.Description)}
+	names, others := []string{namesOf(n)}, []string{contextOf(n), columnContext, descriptionOf(n)}
 	for _, c := range n.AllColumns() {
 		names, others = append(names, c.Path), append(others, clipDescription(c.Description))
 	}

@@ -173,6 +173,23 @@ func TestIndexEqualsScan(t *testing.T) {
 	})
 }
 
+func TestValuesOfTagsAreWords(t *testing.T) {
+	v := newNodes()
+	v.set("shop.users", "id")
+	n := v.byID[v.set("shop.orders", "id")]
+	n.Facts.Tags = []graph.Tag{{Name: "materialized", Value: "incremental"}, {Name: "sql-cut", Value: "users"}}
+	v.byID[n.ID] = n
+	v.index.Set(&n)
+	for _, text := range []string{"incremental", "shop increm"} {
+		if got := v.find(t, NewQuery(text), 10); !slices.Equal(got, []string{"shop.orders"}) {
+			t.Errorf("%s: %v", text, got)
+		}
+	}
+	if got := v.find(t, NewQuery("users"), 10); !slices.Equal(got, []string{"shop.users"}) {
+		t.Errorf("a note of the analysis is searched: %v", got)
+	}
+}
+
 func TestFindSkipsWhatTheViewLacks(t *testing.T) {
 	v := newNodes()
 	for i := range 3 * spareCandidates {

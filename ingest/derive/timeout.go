@@ -5,10 +5,11 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest/sql"
+	"headwater/internal/mention"
 )
 
 // TimedOutTag marks a process whose SQL could not be analyzed in time, or has too many flows.
-const TimedOutTag = "sql-timed-out"
+const TimedOutTag = mention.TimedOutTag
 
 // coarseContent returns what is derived from an analysis that timed out: every output may depend on every input, of
 // those that the process reports or the analysis has met. Its columns and drops are left out, because the rest of the

@@ -75,3 +75,14 @@ const EditsTag = "sql-edits-rows"
 // UnprobedTag marks an endpoint's service if the results of probes are for other versions than the running one. Its
 // value is that version.
 const UnprobedTag = "version-not-probed"
+
+// TimedOutTag marks a process whose SQL could not be analyzed in time.
+const TimedOutTag = "sql-timed-out"
+
+var analysisTags = []string{
+	IncompleteTag, TimedOutTag, UnresolvedTag, RemovedTag, PositionalTag, UnclearTag, UnknownTablesTag, TemplateTag,
+	StarTag, MaskedTag, CutTag, UnprobedTag,
+}
+
+// IsAnalysisTag reports whether a tag only describes Headwater's analysis of a process.
+func IsAnalysisTag(name string) bool { return slices.Contains(analysisTags, name) }
