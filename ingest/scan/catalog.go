@@ -41,6 +41,8 @@ type table struct {
 	partitions int
 	// decode, unless nil, returns the whole table, of which this one has only the name. Only Count sets it.
 	decode func() *table
+	// isExposure is set for a dashboard or an application in a dbt project, which has no columns.
+	isExposure bool
 }
 
 // description returns the described table with a normalized name, or nil.

@@ -173,7 +173,7 @@ func (s *scanner) countLineage() {
 				columns[c] = false // it counts, without lineage
 			}
 		}
-		if len(columns) == 0 {
+		if t := s.catalog.described[n]; len(columns) == 0 && (t == nil || !t.isExposure) {
 			counts.Opaque++
 		}
 		for _, has := range columns {

@@ -205,7 +205,7 @@ func (s *scanner) addExposures(p *project) (jobs []*job) {
 	for _, id := range slices.Sorted(maps.Keys(p.manifest.Exposures)) {
 		x, file := p.manifest.Exposures[id], p.file(dbt.ProjectFile)
 		ref := task.Ref{Namespace: "dbt://" + cmp.Or(x.PackageName, p.Name), Name: cmp.Or(x.Label, x.Name)}
-		t := &table{file: file, DataStore: metadata.DataStore{
+		t := &table{file: file, isExposure: true, DataStore: metadata.DataStore{
 			Ref: ref, Kind: cmp.Or(x.Type, "dashboard"), Description: x.Description, URL: x.URL, Owners: x.Owner.Names(), Tags: map[string]string{},
 		}}
 		for _, tag := range x.Tags {

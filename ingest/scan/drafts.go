@@ -29,6 +29,8 @@ type draft struct {
 	isDoubted bool
 	// keys has the templates for each key of the rule, with the number of calls that suggest them.
 	keys map[string]map[string]int
+	// isUnsure is set if it is open for some table whether it is read or written.
+	isUnsure bool
 	// previewed counts the calls on which it has been tried, and connects the first Adds, which are between tables.
 	previewed, connects int
 	ingest.Draft
@@ -69,6 +71,7 @@ func (d *draft) suggest(c rules.Call, x *tableIndex) (hasData bool) {
 			name = reference(t.schema) + "." + name
 		}
 		add(map[bool]string{true: "writes", false: "reads"}[isWritten(t)], name)
+		d.isUnsure = d.isUnsure || t.isOpen
 	}
 	otherSide := map[bool]string{true: "reads", false: "writes"}[slices.ContainsFunc(tables, isWritten)]
 	if object := objectIn(c); object != "" {
@@ -155,7 +158,11 @@ func (d *draft) text() string {
 	if !unquotedName.MatchString(name) {
 		name = strconv.Quote(name)
 	}
-	text := "- " + string(d.kind) + ": " + name + "\n"
+	text := "- " + string(d.kind) + ": " + name
+	if d.isUnsure && d.keys["sql"] == nil {
+		text += "  # the direction is a guess: check reads and writes"
+	}
+	text += "\n"
 	for _, key := range draftKeys {
 		switch templates := d.templatesFor(key); {
 		case len(templates) == 0:

@@ -90,6 +90,8 @@ type tableArgument struct {
 	// use is what the call most likely does with it. isStated is set if the name of the argument says so.
 	use      mention.Use
 	isStated bool
+	// isOpen is set if neither the names in the call nor its rows tell the use.
+	isOpen bool
 }
 
 const namePart = `(?:[\pL_]|\$\{[^}]*\})(?:[\pL\w-]|\$\{[^}]*\})*`
@@ -177,6 +179,8 @@ func (x *tableIndex) guessUses(c rules.Call, tables []tableArgument) {
 		t := &tables[i]
 		hasWriter := slices.ContainsFunc(t.known, func(n graph.Name) bool { return x.isWritten[n] })
 		t.use, t.isStated = mention.Reads, targetKey.MatchString(t.Name) || sourceKey.MatchString(t.Name)
+		t.isOpen = !t.isStated && !hasTarget && !c.HasRows &&
+			!readingCall.MatchString(name) && !writingCall.MatchString(name)
 		switch {
 		case targetKey.MatchString(t.Name):
 			t.use = mention.Writes
