@@ -45,10 +45,9 @@ func (p *Platform) watchCashReport(ctx context.Context, table catalog.Node, now 
 	rule := catalog.NotificationRule{
 		Name: shop.CashDeadline, Of: table, Upstream: true, Events: catalog.Events(), Receiver: onCall,
 	}
-	_, err := p.Gateways[0].Gateway.Catalog.Change(ctx, catalog.Command{
-		Who: "demo", At: now.AddDate(0, 0, -2).UnixNano(), Change: catalog.SetNotificationRule{NotificationRule: rule},
+	return p.commit(ctx, catalog.Command{
+		At: now.AddDate(0, 0, -2).UnixNano(), Change: catalog.SetNotificationRule{NotificationRule: rule},
 	})
-	return err
 }
 
 // addDeadLetter sets an invalid event aside, as a region does with one from Kafka.

@@ -281,7 +281,7 @@ func (p *Platform) fillCatalog(ctx context.Context) error {
 // change applies changes to the catalog.
 func (p *Platform) change(ctx context.Context, changes []catalog.Change) error {
 	for _, c := range changes {
-		if _, err := p.Gateways[0].Gateway.Catalog.Change(ctx, catalog.Command{Who: "demo", Change: c}); err != nil {
+		if err := p.commit(ctx, catalog.Command{Change: c}); err != nil {
 			return fmt.Errorf("fill the catalog: %w", err)
 		}
 	}
