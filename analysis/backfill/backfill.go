@@ -258,7 +258,7 @@ func (p *planner) addSteps() {
 		case at != "" && !t.once && !step.UnknownWindow:
 			step.UnknownWindow, step.Doubt = true, "the dates to rerun depend on the unknown date range read by "+at
 		case f.Task.Kind() != graph.ProcessKind:
-			step.Doubt = cmp.Or(step.Doubt, "no task is known to write it")
+			step.Doubt = cmp.Or(step.Doubt, "no job is known to write it")
 		case entries[f.To] != nil:
 			step.Doubt = cmp.Or(step.Doubt, entries[f.To].Doubt())
 		}

@@ -79,7 +79,7 @@ func (p *planner) skipOverwritten(store graph.ID, w, first *writer) bool {
 		return false
 	}
 	step := p.steps[first.task]
-	step.doubt("this task may undo what " + w.name.Name + " wrote to " + p.name(store) + ", which is not run again")
+	step.doubt("this job may undo what " + w.name.Name + " wrote to " + p.name(store) + ", which is not run again")
 	if p.steps[w.task] == nil {
 		p.inactive[w.task] = describeInactive(state)
 		p.steps[w.task] = &Step{

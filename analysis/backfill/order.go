@@ -112,7 +112,7 @@ func (p *planner) order(ctx context.Context, plan *Plan) error {
 				waves[next] = max(waves[next], waves[id])
 			} else if closing := cmp.Or(p.steps[next], step); closing != nil {
 				closing.Sequential = true
-				closing.doubt("this task is part of a cycle whose tasks must run together, one day at a time")
+				closing.doubt("this job is part of a cycle whose jobs must run together, one day at a time")
 			}
 		}
 	}
@@ -142,7 +142,7 @@ func (p *planner) skip(ctx context.Context, g digraph, tasks []graph.ID) (map[gr
 		for _, n := range end.nodes {
 			id := n.ID.Base()
 			if _, changes := p.changes[id]; !changes && p.steps[id] == nil && p.result.Cut == "" && len(p.result.Gaps) == 0 {
-				return nil, &graph.BadInputError{What: fmt.Sprintf("%s: the change does not affect any data store or task at %s", end.argument, n.Name.Name)}
+				return nil, &graph.BadInputError{What: fmt.Sprintf("%s: the change does not affect any data store or job at %s", end.argument, n.Name.Name)}
 			}
 			from = append(from, id)
 			for _, task := range tasks {

@@ -39,7 +39,7 @@ type transfer struct {
 // written returns the days that the runs write.
 func (t transfer) written() Range { return cmp.Or(t.rewritten, t.days).union(t.days) }
 
-const clockDay = "the task uses the current date, so rerunning it now does not write an old partition"
+const clockDay = "the job uses the current date, so rerunning it now does not write an old partition"
 
 func (t transfer) union(o transfer) transfer {
 	if t.column != o.column {
@@ -66,7 +66,7 @@ func unknownWindow(in change, column, why string) transfer {
 // nothing: a task that only deletes from its own output does not read it.
 func transferOf(code *script.Script, from, to graph.ID, in change) (all transfer, ok bool) {
 	if code == nil || !code.Reads(from) && from != to {
-		return unknownWindow(in, "", "the task's SQL is unavailable"), true
+		return unknownWindow(in, "", "the job's SQL is unavailable"), true
 	}
 	if in.column == "" {
 		in.column = guessColumn(code, from)
@@ -92,7 +92,7 @@ func transferOf(code *script.Script, from, to graph.ID, in change) (all transfer
 		}
 	}
 	if !ok && from != to {
-		return unknownWindow(in, "", "the task's SQL does not show this dependency"), true
+		return unknownWindow(in, "", "the job's SQL does not show this dependency"), true
 	}
 	return all, ok
 }
@@ -102,7 +102,7 @@ func constantDay(scans []script.Scan) string {
 	for _, scan := range scans {
 		for _, c := range scan.Conditions {
 			if op, ok := c.Expr.(*syntax.Op); ok && op.Op == "=" && script.Day.MatchString(c.Text) {
-				return c.Text + " may be a filter that applies to only one run; if so, rerun the task for each day"
+				return c.Text + " may be a filter that applies to only one run; if so, rerun the job for each day"
 			}
 		}
 	}
@@ -175,7 +175,7 @@ func copyTransfer(code *script.Script, scan script.Scan, in change, column strin
 	base := baseOf(code.Text, scan, in.column)
 	switch w := windowOf(code.Text, scan, in.column, base); {
 	case base == clock:
-		t.unknown = "the task filters by the current date, so rerunning it now may not write an old partition"
+		t.unknown = "the job filters by the current date, so rerunning it now may not write an old partition"
 	case w.unknown != "":
 		t.runs, t.unknown = Range{in.days.From, Latest}, w.unknown
 	case base != "":

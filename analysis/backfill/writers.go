@@ -136,20 +136,20 @@ func (p *planner) planWriters(store graph.ID, writers []*writer) {
 				p.before = append(p.before, [2]graph.ID{other.task, w.task})
 			}
 			if other.planned && other.role == edits {
-				step.doubt("Headwater cannot tell whether this task runs before or after " + other.name.Name)
+				step.doubt("Headwater cannot tell whether this job runs before or after " + other.name.Name)
 			}
 		}
 		for _, other := range writers {
 			if other != w && !other.planned && w.role <= replaces && !apart(w, other, store) && (other.role <= replaces || w.role == unknownRole && other.role != edits) {
-				step.doubt("this task may overwrite what " + other.name.Name + " writes to " + p.name(store))
+				step.doubt("this job may overwrite what " + other.name.Name + " writes to " + p.name(store))
 			}
 		}
 		switch {
 		case cleared != Range{} && cleared.union(w.days) == cleared:
 		case w.role == appends:
-			step.doubt("this task appends to " + p.name(store) + ", so delete the rows from its earlier runs first")
+			step.doubt("this job appends to " + p.name(store) + ", so delete the rows from its earlier runs first")
 		case w.role == edits && slices.ContainsFunc(w.code.Writes(store), func(t *sql.Target) bool { return len(w.code.Scans(t, store)) > 0 }):
-			step.doubt("this task may update rows of " + p.name(store) + " a second time")
+			step.doubt("this job may update rows of " + p.name(store) + " a second time")
 		}
 	}
 }
@@ -207,7 +207,7 @@ func (p *planner) repeat(store graph.ID, w, first *writer) {
 		p.before = append(p.before, [2]graph.ID{w.task, store})
 	}
 	if w.role == appends && slices.ContainsFunc(first.code.Writes(store), script.InPlace) {
-		step.doubt("this task needs a rerun only if " + first.name.Name + " deletes its rows")
+		step.doubt("this job needs a rerun only if " + first.name.Name + " deletes its rows")
 	}
 }
 

@@ -212,7 +212,7 @@ func (c *chains) predict(core Core) *Prediction {
 	if late, ok := c.late[core.Node]; ok && p.Done && !late.Since.After(p.Due) && !c.now.Before(p.Due) {
 		outlook := phrase.New("HAS_MISSED", "has missed {0}", p.clock(p.Due))
 		p.State, p.Done, p.Finish, p.Outlook = Missed, false, time.Time{}, outlook.String()
-		p.explain(phrase.New("NOT_WRITTEN", "{0}: its tasks ran but did not write the expected data", outlook))
+		p.explain(phrase.New("NOT_WRITTEN", "{0}: its jobs ran but did not write the expected data", outlook))
 	}
 	if !p.Done && (lacking || len(c.gaps) > 0 && len(last) == 0) {
 		// Without the jobs of the missing region, the rest would seem to finish early.

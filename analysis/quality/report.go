@@ -22,9 +22,9 @@ const (
 
 var groupKinds = []report.Kind{
 	{Name: everything.kind, Description: "The whole graph."},
-	{Name: bySystem, Description: "The data stores of one platform, and the tasks that write them."},
-	{Name: byTaskType, Description: "The tasks of one type, and the data stores that they write."},
-	{Name: byOwner, Description: "The tasks and data stores of one owner."},
+	{Name: bySystem, Description: "The data stores of one platform, and the jobs that write them."},
+	{Name: byTaskType, Description: "The jobs of one type, and the data stores that they write."},
+	{Name: byOwner, Description: "The jobs and data stores of one owner."},
 }
 
 // An offence is a kind of offender. The worst come first.
@@ -45,9 +45,9 @@ var offences = [...]report.Kind{
 	flagged:     {Name: "flagged", Finding: true, Description: "A user has flagged one of its incoming edges as wrong or missing."},
 	disagrees:   {Name: "disagrees", Finding: true, Description: "The lineage does not match the audit log."},
 	split:       {Name: "split", Finding: true, Description: "The table is recorded twice because its server has two names."},
-	doubtful:    {Name: "doubtful", Finding: true, Description: "The task could not be fully analyzed."},
+	doubtful:    {Name: "doubtful", Finding: true, Description: "The job could not be fully analyzed."},
 	noSource:    {Name: "no-source", Finding: true, Description: "The asset is important, but has no upstream lineage."},
-	noLineage:   {Name: "no-lineage", Finding: true, Description: "The task has no known inputs or outputs."},
+	noLineage:   {Name: "no-lineage", Finding: true, Description: "The job has no known inputs or outputs."},
 	noColumns:   {Name: "no-columns", Finding: true, Description: "The table has no column-level lineage."},
 	someColumns: {Name: "some-columns", Description: "Some columns have no upstream lineage. They may be constants or row counts."},
 }
@@ -136,7 +136,7 @@ func (r *Result) groupRow(g *group, before *Record) report.Row {
 	}
 	var parts []string
 	for i, counted := range []ratio{g.tasks, g.assets, g.accurate, g.columns} {
-		if text := [...]string{"tasks have lineage", "assets have upstream lineage",
+		if text := [...]string{"jobs have lineage", "assets have upstream lineage",
 			"data stores have no known lineage errors", "columns have upstream lineage"}[i]; counted.all > 0 {
 			parts = append(parts, fmt.Sprintf("%d of %d %s", counted.good, counted.all, text))
 		}
@@ -221,11 +221,11 @@ func (t *rows) Explain(i int) (e report.Explanation) {
 		twin := t.query.Twins[o.node]
 		e.Reason = fmt.Sprintf("Probably a duplicate of %s in %s. To see how to merge them, run headwater doctor", e.Mention(s, twin), s.Name(twin).Namespace)
 	case doubtful:
-		e.Reason = fmt.Sprintf("This task's lineage may be incomplete. See its tag %s for the cause.", t.doubt(o.node))
+		e.Reason = fmt.Sprintf("This job's lineage may be incomplete. See its tag %s for the cause.", t.doubt(o.node))
 	case noLineage:
-		e.Reason = "This task reports no inputs or outputs, and none could be inferred."
+		e.Reason = "This job reports no inputs or outputs, and none could be inferred."
 	case noSource:
-		e.Reason = "This asset has no upstream lineage, and no known task writes to it."
+		e.Reason = "This asset has no upstream lineage, and no known job writes to it."
 		if writers := s.Writers(o.node); len(writers) > 0 {
 			inputs, lack := s.Reads(writers[0]), "the inputs are unknown"
 			exists := func(n snapshot.Node) bool { return !s.Deleted(n) }

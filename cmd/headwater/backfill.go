@@ -87,13 +87,13 @@ func (r *backfillReport) print(out io.Writer) error {
 	case len(r.Steps) > 0:
 		setHeadline(out, "Rerun %s in %s.", plural(len(r.Steps), "job"), plural(r.Steps[len(r.Steps)-1].Wave, "wave"))
 	case len(r.Gaps) > 0 || r.Truncated.Reason != "":
-		w.line("no task was found, but the answer is incomplete")
+		w.line("no job was found, but the answer is incomplete")
 	case len(r.Skipped) == 0 && len(r.Doubts) > 0:
-		w.line("no known task needs to be rerun")
+		w.line("no known job needs to be rerun")
 	case len(r.Skipped) > 0:
-		w.line("all tasks that need a rerun were skipped")
+		w.line("all jobs that need a rerun were skipped")
 	default:
-		w.line("no task needs to be rerun")
+		w.line("no job needs to be rerun")
 	}
 	if len(r.Steps)+len(r.Skipped) == 0 {
 		w.line(examinedLine, "readers")

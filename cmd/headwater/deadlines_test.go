@@ -285,7 +285,7 @@ func TestWhichRunsCountForADeadline(t *testing.T) {
 	for table, want := range map[string]string{
 		"backfill.t1": "MISSED has missed 04:00 UTC, because backfill_a has not started",
 		"hourly.t1":   "MISSED has missed 04:00 UTC, because hourly_a has not started",
-		"again.t1":    "MISSED has missed 04:00 UTC: its tasks ran but did not write the expected data",
+		"again.t1":    "MISSED has missed 04:00 UTC: its jobs ran but did not write the expected data",
 		"weekly.t1":   "SAFE was ready 2h50m before 04:00 UTC",
 		"weekend.t2":  "SAFE was ready 2h50m before 04:00 UTC",
 	} {

@@ -41,7 +41,7 @@ func checkQuality(t *testing.T, intakes [2]string, url string) {
 		return out
 	}
 	// The DAG is no task. The score is 0.4 × (4/5 + 1/2) / 2 + 0.3 × 2/3 + 0.3 × 3/5.
-	const counts = "4 of 5 tasks have lineage, 1 of 2 assets have upstream lineage, 2 of 3 data stores have no " +
+	const counts = "4 of 5 jobs have lineage, 1 of 2 assets have upstream lineage, 2 of 3 data stores have no " +
 		"known lineage errors, 3 of 5 columns have upstream lineage."
 	eventually(t, "the report has all tasks", func() bool { return strings.Contains(csv("--kind all"), counts) })
 	wantParts(t, output(t, url, "report quality"), "Score: 64", "Delay p95: 1.",

@@ -172,7 +172,7 @@ func (m *qualityMeasurement) readAssets(ctx context.Context) error {
 		m.query.Matters = func(n snapshot.Node) bool { return recent[n] }
 	} else {
 		m.notes = append(m.notes, fmt.Sprintf("No writes were recorded in the last %s, so every data store that a "+
-			"task writes counts as an asset.", report.Plural(m.Number(Days), "day")))
+			"job writes counts as an asset.", report.Plural(m.Number(Days), "day")))
 	}
 	return err
 }
@@ -192,7 +192,7 @@ func (m *qualityMeasurement) readParents(ctx context.Context) error {
 	children := slices.DeleteFunc(slices.Collect(s.Processes()), func(n snapshot.Node) bool { return !bare[s.Name(n).Namespace] || m.isGap(s.Name(n).Region) })
 	if len(children) > maxChildren {
 		children = children[:maxChildren] // a random sample, since nodes are sorted by a hash
-		m.notes = append(m.notes, fmt.Sprintf("Parent jobs were looked up for only %d tasks, so some DAGs may count as tasks without lineage.", maxChildren))
+		m.notes = append(m.notes, fmt.Sprintf("Parent jobs were looked up for only %d jobs, so some DAGs may count as jobs without lineage.", maxChildren))
 	}
 	m.query.Parents = map[snapshot.Node]bool{}
 	for batch := range slices.Chunk(children, batchSize) {

@@ -211,12 +211,12 @@ func (m *mutation) SignDeadline(ctx context.Context, name, owner string) (*Catal
 	case len(answer.Gaps) > 0:
 		return nil, gapError("the required finish times could not be computed, because not all regions responded", answer.Gaps)
 	case len(answer.Predictions) > 1:
-		return nil, badInput("name: several tasks are called %q; set a deadline with a unique name on the one you mean", truncate(name))
+		return nil, badInput("name: several jobs are called %q; set a deadline with a unique name on the one you mean", truncate(name))
 	}
 	p := answer.Predictions[0]
 	i := slices.IndexFunc(p.Owners, func(o deadline.Owner) bool { return o.Name == owner })
 	if i < 0 || owner == "" {
-		return nil, badInput("owner: %q owns no task on the chain of %q", truncate(owner), truncate(name))
+		return nil, badInput("owner: %q owns no job on the chain of %q", truncate(owner), truncate(name))
 	}
 	signature := catalog.Signature{Owner: owner, Who: who, At: a.at.UnixNano(), Leads: map[string]int64{}}
 	for _, t := range p.Owners[i].Tasks {
