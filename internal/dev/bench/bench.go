@@ -127,7 +127,7 @@ var optional = []string{"frontend", "year", "doubts", "sizing", "sources", "hist
 var external = []string{
 	"gateway", "sizing", "browse",
 	"queries", "ingest", "sources",
-	"catalog", "growth",
+	"catalog", "growth", "frontend",
 }
 
 // ErrMissed is returned if a result does not meet its requirement.

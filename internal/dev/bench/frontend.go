@@ -72,11 +72,14 @@ func (r *suite) frontendRates(ctx context.Context, program, label string) (rates
 			if err := errors.Join(s.awaitIdle(ctx), s.warmUp(ctx, &c, mix)); err != nil {
 				return err
 			}
-			rate, err := s.measureMix(ctx, &c, mix, label+frontendReaders[i])
-			if err != nil {
+			measure := func() error {
+				rate, err := s.measureMix(ctx, &c, mix, label+frontendReaders[i])
+				rates = append(rates, rate)
 				return err
 			}
-			rates = append(rates, rate)
+			if _, err := s.usageOf(ctx, label+frontendReaders[i], measure, s.processes...); err != nil {
+				return err
+			}
 		}
 		return nil
 	})

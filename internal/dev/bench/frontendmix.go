@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -53,7 +54,7 @@ func (s *site) requestMix(ctx context.Context) (mix []requestKind, hasBatches bo
 		addUI("Details", variables{"of": of})
 		for _, direction := range []string{"UPSTREAM", "DOWNSTREAM"} {
 			addUI("Lineage", variables{
-				"of": of, "direction": direction, "depth": 2, "limit": 1000, "unimportant": false,
+				"of": of, "direction": direction, "depth": 2, "limit": 1000, "unimportant": false, "skipUnseen": true,
 			})
 		}
 		addUI("Neighbours", variables{"of": of})
@@ -125,13 +126,18 @@ func (s *site) schemaFields(ctx context.Context) (map[string]bool, error) {
 					Name string
 					Args []struct{ Name string }
 				}
+				InputFields []struct{ Name string }
 			}
 		}
 	}
-	err := s.admin.ask(ctx, `{ schema: __schema { types { name fields { name args { name } } } } }`, nil, &answer)
+	const query = `{ schema: __schema { types { name fields { name args { name } } inputFields { name } } } }`
+	err := s.admin.ask(ctx, query, nil, &answer)
 	has := map[string]bool{}
 	for _, t := range answer.Schema.Types {
 		has[t.Name+".__typename"] = true
+		for _, f := range t.InputFields {
+			has[t.Name+"."+f.Name] = true
+		}
 		for _, f := range t.Fields {
 			has[t.Name+"."+f.Name] = true
 			for _, a := range f.Args {
@@ -170,11 +176,21 @@ func queriesOfUI(has map[string]bool) (map[string]string, error) {
 	for _, op := range all.Operations {
 		own := &ast.QueryDocument{Operations: ast.OperationList{op}}
 		prune(&op.SelectionSet, has, own)
-		var query strings.Builder
-		formatter.NewFormatter(&query).FormatQueryDocument(own)
-		queries[op.Name] = strings.Join(strings.Fields(query.String()), " ")
+
+		// A variable that only its definition mentions is an error.
+		pruned := oneLine(own)
+		op.VariableDefinitions = slices.DeleteFunc(op.VariableDefinitions, func(v *ast.VariableDefinition) bool {
+			return len(regexp.MustCompile(`\$`+v.Variable+`\b`).FindAllString(pruned, 2)) < 2
+		})
+		queries[op.Name] = oneLine(own)
 	}
 	return queries, nil
+}
+
+func oneLine(d *ast.QueryDocument) string {
+	var query strings.Builder
+	formatter.NewFormatter(&query).FormatQueryDocument(d)
+	return strings.Join(strings.Fields(query.String()), " ")
 }
 
 // prune removes what a server lacks from a selection, and adds the fragments that it uses to a document.
@@ -190,6 +206,11 @@ func prune(set *ast.SelectionSet, has map[string]bool, to *ast.QueryDocument) {
 				return true
 			}
 			s.Arguments = slices.DeleteFunc(s.Arguments, func(a *ast.Argument) bool { return !has[field+"."+a.Name] })
+			for _, a := range s.Arguments {
+				a.Value.Children = slices.DeleteFunc(a.Value.Children, func(c *ast.ChildValue) bool {
+					return a.Value.Kind == ast.ObjectValue && !has[a.Value.Definition.Name+"."+c.Name]
+				})
+			}
 			prune(&s.SelectionSet, has, to)
 		case *ast.InlineFragment:
 			prune(&s.SelectionSet, has, to)
