@@ -1,6 +1,7 @@
 package gateway
 
 import (
+	"cmp"
 	"slices"
 	"sort"
 	"sync"
@@ -19,6 +20,7 @@ import (
 //  3. If it is full it drops the nodes that have not changed for longest, and completeSince moves on.
 type changeTracker struct {
 	lease time.Duration // see Options.Lease
+	limit int           // replaces maxTracked unless it is 0
 
 	mu         sync.Mutex // guards all below
 	generation uint64
@@ -78,7 +80,7 @@ func (c *changeTracker) observe(e *bus.Entry, next bool) {
 	if !next {
 		return
 	}
-	if len(c.recent)+len(e.Touched) > maxTracked {
+	if len(c.recent)+len(e.Touched) > cmp.Or(c.limit, maxTracked) {
 		c.completeSince = max(c.completeSince, c.olderNewest)
 		c.older, c.olderNewest, c.recent = c.recent, c.newest, map[uint64]uint64{}
 	}

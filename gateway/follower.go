@@ -83,14 +83,16 @@ type follower struct {
 	// restart ends the current connection, for the follower to begin again.
 	restart context.CancelFunc
 
-	changes changeTracker
+	changes   changeTracker
+	readIndex readIndex
 }
 
 func newFollower(g *Gateway, r catalog.Region, l Link) *follower {
 	return &follower{
 		g: g, region: r, link: l, progress: make(chan struct{}), retry: make(chan struct{}, 1),
 		changes: changeTracker{lease: g.o.Lease}, made: time.Now(), namespaces: map[string]bool{},
-		pruning: make(chan struct{}, 1),
+		pruning:   make(chan struct{}, 1),
+		readIndex: readIndex{refreshed: changeTracker{lease: g.o.Lease, limit: maxRefreshed}},
 	}
 }
 

@@ -11,6 +11,7 @@
 //	grantor        grants a term to a standby that takes over   grantor.go
 //	follower       reads the change stream of one region       follower.go, checkpoint.go
 //	changeTracker  decides when cached answers are invalid     changetracker.go
+//	readIndex      proves that cached answers are current      readindex.go
 //	sharer         lets regions learn from each other            sharing.go
 //	WaitSettled    waits for regions, and for the sharer         settle.go
 //	reader         the federation, once the catalog is known   reader.go

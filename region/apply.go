@@ -10,6 +10,7 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/plan"
+	"headwater/internal/cluster/touched"
 	"headwater/internal/retry"
 	"headwater/region/bus"
 	"headwater/region/internal/derivation"
@@ -204,7 +205,8 @@ func (n *Node) write(ctx context.Context, before graph.Mark, b *plannedBatch) er
 		return fmt.Errorf("apply from %d: %w", before.Position+1, err)
 	}
 	n.indexes.Apply(&b.Batch)
-	n.touched.Add(&b.Batch)
+	n.touched.Add(&b.Batch, touched.Contributions)
+	n.refreshed.Add(&b.Batch, touched.Refreshes)
 	n.reconciler.Applied(&b.Batch, b.spans)
 	n.Stats.Batches.Add(1)
 	n.Stats.Changes.Add(b.Mark.Revision - before.Revision)

@@ -78,6 +78,7 @@ type Node struct {
 	free      freeSpace
 	listings  listings
 	touched   touched.Log
+	refreshed touched.Log
 	parts
 	// stateTurn has a value while a transaction runs.
 	stateTurn chan struct{}

@@ -16,6 +16,7 @@ import (
 	"headwater/ingest/trace"
 	"headwater/internal/cluster/call"
 	"headwater/internal/cluster/membership"
+	"headwater/internal/cluster/readindex"
 	"headwater/internal/cluster/shared"
 	"headwater/internal/cluster/undo"
 	"headwater/region/bus/embedded"
@@ -125,6 +126,7 @@ func (s *Region) routeGateways() (err error) {
 	undo.Finish.Handle(calls, s.finishRetractions)
 	undo.Method.Handle(calls, s.undoForGateway)
 	shared.Restricted.Handle(calls, func(context.Context, bool) (bool, error) { return s.router.restriction.applies(), nil })
+	readindex.Method.Handle(calls, s.readIndex)
 	regionOperator{s}.serve(calls)
 	s.indexes.words.Serve(calls)
 	s.indexes.firstTags.Serve(calls)

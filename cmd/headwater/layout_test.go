@@ -182,6 +182,7 @@ var layout = map[string][]string{
 	"internal/cachefile":            {},
 	"gateway/internal/crossaliases": {"graph", "graph/plan", "graph/view", "internal/cluster/shared"},
 	"gateway/internal/crossjobs":    {"gateway/border", "graph", "graph/plan", "graph/view", "internal/jobs", "internal/cluster/shared"},
+	"internal/cluster/readindex":    {"graph/view", "internal/cluster/call", "internal/cluster/touched"},
 	"internal/cluster/touched":      {"graph", "graph/plan", "internal/cluster/call"},
 	"internal/cluster/shared":       {"graph/plan", "graph", "internal/cluster/call", "internal/doubt"},
 	// What people have done about incidents.
@@ -223,7 +224,7 @@ var layout = map[string][]string{
 	"internal/identity/environment": {"graph"},
 
 	// A region.
-	"region":                    {"graph", "graph/plan", "graph/view", "ingest", "ingest/declared", "ingest/naming", "ingest/redact", "internal/arrival", "internal/bounds", "internal/cluster/call", "internal/cluster/shared", "internal/cluster/touched", "internal/cluster/undo", "internal/doubt", "internal/identity/dated", "internal/retry", "internal/service/scrub", "region/bus", "region/internal/derivation", "region/internal/fault", "region/internal/forget", "region/internal/index", "region/internal/journal", "region/internal/kepttags", "region/internal/leads", "region/internal/learning", "region/internal/namer", "region/internal/reconcile", "region/internal/retract", "region/log"},
+	"region":                    {"internal/cluster/readindex", "graph", "graph/plan", "graph/view", "ingest", "ingest/declared", "ingest/naming", "ingest/redact", "internal/arrival", "internal/bounds", "internal/cluster/call", "internal/cluster/shared", "internal/cluster/touched", "internal/cluster/undo", "internal/doubt", "internal/identity/dated", "internal/retry", "internal/service/scrub", "region/bus", "region/internal/derivation", "region/internal/fault", "region/internal/forget", "region/internal/index", "region/internal/journal", "region/internal/kepttags", "region/internal/leads", "region/internal/learning", "region/internal/namer", "region/internal/reconcile", "region/internal/retract", "region/log"},
 	"region/internal/reconcile": {"graph", "graph/plan", "graph/view", "ingest/declared", "internal/cluster/shared", "internal/doubt", "internal/identity/dated", "internal/identity/reported", "internal/jobs", "internal/jobs/calendar", "internal/jobs/skipped", "internal/jobs/variation", "internal/retry", "region/internal/activity", "region/internal/fault", "region/internal/index", "region/internal/variants", "region/internal/lifetime", "region/log"},
 	"region/internal/lifetime":  {"internal/jobs", "internal/identity/earlier", "ingest/sql", "graph", "graph/plan", "graph/view"},
 	"region/lifetime":           {"graph", "graph/view", "region/internal/lifetime"},
@@ -276,7 +277,7 @@ var layout = map[string][]string{
 	"access":                  {"graph", "internal/usertext"},
 
 	// Gateways over regions.
-	"gateway":              {"internal/cluster/operator", "analysis/health", "broker", "gateway/api", "gateway/border", "gateway/catalog", "gateway/federation", "gateway/feed", "gateway/internal/fanout", "gateway/internal/sharing", "graph", "graph/view", "ingest/declared", "ingest/naming", "ingest/redact", "ingest/usage", "internal/cluster/call", "internal/cluster/remote", "internal/cluster/shared", "internal/cluster/undo", "internal/doubt", "internal/retry", "member", "region/bus", "region/bus/embedded", "region/bus/kafka", "region/cdc", "region/rpc", "region/term"},
+	"gateway":              {"internal/cluster/readindex", "internal/cluster/touched", "internal/cluster/operator", "analysis/health", "broker", "gateway/api", "gateway/border", "gateway/catalog", "gateway/federation", "gateway/feed", "gateway/internal/fanout", "gateway/internal/sharing", "graph", "graph/view", "ingest/declared", "ingest/naming", "ingest/redact", "ingest/usage", "internal/cluster/call", "internal/cluster/remote", "internal/cluster/shared", "internal/cluster/undo", "internal/doubt", "internal/retry", "member", "region/bus", "region/bus/embedded", "region/bus/kafka", "region/cdc", "region/rpc", "region/term"},
 	"gateway/border":       {"internal/identity/earlier", "gateway/catalog", "graph", "graph/view", "ingest/naming", "internal/cluster/remote", "internal/identity/dated"},
 	"gateway/cache":        {"graph", "graph/view"},
 	"gateway/catalog":      {"internal/accept", "graph", "ingest/naming", "internal/identity/wildcard", "member", "gateway/internal/pattern", "gateway/catalog/internal/gate"},
@@ -286,7 +287,7 @@ var layout = map[string][]string{
 	"gateway/policy":       {"internal/traced", "internal/identity/earlier", "internal/identity/reported", "internal/identity/dated", "ingest/naming", "internal/identity/nametext", "internal/mention", "internal/fieldpath", "access", "analysis/health", "analysis/report", "analysis/tags", "gateway/border", "gateway/catalog", "graph", "graph/plan", "graph/view", "graph/walk", "ingest/runs", "ingest/usage", "internal/columntype", "ingest/metadata"},
 	"gateway/federation":   {"internal/fieldpath", "gateway/border", "graph", "graph/plan", "graph/view", "graph/walk", "internal/cluster/call"},
 	"gateway/api":          {"access", "analysis/affected", "gateway/catalog", "gateway/internal/api", "graph", "ingest/derive", "ingest/sql"},
-	"gateway/internal/api": {"internal/cluster/operator", "gateway/internal/triage", "ingest/redact", "internal/traced", "internal/problem", "internal/need", "analysis/script", "internal/identity/sametable", "internal/identity/reported", "internal/service/catalogfile", "internal/service/inventory", "internal/cluster/call", "internal/accept", "internal/phrase", "internal/fieldpath", "internal/cluster/undo", "internal/jobs/jobstate", "gateway/internal/transport", "graph/snapshot", "analysis/change", "gateway/search", "gateway/policy", "analysis/tags", "gateway/tagging", "access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage", "gateway/internal/pattern", "internal/doubt", "internal/mention", "internal/identity/dated", "gateway/internal/runlineage", "internal/jobs/runuse", "internal/columntype"},
+	"gateway/internal/api": {"internal/cluster/readindex", "internal/cluster/operator", "gateway/internal/triage", "ingest/redact", "internal/traced", "internal/problem", "internal/need", "analysis/script", "internal/identity/sametable", "internal/identity/reported", "internal/service/catalogfile", "internal/service/inventory", "internal/cluster/call", "internal/accept", "internal/phrase", "internal/fieldpath", "internal/cluster/undo", "internal/jobs/jobstate", "gateway/internal/transport", "graph/snapshot", "analysis/change", "gateway/search", "gateway/policy", "analysis/tags", "gateway/tagging", "access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage", "gateway/internal/pattern", "internal/doubt", "internal/mention", "internal/identity/dated", "gateway/internal/runlineage", "internal/jobs/runuse", "internal/columntype"},
 	// It writes the files of exports.
 	"gateway/internal/parquetfile": {},
 	// GraphQL without a knowledge of the schema.
@@ -336,7 +337,7 @@ var layout = map[string][]string{
 	"internal/dev/clientgen": {},
 
 	// Programs, and what they share.
-	"server":                        {"internal/cluster/membership", "internal/sidestore", "ingest/runs", "internal/service/inventory", "internal/jobs/runuse", "*"},
+	"server":                        {"internal/cluster/readindex", "internal/cluster/touched", "internal/cluster/membership", "internal/sidestore", "ingest/runs", "internal/service/inventory", "internal/jobs/runuse", "*"},
 	"server/internal/platformtest":  {},
 	"demo":                          {"*"},
 	"demo/shop":                     {"ingest/sql", "ingest/sql/syntax", "internal/spantext"},

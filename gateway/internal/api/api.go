@@ -79,6 +79,7 @@ import (
 	"headwater/ingest/derive"
 	"headwater/ingest/usage"
 	"headwater/internal/cluster/operator"
+	"headwater/internal/cluster/readindex"
 	"headwater/internal/cluster/undo"
 	"headwater/internal/doubt"
 	"headwater/internal/service/inventory"
@@ -96,6 +97,8 @@ type Options struct {
 	SQL *derive.Deriver
 	// Cache keeps responses to serve them again. If it is nil, every request is executed.
 	Cache *cache.Cache
+	// ReadIndex lets hits share their requests to regions. If it is nil, each reads what it needs from Reader.
+	ReadIndex readindex.Source
 	// Delete asks the region of a node to delete it, and returns the position of the deletion in the region's log, for
 	// example eu@1042. If it is nil, Mutation.deleteNode is refused.
 	Delete func(ctx context.Context, n graph.Name) (position string, err error)

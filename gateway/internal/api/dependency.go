@@ -18,6 +18,7 @@ import (
 	"sync/atomic"
 
 	"headwater/graph/view"
+	"headwater/internal/cluster/readindex"
 )
 
 // A missReason is why a query was not answered from the cache; see Options.Uncached.
@@ -104,6 +105,10 @@ type tracking struct {
 	renewals []func(dependency)
 	// rereads is set while a check has the turn of a small query; see mayReread.
 	rereads bool
+	// onlyVersions is set while a check must not read its view; see holdsUnread.
+	onlyVersions bool
+	// readIndex is nil unless the server is a gateway.
+	readIndex readindex.Check
 }
 
 // isTracking reports whether the answer may still be reused, so that its dependencies matter.
@@ -198,7 +203,7 @@ func hashOf(values ...any) uint64 {
 
 // mayReread waits until a check may do more than compare versions, which counts as a small query.
 func (s *session) mayReread(ctx context.Context) bool {
-	s.rereads = s.rereads || s.small.acquire(ctx, s.client)
+	s.rereads = s.rereads || !s.onlyVersions && s.small.acquire(ctx, s.client)
 	return s.rereads
 }
 
@@ -226,6 +231,9 @@ func (s *session) finish() (dependencies, missReason) {
 // whatChanged returns why an answer is no longer valid, or an empty string. reread is set if it had to read a part of
 // the answer again. The session can compute another answer afterwards.
 func (s *session) whatChanged(ctx context.Context, all dependencies) (changed missReason, reread bool) {
+	if s.holdsUnread(ctx, all) {
+		return "", false
+	}
 	defer func() {
 		s.prevented.Store(nil)
 		s.retained.Store(0)

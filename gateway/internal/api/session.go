@@ -69,9 +69,13 @@ type session struct {
 
 func (a *api) newSession(memory *requestMemory) *session {
 	o := &a.options
-	return &session{options: a.settings, sources: o, allSources: o, details: &a.details, small: a.small, backlogs: &a.backlogs,
+	s := &session{options: a.settings, sources: o, allSources: o, details: &a.details, small: a.small, backlogs: &a.backlogs,
 		memory: memory, deadline: time.Now().Add(o.Timeout), views: map[string]*sharedView{}, fields: make(chan struct{}, maxFields),
 		curation: a.curations.get(o.Catalog, time.Now()), tagIndex: o.Tags.Current()}
+	if o.ReadIndex != nil {
+		s.readIndex = o.ReadIndex.Begin()
+	}
+	return s
 }
 
 type sessionKey struct{}

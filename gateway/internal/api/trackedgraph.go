@@ -16,6 +16,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
+	"headwater/internal/cluster/readindex"
 	"headwater/internal/doubt"
 	"headwater/internal/jobs/jobstate"
 )
@@ -30,6 +31,10 @@ type viewTracker struct {
 	// The view has all changes up to searchPosition, and up to marks.
 	searchPosition uint64
 	marks          map[string]graph.Mark
+	// It has all refreshes up to refreshPosition.
+	refreshPosition readindex.Position
+	// finalReads is a copy of reads for dependencies, which dependencyOn fills.
+	finalReads *view.ReadSet
 }
 
 // readerFor returns the reader with which a view is opened, and gives the current one a tracker.
@@ -37,7 +42,7 @@ func (s *session) readerFor(v *sharedView, current bool) view.Reader {
 	if !current || !s.tracks {
 		return s.sources.Reader
 	}
-	v.tracker = &viewTracker{session: s}
+	v.tracker = &viewTracker{session: s, finalReads: &view.ReadSet{}}
 	if len(s.denied) > 0 {
 		return s.sources.Policy.Reader(v.tracker)
 	}
@@ -47,6 +52,9 @@ func (s *session) readerFor(v *sharedView, current bool) view.Reader {
 // View implements view.Reader.
 func (t *viewTracker) View(ctx context.Context, at view.At) (view.View, error) {
 	t.searchPosition = t.session.sources.Words.Position()
+	if source := t.session.sources.ReadIndex; source != nil {
+		t.refreshPosition = source.Position()
+	}
 	v, err := t.session.allSources.Reader.View(ctx, at)
 	if err != nil {
 		return nil, err
@@ -65,6 +73,9 @@ func (t *viewTracker) View(ctx context.Context, at view.At) (view.View, error) {
 	if t.validator == nil {
 		t.session.preventCaching(missUntracked)
 	}
+	if t.session.onlyVersions {
+		return unpinnedView{t.whole}, nil
+	}
 	return t.whole, nil
 }
 
@@ -76,6 +87,7 @@ func (s *session) dependencyOn(v *sharedView) (dependency, bool) {
 		return nil, false
 	}
 	reads.Observer = nil
+	*v.tracker.finalReads = reads
 	s.retained.Add(int64(cap(reads.Lists)*int(unsafe.Sizeof(view.ListRead{})) +
 		(cap(reads.IDs)+cap(reads.Absent))*idSize + 8*cap(reads.Nodes)))
 	var decisions *policy.Decisions
@@ -152,7 +164,7 @@ func (t *viewTracker) dependOnMatches(ctx context.Context, text string, words *s
 }
 
 // observedNodes has a hash of the facets or partitions of each of some nodes. Runs change these without a new revision,
-// so they are read again for each use of an answer.
+// so they are read again after a run that may have done that.
 type observedNodes struct {
 	want view.Want
 	sums map[graph.ID]uint64
@@ -180,7 +192,7 @@ func (t *viewTracker) Observed(ctx context.Context, n *view.Node, want view.Want
 	o := r.observed[want]
 	if o == nil {
 		o = &observedNodes{want, map[graph.ID]uint64{}, map[string][]graph.ID{}}
-		r.observed[want], r.list = o, append(r.list, o.check)
+		r.observed[want], r.list = o, append(r.list, t.ifRefreshed(o.check))
 	}
 	if _, known := o.sums[n.ID]; !known {
 		region := unique.Make(n.Name.Region).Value() // the name may be a part of a large message
@@ -237,8 +249,8 @@ func (s *session) dependOnDefinitions(ctx context.Context) context.Context {
 	return context.WithValue(ctx, definitionsKey{}, true)
 }
 
-// dependOnRuns records that an answer shows the runs of the processes among some nodes. Like facets, they are read
-// again for each use of the answer.
+// dependOnRuns records that an answer shows the runs of the processes among some nodes. Like facets, they change
+// without a new revision.
 func (s *session) dependOnRuns(ctx context.Context, v *sharedView, nodes []graph.ID) {
 	isOther := func(id graph.ID) bool { return id.Kind() != graph.ProcessKind }
 	jobs := slices.DeleteFunc(slices.Clone(nodes), isOther)
@@ -256,13 +268,14 @@ func (s *session) dependOnRuns(ctx context.Context, v *sharedView, nodes []graph
 	}
 
 	s.retained.Add(int64(len(jobs) * idSize))
-	s.depend(ctx, func(ctx context.Context, s *session, v *sharedView) missReason {
+	reread := func(ctx context.Context, s *session, v *sharedView) missReason {
 		if !s.mayReread(ctx) {
 			return changedRuns
 		}
 		now, ok := sumOfRuns(ctx, v.tracker.whole, jobs)
 		return changedRuns.unless(ok && now == then)
-	})
+	}
+	s.depend(ctx, v.tracker.ifRefreshed(reread))
 }
 
 // sumOfRuns returns a hash of the last runs of some jobs and of their variants, or false if not all could be read.

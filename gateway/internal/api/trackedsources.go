@@ -6,6 +6,7 @@ import (
 	"context"
 	"hash/maphash"
 	"slices"
+	"sync/atomic"
 	"time"
 	"weak"
 
@@ -19,6 +20,7 @@ import (
 	"headwater/graph/walk"
 	"headwater/ingest/derive"
 	"headwater/ingest/usage"
+	"headwater/internal/cluster/readindex"
 )
 
 // settings are the Options that never change an answer while the server runs.
@@ -104,11 +106,17 @@ func (s *session) tagsOf(ctx context.Context, nodes []graph.ID) *tags.Index {
 		bases[i] = id.Base()
 	}
 	bases = slices.Clone(graph.SortedSet(bases))
-	version, sum := s.tagIndex.Version(), sumOfTags(s.tagIndex, bases)
+	sum := sumOfTags(s.tagIndex, bases)
+	var checked atomic.Uint64 // the last version of the index that has this sum
+	checked.Store(s.tagIndex.Version())
 	s.retained.Add(int64(len(bases) * idSize))
 	s.depend(ctx, func(_ context.Context, s *session, _ *sharedView) missReason {
 		x := s.tagIndex
-		return changedTags.unless(x != nil && (x.Version() == version || sumOfTags(x, bases) == sum))
+		if x == nil || x.Version() != checked.Load() && sumOfTags(x, bases) != sum {
+			return changedTags
+		}
+		checked.Store(x.Version())
+		return ""
 	})
 	return s.tagIndex
 }
@@ -204,26 +212,37 @@ func (s *session) usageSource(ctx context.Context, topic usage.Topic) (_ policy.
 	if topic != usage.Counts || !s.isTracking() {
 		return s.untracked().Usage, true
 	}
-	first, ok := s.usageVersion(ctx)
+	first, ok := s.sharedUsageVersion(ctx)
+	if !ok {
+		first, ok = s.ownUsageVersion(ctx)
+	}
 	if !ok {
 		return s.untracked().Usage, true
 	}
 	s.depend(ctx, func(ctx context.Context, s *session, _ *sharedView) missReason {
-		if !s.mayReread(ctx) {
-			return changedUsage
+		now, ok := s.sharedUsageVersion(ctx)
+		if !ok && s.mayReread(ctx) {
+			now, ok = s.ownUsageVersion(ctx)
 		}
-		now, ok := s.usageVersion(ctx)
 		return changedUsage.unless(ok && now.Version == first.Version)
 	})
 	return s.sources.Usage, first.HasLogs
 }
 
-// usageVersion asks all regions for the version of their counts. One of an older release has none.
-func (s *session) usageVersion(ctx context.Context) (usage.Answer, bool) {
+// sharedUsageVersion returns the version of the counts of all regions from the read index, if that has it.
+func (s *session) sharedUsageVersion(ctx context.Context) (readindex.Usage, bool) {
+	if s.readIndex == nil {
+		return readindex.Usage{}, false
+	}
+	return s.readIndex.Usage(ctx)
+}
+
+// ownUsageVersion asks all regions for it. One of an older release has none.
+func (s *session) ownUsageVersion(ctx context.Context) (readindex.Usage, bool) {
 	ctx, cancel := s.readContextFor(ctx, 0.5)
 	defer cancel()
 	a, gaps, err := s.allSources.Usage(ctx, usage.Question{Topic: usage.Version})
-	return a, err == nil && len(gaps) == 0
+	return readindex.Usage{Version: a.Version, HasLogs: a.HasLogs}, err == nil && len(gaps) == 0
 }
 
 // today returns the beginning of the day, in UTC.

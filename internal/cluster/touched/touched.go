@@ -32,22 +32,31 @@ type Changes struct {
 // maxNames limits a log to about 10 MiB. It keeps at least half as many of the latest names.
 const maxNames = 400_000
 
-// A Log lists the names whose contributions or aliases have changed, except for further runs in run events. It is kept
-// in memory, and records nothing until Since is first called. The zero value is ready for concurrent use.
+// A Log lists the names that batches have touched in some way. It is kept in memory, and records nothing until Since is
+// first called. The zero value is ready for concurrent use.
 type Log struct {
 	mu    sync.Mutex
 	first Cursor // the position before names
 	names []graph.ID
 }
 
-// Add records a batch. The caller has made it visible to readers.
-func (l *Log) Add(b *plan.Batch) {
+// Add records the names that a function selects in a batch. The caller has made the batch visible to readers.
+func (l *Log) Add(b *plan.Batch, namesIn func(*plan.Batch) []graph.ID) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.first.Epoch == 0 {
 		return
 	}
-	var names []graph.ID
+	l.names = append(l.names, graph.SortedSet(namesIn(b))...)
+	if len(l.names) > maxNames {
+		dropped := len(l.names) - maxNames/2
+		l.names = slices.Clone(l.names[dropped:])
+		l.first.Sequence += uint64(dropped)
+	}
+}
+
+// Contributions selects the names whose contributions or aliases have changed, except for further runs in run events.
+func Contributions(b *plan.Batch) (names []graph.ID) {
 	for i := range b.Changes {
 		if c := &b.Changes[i]; c.Visible() {
 			names = append(names, c.Key.Subject)
@@ -64,12 +73,22 @@ func (l *Log) Add(b *plan.Batch) {
 			names = append(names, r.Key.Subject)
 		}
 	}
-	l.names = append(l.names, graph.SortedSet(names)...)
-	if len(l.names) > maxNames {
-		dropped := len(l.names) - maxNames/2
-		l.names = slices.Clone(l.names[dropped:])
-		l.first.Sequence += uint64(dropped)
+	return names
+}
+
+// Refreshes selects the names whose runs, facets or partitions have changed.
+func Refreshes(b *plan.Batch) (names []graph.ID) {
+	for i := range b.Refreshes {
+		r := &b.Refreshes[i]
+		names = append(names, r.Key.Subject)
+		for j := range r.Observed {
+			names = append(names, r.Observed[j].Name.ID().Base())
+		}
 	}
+	for _, o := range b.Expired.Observed {
+		names = append(names, o.Node.Base())
+	}
+	return names
 }
 
 // Since returns the changes after a cursor, without their Region. A view that is opened afterwards has all of them.

@@ -14,12 +14,12 @@ func TestLog(t *testing.T) {
 	}
 	batch := &plan.Batch{Refreshes: []plan.Refresh{rerun(1, "openlineage"), rerun(2, "querylog")}}
 	var l Log
-	l.Add(batch)
+	l.Add(batch, Contributions)
 	start := l.Since(Cursor{})
 	if start.Complete || len(l.names) > 0 {
 		t.Errorf("the log had begun before it was asked: %+v", start)
 	}
-	l.Add(batch)
+	l.Add(batch, Contributions)
 	if got := l.Since(start.Cursor); !got.Complete || !slices.Equal(got.Names, []graph.ID{{2}}) {
 		t.Errorf("after two reruns: %+v", got)
 	}
@@ -29,7 +29,7 @@ func TestLog(t *testing.T) {
 
 	l.names = make([]graph.ID, maxNames)
 	recent := l.Since(Cursor{})
-	l.Add(batch)
+	l.Add(batch, Contributions)
 	if l.Since(start.Cursor).Complete || !slices.Equal(l.Since(recent.Cursor).Names, []graph.ID{{2}}) {
 		t.Error("a full log must drop old cursors, and keep recent ones")
 	}

@@ -1,0 +1,57 @@
+// Package readindex lets a gateway prove that cached answers are current, with one request to a region for all the
+// queries that are waiting. Raft's read index does the same for linearizable reads.
+//
+// The change stream is not enough for two reasons. It lags, which a restricted reader must not notice. And it has no
+// entry for a refresh: a run that changes a job's last run, facets or partitions, but not the lineage.
+package readindex
+
+import (
+	"context"
+
+	"headwater/graph/view"
+	"headwater/internal/cluster/call"
+	"headwater/internal/cluster/touched"
+)
+
+// Method returns the present State of a region. Its question is the cursor of an earlier one.
+const Method call.Method[touched.Cursor, State] = "read-index"
+
+// A State is that of a region at some time after it was asked.
+type State struct {
+	Revision uint64
+	// Refreshed has the prefixes of the IDs of the nodes that were refreshed between the question's cursor and Cursor.
+	// If Complete is false, any may have been.
+	Refreshed []uint64
+	Cursor    touched.Cursor
+	Complete  bool
+	Usage     Usage
+}
+
+// Usage identifies the counts of reads; see usage.Version.
+type Usage struct {
+	Version uint64
+	HasLogs bool
+}
+
+// A Position says, for each region, up to where the gateway has learned of refreshes. It is immutable.
+type Position []view.RegionRead
+
+// A Source is a gateway.
+type Source interface {
+	// Position returns the present one. A view that is opened afterwards has all refreshes up to there.
+	Position() Position
+	// Begin returns the Check for a query that has arrived.
+	Begin() Check
+}
+
+// A Check asks each region at most once, when it is first needed. So its results include all that had happened when it
+// began. Its methods return false if a region has not answered, and are safe for concurrent use.
+type Check interface {
+	// Unrefreshed reports whether no node in a set has been refreshed after a position. If so, it returns a later one
+	// for which that holds too.
+	Unrefreshed(ctx context.Context, since Position, reads *view.ReadSet) (Position, bool)
+	// Usage returns the sum over all regions.
+	Usage(ctx context.Context) (Usage, bool)
+	// CatchUp waits until the change streams have reached the revisions of all regions.
+	CatchUp(ctx context.Context) bool
+}

@@ -1,0 +1,70 @@
+package server
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+)
+
+// warmFully repeats a query until a hit reads nothing again.
+func (c *policyCluster) warmFully(who, query string) {
+	c.t.Helper()
+	untilAnswered(c.t, "true 0", func() string {
+		before := c.answerCount("rechecked_total")
+		_, cached := c.askCached(who, query)
+		return fmt.Sprint(cached, c.answerCount("rechecked_total")-before)
+	})
+}
+
+func TestHitsAtAGatewayShowWhatRegionsHaveApplied(t *testing.T) {
+	t.Parallel()
+	forEachDeployment(t, func(t *testing.T, cluster *policyCluster) {
+		if cluster.regions["eu"] == cluster.url {
+			t.Skip("a server that runs alone reads these values on every hit")
+		}
+		c := newChanger(cluster, 0)
+		const symlink = `"symlinks": {"identifiers": [{"namespace": "db", "name": "shop.copy", "type": "TABLE"}]}`
+		c.run("eu", "j0", "shop.orders", "shop.fees", "", symlink)
+		c.run("eu", "other", "shop.orders", "shop.copy", "", "")
+		c.settle()
+		table := `{ node(of: ` + dbRef("shop.fees") + `) { ... on DataStore { partitions { nodes { name } } } } }`
+		for _, who := range []string{"admin", "reader"} {
+			for _, step := range []struct {
+				query  string
+				change func()
+			}{
+				{table, func() { c.run("eu", "j0", "shop.orders", "shop.fees", "", symlink) }},
+				{table, func() { c.run("eu", "other", "shop.orders", "shop.copy", "", "") }},
+				{
+					`{ node(of: {namespace: "jobs", name: "j1"}) { ... on Process { lastRun { startedAt } } } }`,
+					func() { c.run("us", "j1", "shop.fees", "shop.items", "", "") },
+				},
+				{`{ usage(of: ` + dbRef("shop.orders") + `) { reads } }`, func() { c.logRead("shop.orders") }},
+			} {
+				c.warmFully(who, step.query)
+				before := c.ask(who, step.query)
+				step.change()
+				if after := c.ask(who, step.query); after == before {
+					t.Errorf("%s: %s\nis still %s", who, step.query, after)
+				}
+				c.settle()
+			}
+		}
+
+		// Another job's run costs no read.
+		c.warmFully("reader", table)
+		c.run("eu", "j2", "shop.users", "shop.carts", "", "")
+		before := c.answerCount("rechecked_total")
+		if _, cached := c.askCached("reader", table); !cached || c.answerCount("rechecked_total") != before {
+			t.Errorf("cached: %t, but read again", cached)
+		}
+
+		// A restriction takes effect as soon as the region has applied it.
+		lineage := `{ lineage(of: ` + dbRef("shop.orders") + `) { nodes { node { name } } } }`
+		c.warmFully("reader", lineage)
+		c.run("us", "tagger", "far.x", "shop.items", "", `"tags": {"tags": [{"key": "pii"}]}`)
+		if answer := c.ask("reader", lineage); strings.Contains(answer, "shop.items") {
+			t.Errorf("the table is still shown: %s", answer)
+		}
+	})
+}
