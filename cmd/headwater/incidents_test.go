@@ -39,7 +39,7 @@ func TestWorkingOnIncidents(t *testing.T) {
 	if _, text := runLine(t, url, "admin audit"); strings.Count(text, "incident.act") != 3 {
 		t.Errorf("the audit trail is\n%s", text)
 	} else {
-		wantParts(t, text, "load: acknowledge", "load: assign to team:data", "copy: mute until")
+		wantParts(t, text, "load: acknowledged", "load: assigned to team:data", "copy: muted until")
 	}
 
 	// The history has an incident with its actions. Its return is a new one, which only a mute still covers.

@@ -186,6 +186,7 @@ var layout = map[string][]string{
 	"internal/cluster/shared":       {"graph/plan", "graph", "internal/cluster/call", "internal/doubt"},
 	// What people have done about incidents.
 	"gateway/internal/triage": {"analysis/health", "gateway/catalog", "graph"},
+	"internal/actiontext":     {},
 	// The jobs of the Helm chart.
 	"internal/kube":               {},
 	"internal/cluster/membership": {},
@@ -209,7 +210,7 @@ var layout = map[string][]string{
 	"gateway/internal/derived": {"internal/cachefile", "gateway/feed", "graph", "graph/view", "internal/cluster/call"},
 
 	// Tools for agents. They are clients of GraphQL.
-	"gateway/mcp": {"internal/apiclient", "internal/usertime"},
+	"gateway/mcp": {"internal/actiontext", "internal/apiclient", "internal/usertime"},
 	// Times as people write them.
 	"internal/usertime": {},
 	// The generated client of these tools and of the commands.
@@ -279,9 +280,9 @@ var layout = map[string][]string{
 	"gateway":              {"internal/cluster/operator", "analysis/health", "broker", "gateway/api", "gateway/border", "gateway/catalog", "gateway/federation", "gateway/feed", "gateway/internal/fanout", "gateway/internal/sharing", "graph", "graph/view", "ingest/declared", "ingest/naming", "ingest/redact", "ingest/usage", "internal/cluster/call", "internal/cluster/remote", "internal/cluster/shared", "internal/cluster/undo", "internal/doubt", "internal/retry", "member", "region/bus", "region/bus/embedded", "region/bus/kafka", "region/cdc", "region/rpc", "region/term"},
 	"gateway/border":       {"internal/identity/earlier", "gateway/catalog", "graph", "graph/view", "ingest/naming", "internal/cluster/remote", "internal/identity/dated"},
 	"gateway/cache":        {"graph", "graph/view"},
-	"gateway/catalog":      {"internal/accept", "graph", "ingest/naming", "internal/identity/wildcard", "member", "gateway/internal/pattern", "gateway/catalog/internal/gate"},
+	"gateway/catalog":      {"internal/actiontext", "internal/accept", "graph", "ingest/naming", "internal/identity/wildcard", "member", "gateway/internal/pattern", "gateway/catalog/internal/gate"},
 	"gateway/export":       {"gateway/feed", "gateway/internal/parquetfile", "graph"},
-	"gateway/notify":       {"gateway/internal/triage", "internal/identity/reported", "internal/jobs/jobstate", "internal/doubt", "analysis/tags", "gateway/tagging", "analysis/cause", "analysis/change", "analysis/deadline", "analysis/health", "analysis/upstream", "gateway/catalog", "gateway/core", "graph", "graph/view", "gateway/internal/pattern", "internal/retry"},
+	"gateway/notify":       {"internal/actiontext", "gateway/internal/triage", "internal/identity/reported", "internal/jobs/jobstate", "internal/doubt", "analysis/tags", "gateway/tagging", "analysis/cause", "analysis/change", "analysis/deadline", "analysis/health", "analysis/upstream", "gateway/catalog", "gateway/core", "graph", "graph/view", "gateway/internal/pattern", "internal/retry"},
 	"gateway/feed":         {"internal/parallel", "internal/cluster/idlist", "internal/cluster/call", "broker", "gateway/border", "gateway/catalog", "gateway/federation", "graph", "graph/plan", "graph/snapshot", "graph/view", "region/bus", "region/cdc", "internal/retry"},
 	"gateway/policy":       {"internal/traced", "internal/identity/earlier", "internal/identity/reported", "internal/identity/dated", "ingest/naming", "internal/identity/nametext", "internal/mention", "internal/fieldpath", "access", "analysis/health", "analysis/report", "analysis/tags", "gateway/border", "gateway/catalog", "graph", "graph/plan", "graph/view", "graph/walk", "ingest/runs", "ingest/usage", "internal/columntype", "ingest/metadata"},
 	"gateway/federation":   {"internal/fieldpath", "gateway/border", "graph", "graph/plan", "graph/view", "graph/walk", "internal/cluster/call"},

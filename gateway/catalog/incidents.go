@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"iter"
 	"slices"
-	"strings"
 	"time"
 
 	"headwater/graph"
+	"headwater/internal/actiontext"
 )
 
 // An IncidentCause identifies the problem that causes an incident. Incidents are computed from the history of runs, so
@@ -101,19 +101,9 @@ func (c ActOnIncident) apply(d *draft) error {
 	a := c.IncidentAction
 	a.Version, a.Who, a.At = d.version+1, d.who, d.at
 	setEntry(d, &d.incidentActions, a.key(), a)
-	d.subject = a.Cause.Of.Graph().String() + ": " + a.summary()
+	summary := actiontext.Summary(string(a.Verb), a.Assignee, time.Unix(0, a.Until))
+	d.subject = a.Cause.Of.Graph().String() + ": " + summary
 	return nil
-}
-
-// summary says in a few words what was done.
-func (a IncidentAction) summary() string {
-	switch a.Verb {
-	case Assign:
-		return "assign to " + a.Assignee
-	case Mute:
-		return "mute until " + time.Unix(0, a.Until).UTC().Format(time.RFC3339)
-	}
-	return strings.ToLower(string(a.Verb))
 }
 
 // IncidentActions returns the last 5000 actions, oldest first.

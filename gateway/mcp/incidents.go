@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"headwater/internal/actiontext"
 	"headwater/internal/apiclient"
 )
 
@@ -88,7 +89,8 @@ func listIncidents(ctx context.Context, c *call, since time.Time, filter apiclie
 	for i, in := range all.Nodes {
 		lines := []string{sentences(words(in.Cause.Kind), "since "+formatTime(in.Cause.Since), "owner: "+cmp.Or(enumerate(in.Cause.Node.Owners), "none known"))}
 		for _, a := range in.Actions[max(0, len(in.Actions)-maxNamed):] {
-			lines = append(lines, describeAction(a.Kind, a.Assignee, a.Until)+" by "+a.Who+" at "+formatTime(a.At)+withColon(a.Note))
+			done := actiontext.Summary(a.Kind, a.Assignee, a.Until)
+			lines = append(lines, done+" by "+a.Who+" at "+formatTime(a.At)+withColon(a.Note))
 		}
 		for _, d := range in.Deadlines {
 			lines = append(lines, "puts deadline "+d.Name+" ("+d.Priority+") at risk: "+short(d.Node)+" "+d.Reason)
@@ -131,17 +133,6 @@ func listIncidents(ctx context.Context, c *call, since time.Time, filter apiclie
 	}
 	c.result = strings.TrimSpace(c.result + " " + sentence)
 	return nil
-}
-
-// describeAction returns what somebody has done about an incident.
-func describeAction(kind, assignee string, until time.Time) string {
-	switch kind {
-	case "ASSIGN":
-		return "assigned to " + assignee
-	case "MUTE":
-		return "muted until " + formatTime(until)
-	}
-	return strings.TrimSuffix(words(kind), "e") + "ed"
 }
 
 func withColon(note string) string {

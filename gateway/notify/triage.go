@@ -1,12 +1,13 @@
 package notify
 
 import (
-	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"headwater/gateway/catalog"
 	"headwater/gateway/internal/triage"
+	"headwater/internal/actiontext"
 )
 
 // follow tells a receiver what people have done about an open incident since its last message. When a mute has ended,
@@ -30,24 +31,20 @@ func (r *reconciler) follow(u *update, g *group) {
 		m.Status, m.Lines = Changed, nil
 		for _, a := range status.Actions {
 			if a.Version > u.Followed {
-				m.Lines = append(m.Lines, describeAction(a))
+				m.Lines = append(m.Lines, actionLine(a))
 			}
 		}
 		m.Lines = m.Lines[max(0, len(m.Lines)-maxListed):]
 		if len(m.Lines) == 0 {
 			m.Lines = append([]string{"The incident is still open."}, triageLines(status)...)
 		}
-		m.Title = oneLine(headings[lastVerb(status, hasNews)]+": "+m.Title, maxTitle)
+		heading := capitalized(actiontext.Participle(string(lastVerb(status, hasNews))))
+		m.Title = oneLine(heading+": "+m.Title, maxTitle)
 	}
 	u.Followed, u.changed, u.messages = max(u.Followed, status.Version()), true, append(u.messages, m)
 }
 
-// headings begin the titles of messages about actions.
-var headings = map[catalog.IncidentVerb]string{
-	catalog.Acknowledge: "Acknowledged", catalog.Unacknowledge: "No longer acknowledged",
-	catalog.Assign: "Assigned", catalog.Unassign: "No longer assigned",
-	catalog.Mute: "Muted", catalog.Unmute: "No longer muted",
-}
+func capitalized(text string) string { return strings.ToUpper(text[:1]) + text[1:] }
 
 // lastVerb returns what has just happened. Without a new action, a mute has ended, or the cause has moved to or from a
 // problem that is muted.
@@ -64,15 +61,9 @@ func lastVerb(s triage.Status, hasNews bool) catalog.IncidentVerb {
 // maxActionLine is the length of a line about an action, of which a message has up to maxListed.
 const maxActionLine = 500
 
-func describeAction(a catalog.IncidentAction) string {
-	text := headings[a.Verb]
-	switch a.Verb {
-	case catalog.Assign:
-		text += " to " + a.Assignee
-	case catalog.Mute:
-		text += " until " + time.Unix(0, a.Until).UTC().Format("2006-01-02 15:04 MST")
-	}
-	text = fmt.Sprintf("%s (%s)", text, a.Who)
+// actionLine says who has done what, with the note.
+func actionLine(a catalog.IncidentAction) string {
+	text := capitalized(actiontext.Summary(string(a.Verb), a.Assignee, time.Unix(0, a.Until))) + " (" + a.Who + ")"
 	if a.Note != "" {
 		text += ": " + a.Note
 	}
@@ -83,7 +74,7 @@ func describeAction(a catalog.IncidentAction) string {
 func triageLines(s triage.Status) (lines []string) {
 	for _, a := range []*catalog.IncidentAction{s.Acknowledged, s.Assigned} {
 		if a != nil {
-			lines = append(lines, describeAction(*a))
+			lines = append(lines, actionLine(*a))
 		}
 	}
 	return lines

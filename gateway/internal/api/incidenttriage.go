@@ -31,10 +31,10 @@ func problemKey(p *health.Problem) string {
 
 // findCause returns the problem that causes the incident with an ID, and the name of its node.
 func (a *runAnalysis) findCause(ctx context.Context, id string) (*health.Problem, graph.Name, error) {
-	rest, key, _ := cutLast(id, ".")
-	nodeID, began, _ := cutLast(rest, ".")
+	nodeID, rest, _ := strings.Cut(id, ".")
+	began, key, _ := strings.Cut(rest, ".")
 	nanoseconds, err := strconv.ParseInt(began, 36, 64)
-	if _, nodeErr := graph.ParseID(nodeID); err != nil || nodeErr != nil {
+	if _, nodeErr := graph.ParseID(nodeID); err != nil || nodeErr != nil || key == "" {
 		return nil, graph.Name{}, badInput("incident: %.80q is not the ID of an incident", id)
 	}
 	n, err := a.find(ctx, "incident", NodeRef{ID: &nodeID})
@@ -63,14 +63,6 @@ func (a *runAnalysis) findCause(ctx context.Context, id string) (*health.Problem
 		return nil, n.Name, &clientError{code: codeUnavailable, message: message}
 	}
 	return nil, n.Name, &clientError{code: codeNotFound, message: "incident: " + n.Name.Name + " has no such incident"}
-}
-
-func cutLast(text, separator string) (before, after string, found bool) {
-	i := strings.LastIndex(text, separator)
-	if i < 0 {
-		return "", text, false
-	}
-	return text[:i], text[i+len(separator):], true
 }
 
 // actOnIncident records an action on the incident with an ID.
