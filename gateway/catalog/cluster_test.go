@@ -196,7 +196,8 @@ func (f forwarder) Forward(ctx context.Context, to Peer, b []byte) ([]byte, erro
 	f.c.mu.Lock()
 	r, cut := f.c.nodes[to.Name], f.c.partition[f.from] != f.c.partition[to.Name]
 	f.c.forwarded++
-	if strings.Contains(f.c.old, to.Name) {
+	isOld := strings.Contains(f.c.old, to.Name)
+	if isOld {
 		b = bytes.Replace(b, []byte(`"op":"level"`), []byte(`"op":"unknown"`), 1)
 	}
 	lost := f.c.loseEvery > 0 && f.c.forwarded%f.c.loseEvery == 0
@@ -211,6 +212,9 @@ func (f forwarder) Forward(ctx context.Context, to Peer, b []byte) ([]byte, erro
 		return nil, ctx.Err()
 	}
 	out := r.Serve(ctx, b)
+	if isOld {
+		out = bytes.Replace(out, fmt.Appendf(nil, `,"level":%d`, knownLevel), nil, 1)
+	}
 	if lost {
 		return nil, errReplyLost
 	}

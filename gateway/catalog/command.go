@@ -88,7 +88,9 @@ var changesByKind = map[string]func(json.RawMessage) (Change, error){
 	AcceptDoubts{}.kind():     decode[AcceptDoubts],
 	ReopenDoubts{}.kind():     decode[ReopenDoubts],
 
-	ActOnIncident{}.kind(): decode[ActOnIncident],
+	ActOnIncident{}.kind():          decode[ActOnIncident],
+	RecordDeadLetterReplay{}.kind(): decode[RecordDeadLetterReplay],
+	RecordDeadLetterDrop{}.kind():   decode[RecordDeadLetterDrop],
 }
 
 // codecVersion is the first byte of an encoded command.

@@ -2,6 +2,7 @@ package catalog
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 )
@@ -13,6 +14,9 @@ import (
 // command of a level only after every member has confirmed that it knows the
 // level. From then on the State has that level: commands of it need no more than
 // a quorum, and older gateways cannot join.
+//
+// For a member that is down, its last report counts. Going back to an older
+// release takes a backup anyway, whether the level was used or not.
 //
 // A release that adds a kind of command, or a field or value to one, raises
 // knownLevel and returns the new level from levelOf.
@@ -27,7 +31,7 @@ func levelOf(c Change) int {
 		return 5
 	}
 	switch c.(type) {
-	case ActOnIncident:
+	case ActOnIncident, RecordDeadLetterReplay, RecordDeadLetterDrop:
 		return 6
 	case RecordRetraction, RecordRetirement, AcceptDoubts, ReopenDoubts:
 		return 4
@@ -60,7 +64,9 @@ func (r *Replica) checkLevel(ctx context.Context, c Change) reply {
 		return reply{}
 	}
 	for _, p := range r.peers(r.servers()) {
-		if err := r.confirmLevel(ctx, p, level); err != nil {
+		err := r.confirmLevel(ctx, p, level)
+		knewIt := errors.Is(err, errSilent) && r.lastLevel(p) >= level
+		if err != nil && !knewIt {
 			return failed(failureRefused, fmt.Errorf("all gateways must know %s before its first use, but %w", c.kind(), err))
 		}
 	}
@@ -74,6 +80,15 @@ func (r *Replica) committedLevel(ctx context.Context) (int, error) {
 	return r.fsm.state().level, err
 }
 
+// lastLevel returns the level that a gateway has last reported to this replica, or 0.
+func (r *Replica) lastLevel(p Peer) int {
+	stored, _ := r.lastLevels.Load(p.Name)
+	level, _ := stored.(int)
+	return level
+}
+
+var errSilent = errors.New("does not answer, so its release is unknown")
+
 // confirmLevel returns an error unless a gateway answers that it knows a level.
 func (r *Replica) confirmLevel(ctx context.Context, p Peer, level int) error {
 	if p.Name == r.options.Self.Name || level == 0 {
@@ -81,8 +96,9 @@ func (r *Replica) confirmLevel(ctx context.Context, p Peer, level int) error {
 	}
 	rep, err := r.inquire(ctx, p, opLevel)
 	if err != nil {
-		return fmt.Errorf("gateway %q does not answer; start it or remove it (%w)", p.Name, err)
+		return fmt.Errorf("gateway %q %w; start it or remove it (%w)", p.Name, errSilent, err)
 	}
+	r.lastLevels.Store(p.Name, rep.Level)
 	if rep.Level < level {
 		return fmt.Errorf("gateway %q runs an older release; upgrade it", p.Name)
 	}

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	"headwater/graph"
 )
@@ -74,6 +75,22 @@ func TestOnlyTheLeaderWritesTheLedger(t *testing.T) {
 		restored, err := Restore(strings.NewReader(snapshotOf(t, c.converged())))
 		if err != nil || restored.Ledger().Revision() != 1 || len(restored.ledger.entries) != 1 {
 			t.Fatalf("restored %+v, %v; want one entry at revision 1", restored, err)
+		}
+	})
+}
+
+func TestTheLastReportOfAGatewayThatIsDownCounts(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := newCluster(t, 3)
+		defer c.close()
+		first, _ := c.leader()
+		time.Sleep(5 * time.Second)
+		c.kill(first)
+		leader, _ := c.leader()
+		cause := IncidentCause{Of: Node{graph.ProcessKind, "eu", "airflow", "load"}, Kind: "FAILED_RUN"}
+		action := ActOnIncident{IncidentAction{Cause: cause, Verb: Acknowledge}}
+		if _, err := c.node(leader).Change(t.Context(), Command{Who: "ann", Change: action}); err != nil {
+			t.Fatal(err)
 		}
 	})
 }

@@ -136,7 +136,8 @@ var errRunsAlone = refused("this server runs alone; regions, gateways, namespace
 func checkLocal(c Change) error {
 	switch c.(type) {
 	case SetFilter, RemoveFilter, SetNotice, RemoveNotice, SetDeadline, RemoveDeadline, SignDeadline,
-		SetNotificationRule, RemoveNotificationRule, Announce, LedgerWrite, ActOnIncident:
+		SetNotificationRule, RemoveNotificationRule, Announce, LedgerWrite, ActOnIncident,
+		RecordDeadLetterReplay, RecordDeadLetterDrop:
 		return nil
 	case SetLayers, SetSecurityLevels, SetTagDefinition, RemoveTagDefinition, SetTagRules, RemoveTagRule, SetPolicy, RemovePolicy,
 		AddFlag, ResolveFlag, TrackQuality, RecordQuality, RecordRetraction, RecordRetirement, AcceptDoubts, ReopenDoubts:

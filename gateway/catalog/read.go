@@ -21,6 +21,9 @@ type Age struct {
 	// Applied is the position in raft's log up to which State is complete, Last
 	// that of the newest entry that this replica has received.
 	Applied, Last uint64
+	// CatchingUp is set from a restart until the State has the changes that were
+	// made meanwhile. A leader may be known long before it sends them.
+	CatchingUp bool
 }
 
 // SinceContact returns how long ago the leader was heard, and false if it has
@@ -37,7 +40,7 @@ func (r *Replica) Now() (*State, Age) {
 	}
 	_, leader := r.raft().LeaderWithID()
 	a := Age{Leader: string(leader), Contact: r.raft().LastContact(), Applied: r.appliedIndex(),
-		Last: r.raft().LastIndex()}
+		Last: r.raft().LastIndex(), CatchingUp: r.catchingUp.Load()}
 	r.mu.Lock()
 	if r.lastLed.After(a.Contact) {
 		a.Contact = r.lastLed
@@ -67,6 +70,19 @@ func (r *Replica) Latest(ctx context.Context) (*State, error) {
 		return nil, fmt.Errorf("get the latest catalog: %w", err)
 	}
 	return r.fsm.state(), nil
+}
+
+// catchUp waits until the State has all that was committed before this replica started.
+func (r *Replica) catchUp() {
+	for !r.closed() {
+		_, err := r.Latest(r.lifetime)
+
+		// If only forwarded requests fail, raft's commit index has to do. It is 0 until a leader has sent its own.
+		if committed := r.raft().CommitIndex(); err == nil || committed > 0 && r.appliedIndex() >= committed {
+			r.catchingUp.Store(false)
+			return
+		}
+	}
 }
 
 // Leads reports whether this replica is the leader, as far as it knows.

@@ -54,6 +54,10 @@ type Replica struct {
 
 	// leftOut is set once others have said that they go on without this replica.
 	leftOut atomic.Bool
+	// catchingUp is Age.CatchingUp.
+	catchingUp atomic.Bool
+	// lastLevels has the knownLevel that each gateway has last reported, by its name.
+	lastLevels sync.Map
 
 	// These belong to maintainAffiliation and maintainCluster.
 	lastProgress   string
@@ -109,6 +113,10 @@ func Open(o Options) (_ *Replica, err error) {
 		return nil, fmt.Errorf("catalog: start raft: %w", errors.Join(err, closer.Close(), r.stores.close()))
 	}
 	r.tasks.Go(r.observe)
+	if !r.affiliation.Load().Newcomer { // a newcomer shows no State until it has caught up
+		r.catchingUp.Store(true)
+		r.tasks.Go(r.catchUp)
+	}
 	r.tasks.Go(func() { r.repeat(o.Heartbeat/10, r.maintainAffiliation) })
 	r.tasks.Go(func() { r.repeat(4*o.Heartbeat, r.maintainCluster) })
 	return r, nil

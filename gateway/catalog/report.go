@@ -34,6 +34,8 @@ type report struct {
 	Kept int `json:"kept,omitempty"`
 	// Members are the names of the gateways that it knows.
 	Members []string `json:"members,omitempty"`
+	// Level is its knownLevel. Releases before level 6 leave it out.
+	Level int `json:"level,omitempty"`
 }
 
 // report describes this replica.
@@ -45,7 +47,7 @@ func (r *Replica) report() report {
 	self := report{
 		Name: r.options.Self.Name, Identity: r.identity(), Newcomer: m.Newcomer, Leader: age.Leader,
 		Applied: max(applied, current.index), Seq: current.state.seq, Hash: current.hash(), Kept: len(m.Kept),
-		Last: age.Last, LastTerm: r.lastTerm(), Members: namesOf(r.servers()),
+		Last: age.Last, LastTerm: r.lastTerm(), Members: namesOf(r.servers()), Level: knownLevel,
 	}
 	self.Disposable = self.Provisional && len(self.Members) == 1 && shown.unused()
 	return self
@@ -106,6 +108,7 @@ func (r *Replica) ask(ctx context.Context, p Peer) answer {
 		a.err = fmt.Errorf("the gateway there is called %q", rep.Report.Name)
 	default:
 		a.hasData, a.report = *rep.HasData, rep.Report
+		r.lastLevels.Store(p.Name, a.Level)
 	}
 	return a
 }
