@@ -101,6 +101,7 @@ type Gateway struct {
 	running *atomic.Pointer[context.Context]
 	// wasReady is set once the gateway has been found ready, for as long as it has a catalog.
 	wasReady atomic.Bool
+	opened   time.Time
 	// accepting counts the followers that record the data of a region in the catalog.
 	accepting sync.WaitGroup
 	// dials is set if the regions are reached over the network. relocated has a value if one's primary has changed.
@@ -158,6 +159,7 @@ func Open(o Options) (*Gateway, error) {
 		o.Catalog.Dir = filepath.Join(o.Dir, "catalog")
 	}
 	g := &Gateway{o: o, followers: map[string]*follower{}, locators: map[string]*locator{}, dials: dials, relocated: make(chan struct{}, 1)}
+	g.opened = time.Now()
 	g.running = running
 	var err error
 	if g.Catalog, err = catalog.Open(o.Catalog); err != nil {

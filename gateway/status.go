@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"headwater/gateway/api"
+	"headwater/gateway/catalog"
 	"headwater/gateway/internal/fanout"
 	"headwater/graph"
 	"headwater/region/rpc"
@@ -104,12 +105,15 @@ func (g *Gateway) firstUnindexed(all bool) string {
 	return ""
 }
 
-// NotReadyReason returns why the gateway should not receive queries yet: it has no catalog, has left its cluster, or is
+// NotReadyReason returns why the gateway should not receive queries yet: it has no current catalog, has left its cluster, or is
 // still reading the names of a region that it can reach. It returns an empty string if the gateway is ready.
 func (g *Gateway) NotReadyReason() string {
 	if reason := g.noCatalogReason(); reason != "" {
 		g.wasReady.Store(false)
 		return reason
+	}
+	if _, age := g.Catalog.Now(); isAwaitingChanges(age, time.Since(g.opened)) {
+		return "the latest changes of the catalog are being received"
 	}
 	if region := g.firstUnindexed(false); region != "" {
 		return fmt.Sprintf("the names of region %q are being read", region)
@@ -125,6 +129,15 @@ func (g *Gateway) NotServingReason() string {
 		return reason
 	}
 	return ""
+}
+
+// How long a restarted gateway waits for a leader, and for the changes that it has missed. A leader retries a follower
+// that was down only every ten seconds. Without a quorum, the saved catalog is better than no answers.
+const leaderPatience, catchUpPatience = 5 * time.Second, 30 * time.Second
+
+// isAwaitingChanges reports whether a gateway that has run for some time can expect a newer catalog soon.
+func isAwaitingChanges(age catalog.Age, uptime time.Duration) bool {
+	return age.CatchingUp && (uptime < leaderPatience || age.Leader != "" && uptime < catchUpPatience)
 }
 
 // noCatalogReason returns why the gateway has no catalog to answer with, or an empty string.

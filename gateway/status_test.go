@@ -2,8 +2,11 @@ package gateway
 
 import (
 	"testing"
+	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"headwater/gateway/catalog"
 )
 
 // A gateway is ready once it has read the names of the regions that it can reach.
@@ -30,5 +33,24 @@ func TestReadyWhileRegionIsDown(t *testing.T) {
 	}
 	if reason := g.NotServingReason(); reason != "" {
 		t.Errorf("a gateway that has been ready stops serving: %s", reason)
+	}
+}
+
+func TestARestartedGatewayWaitsForChangesOnlySoLong(t *testing.T) {
+	leaderless, following := catalog.Age{CatchingUp: true}, catalog.Age{CatchingUp: true, Leader: "g1"}
+	for name, c := range map[string]struct {
+		age    catalog.Age
+		uptime time.Duration
+		want   bool
+	}{
+		"caught up":                   {catalog.Age{Leader: "g1"}, 0, false},
+		"before an election":          {leaderless, time.Second, true},
+		"without a quorum":            {leaderless, 10 * time.Second, false},
+		"before the leader's retry":   {following, 10 * time.Second, true},
+		"the leader sends no changes": {following, time.Minute, false},
+	} {
+		if got := isAwaitingChanges(c.age, c.uptime); got != c.want {
+			t.Errorf("%s: got %t", name, got)
+		}
 	}
 }
