@@ -30,22 +30,22 @@ func (o regionOperator) DeadLetters(ctx context.Context, limit int) ([]operator.
 }
 
 // ResolveDeadLetter implements operator.Regions.
-func (o regionOperator) ResolveDeadLetter(ctx context.Context, a operator.Action) error {
+func (o regionOperator) ResolveDeadLetter(ctx context.Context, a operator.Action) (none operator.Outcome, _ error) {
 	g := o.gateway
 	if !slices.Contains(g.regionNames(), a.Region) {
-		return &graph.BadInputError{What: fmt.Sprintf("region: there is none named %.40q", a.Region)}
+		return none, &graph.BadInputError{What: fmt.Sprintf("region: there is none named %.40q", a.Region)}
 	}
-	ask := func(ctx context.Context, f *follower) (string, error) {
+	ask := func(ctx context.Context, f *follower) (operator.Outcome, error) {
 		return operator.ResolveDeadLetter.Call(ctx, f.link.Calls, a)
 	}
 	answers, gaps := fanout.Ask(ctx, g.follower, []string{a.Region}, g.o.RegionTimeout, ask)
 	if len(gaps) > 0 {
-		return fmt.Errorf("%w: region %q: %s", graph.ErrUnavailable, a.Region, gaps[0].Reason)
+		return none, fmt.Errorf("%w: region %q: %s", graph.ErrUnavailable, a.Region, gaps[0].Reason)
 	}
-	if refusal := answers[0].Value; refusal != "" {
-		return &graph.BadInputError{What: refusal}
+	if refusal := answers[0].Value.Refusal; refusal != "" {
+		return none, &graph.BadInputError{What: refusal}
 	}
-	return nil
+	return answers[0].Value, nil
 }
 
 // collect joins the lists with which all regions answer a method.

@@ -13,7 +13,8 @@ import (
 	"headwater/graph"
 	"headwater/ingest"
 	"headwater/ingest/redact"
-	"headwater/region"
+	"headwater/internal/cluster/operator"
+	"headwater/internal/cluster/undo"
 	"headwater/region/log"
 )
 
@@ -55,34 +56,64 @@ const MaxDeadLetters = 1000
 
 var errBadRequest = errors.New("bad request")
 
-// replay applies a dead letter again. A message is decoded first.
-func replay(ctx context.Context, n *region.Node, decode func(context.Context, []byte, time.Time) ingest.Decoded, id string) (ingest.Receipt, error) {
-	d, err := n.Dead().DeadLetter(id)
-	if err != nil || d.Source == "" {
-		return n.Replay(ctx, id)
+// resolveDeadLetter replays or drops a dead letter.
+func (s *Region) resolveDeadLetter(ctx context.Context, a operator.Action) (outcome operator.Outcome, _ error) {
+	d, err := s.Node.Dead().DeadLetter(a.ID)
+	if err != nil {
+		return outcome, err
 	}
-	first := decode(ctx, d.Body, time.Now())
-	r, err := n.Update(ctx, func(s ingest.State) (ingest.Delivery, error) {
-		decoded := first.Resumed(s)
+	outcome.Subject = newDeadLetter(d, false).Subject
+	if a.Replay {
+		var receipt ingest.Receipt
+		receipt, err = s.replay(undo.WithSender(ctx, undo.Sender{Client: a.Who}), d, a.DryRun)
+		outcome.Receipt = receipt.String()
+	} else if !a.DryRun {
+		err = s.Node.Dead().DeleteDeadLetter(a.ID)
+	}
+	if err == nil && !a.DryRun {
+		s.logger.Info("removed a dead letter", "id", a.ID, "replayed", a.Replay, "who", a.Author)
+	}
+	return outcome, err
+}
+
+// replay applies a dead letter again. A message is decoded first, which is all that a dry run does.
+func (s *Region) replay(ctx context.Context, d log.DeadLetter, dryRun bool) (r ingest.Receipt, err error) {
+	if d.Source == "" && dryRun {
+		return r, nil
+	} else if d.Source == "" {
+		return s.Node.Replay(ctx, d.ID)
+	}
+	first := s.intake.Decode(ctx, d.Body, time.Now())
+	resume := func(state ingest.State) (ingest.Delivery, error) {
+		decoded := first.Resumed(state)
 		if decoded.Fatal() {
 			return ingest.Delivery{}, fmt.Errorf("%w: the message still can't be decoded: %w", errBadRequest, decoded.Rejected[0])
 		}
 		return ingest.Delivery{Events: [][]graph.Delta{decoded.Deltas}}, nil
-	})
-	if err != nil {
+	}
+	if dryRun {
+		_, err = resume(s.Log.BeginBeside()) // this state is discarded
 		return r, err
 	}
-	return r, n.Dead().DeleteDeadLetter(id)
+	if r, err = s.Node.Update(ctx, resume); err != nil {
+		return r, err
+	}
+	return r, s.Node.Dead().DeleteDeadLetter(d.ID)
 }
 
-// deadHandler serves the dead letters of a node. Messages among them are decoded with decode to apply them again.
+// deadHandler serves the dead letters of the region.
 //
 //	GET    /api/v1/dead/?after=&limit=   a page of them
 //	GET    /api/v1/dead/{id}             one, whole
 //	POST   /api/v1/dead/{id}/replay      apply it again
 //	DELETE /api/v1/dead/{id}             forget it
-func deadHandler(n *region.Node, decode func(context.Context, []byte, time.Time) ingest.Decoded) http.Handler {
-	mux := http.NewServeMux()
+func (s *Region) deadHandler() http.Handler {
+	n, mux := s.Node, http.NewServeMux()
+	resolve := func(r *http.Request, replay bool) (operator.Outcome, error) {
+		a := operator.Action{Region: s.config.Region, ID: r.PathValue("id"), Replay: replay}
+		a.Who, a.Author = undo.SenderOf(r.Context()).Client, authorOf(r)
+		return s.resolveAudited(r.Context(), a)
+	}
 	reply := func(w http.ResponseWriter, v any, err error) {
 		status := http.StatusOK
 		if err != nil {
@@ -117,11 +148,12 @@ func deadHandler(n *region.Node, decode func(context.Context, []byte, time.Time)
 		reply(w, newDeadLetter(d, true), err)
 	})
 	mux.HandleFunc("POST /api/v1/dead/{id}/replay", func(w http.ResponseWriter, r *http.Request) {
-		receipt, err := replay(r.Context(), n, decode, r.PathValue("id"))
-		reply(w, map[string]string{"receipt": receipt.String()}, err)
+		outcome, err := resolve(r, true)
+		reply(w, map[string]string{"receipt": outcome.Receipt}, err)
 	})
 	mux.HandleFunc("DELETE /api/v1/dead/{id}", func(w http.ResponseWriter, r *http.Request) {
-		reply(w, map[string]string{}, n.Dead().DeleteDeadLetter(r.PathValue("id")))
+		_, err := resolve(r, false)
+		reply(w, map[string]string{}, err)
 	})
 	return mux
 }

@@ -153,8 +153,9 @@ func (s *Gateway) routes() (http.Handler, error) {
 	graphql, err := api.New(api.Options{Reader: s.Gateway.Reader(), SQL: &derive.Deriver{}, Cache: s.cache, Regions: s.Gateway.Status,
 		Catalog: s.Gateway.Catalog, Namespaces: s.Gateway.Namespaces, Who: author, Authorize: authorizeField, Serving: s.serving, Timeout: time.Duration(s.Config.Timeout), Log: s.Logger, Observe: s.metrics.observe, Incomplete: s.metrics.incomplete, Refused: s.metrics.refuse,
 		Notifier: s.notifier, Reports: s.reports, Words: s.words, Tags: s.tags, Policy: guard, Doubts: s.Gateway.Doubts, Settle: s.settle, Undo: s.Gateway.Undo,
-		Uncached: s.metrics.uncached, Operator: s.Gateway.Operator(), Inventory: inventory.ForGateway(s.Gateway.FeedGraph),
-		Delete: s.deleteNode, Declare: s.declare, Usage: s.Gateway.Usage, Runs: s.Gateway.Runs, Concurrency: 4 * runtime.NumCPU(), NoIntrospection: !bool(s.Config.Introspection)})
+		Uncached: s.metrics.uncached, Operator: gatewayOperator{s.Gateway.Operator(), s.Gateway.Catalog},
+		Inventory: inventory.ForGateway(s.Gateway.FeedGraph),
+		Delete:    s.deleteNode, Declare: s.declare, Usage: s.Gateway.Usage, Runs: s.Gateway.Runs, Concurrency: 4 * runtime.NumCPU(), NoIntrospection: !bool(s.Config.Introspection)})
 	if err != nil {
 		return nil, err
 	}

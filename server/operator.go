@@ -7,11 +7,12 @@ import (
 	"fmt"
 	"slices"
 
+	"headwater/gateway/api"
+	"headwater/gateway/catalog"
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/internal/cluster/call"
 	"headwater/internal/cluster/operator"
-	"headwater/internal/cluster/undo"
 	"headwater/region/log"
 )
 
@@ -52,20 +53,16 @@ func (o regionOperator) DeadLetters(_ context.Context, limit int) (list []operat
 }
 
 // ResolveDeadLetter implements operator.Regions.
-func (o regionOperator) ResolveDeadLetter(ctx context.Context, a operator.Action) (err error) {
-	s := o.region
-	switch {
-	case a.Region != s.config.Region:
-		return &graph.BadInputError{What: fmt.Sprintf("region: there is none named %.40q", a.Region)}
-	case a.Replay:
-		_, err = replay(undo.WithSender(ctx, undo.Sender{Client: a.Who}), s.Node, s.intake.Decode, a.ID)
-	default:
-		err = s.Node.Dead().DeleteDeadLetter(a.ID)
+func (o regionOperator) ResolveDeadLetter(ctx context.Context, a operator.Action) (operator.Outcome, error) {
+	if a.Region != o.region.config.Region {
+		what := fmt.Sprintf("region: there is none named %.40q", a.Region)
+		return operator.Outcome{}, &graph.BadInputError{What: what}
 	}
+	outcome, err := o.region.resolveAudited(ctx, a)
 	if errors.Is(err, log.ErrNoDeadLetter) || errors.Is(err, errBadRequest) {
-		return &graph.BadInputError{What: err.Error()}
+		err = &graph.BadInputError{What: err.Error()}
 	}
-	return err
+	return outcome, err
 }
 
 // serve answers gateways. The route of calls already refuses them while the region has a gap of its own.
@@ -78,11 +75,51 @@ func (o regionOperator) serve(calls *call.Server) {
 		letters, _, err := o.DeadLetters(ctx, limit)
 		return letters, err
 	})
-	operator.ResolveDeadLetter.Handle(calls, func(ctx context.Context, a operator.Action) (string, error) {
-		err := o.ResolveDeadLetter(ctx, a)
+	operator.ResolveDeadLetter.Handle(calls, func(ctx context.Context, a operator.Action) (operator.Outcome, error) {
+		outcome, err := o.ResolveDeadLetter(ctx, a)
 		if bad, ok := errors.AsType[*graph.BadInputError](err); ok {
-			return bad.What, nil
+			return operator.Outcome{Refusal: bad.What}, nil
 		}
-		return "", err
+		return outcome, err
 	})
+}
+
+// A gatewayOperator adds what it does with the dead letters of regions to the audit trail.
+type gatewayOperator struct {
+	operator.Regions
+	catalog api.Catalog
+}
+
+// ResolveDeadLetter implements operator.Regions.
+func (o gatewayOperator) ResolveDeadLetter(ctx context.Context, a operator.Action) (operator.Outcome, error) {
+	return withAuditEntry(ctx, o.catalog, a, o.Regions.ResolveDeadLetter)
+}
+
+// resolveAudited replays or drops a dead letter, with an entry in the audit trail if the region has a catalog.
+func (s *Region) resolveAudited(ctx context.Context, a operator.Action) (operator.Outcome, error) {
+	if s.catalog == nil {
+		return s.resolveDeadLetter(ctx, a)
+	}
+	return withAuditEntry(ctx, s.catalog, a, s.resolveDeadLetter)
+}
+
+// withAuditEntry checks an action, adds it to the audit trail, and only then applies it. So no dead letter is removed
+// without an entry, and an action that is refused leaves none.
+func withAuditEntry(ctx context.Context, c api.Catalog, a operator.Action,
+	resolve func(context.Context, operator.Action) (operator.Outcome, error)) (operator.Outcome, error) {
+	check := a
+	check.DryRun = true
+	checked, err := resolve(ctx, check)
+	if err != nil {
+		return checked, err
+	}
+	entry := catalog.RecordDeadLetterReplay{Region: a.Region, ID: a.ID, Subject: checked.Subject}
+	command := catalog.Command{Who: a.Author, Change: entry}
+	if !a.Replay {
+		command.Change = catalog.RecordDeadLetterDrop(entry)
+	}
+	if _, err := c.Change(ctx, command); err != nil {
+		return checked, fmt.Errorf("add the action to the audit trail: %w", err)
+	}
+	return resolve(ctx, a)
 }

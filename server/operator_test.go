@@ -2,6 +2,7 @@ package server
 
 import (
 	"fmt"
+	"net/http"
 	"testing"
 
 	"headwater/graph"
@@ -34,6 +35,32 @@ func TestDeadLettersInGraphQL(t *testing.T) {
 	s.want(resolve("drop", 0), `"dropDeadLetter":true`)
 	s.want(resolve("drop", 0), "no such dead letter")
 	s.want(`{ deadLetters { letters { reason } hasMore } }`, `[],"hasMore":false`)
+	s.want(`{ catalog { audit { nodes { what } } } }`, `[{"what":"dead.drop"},{"what":"dead.replay"}]`)
+}
+
+func TestACopyThatIsDownIsListed(t *testing.T) {
+	t.Parallel()
+	c := regionConfigForTest(t)
+	c.Cluster = "cluster"
+	copies := startCopies(t, c, 3)
+	d := declarer{person: person{t, http.DefaultClient, ""}, url: "http://" + copies[0].config.Listen}
+	const query = `{ regionCopies { copies { address primary connected } } }`
+	standby := func(i int, connected bool) string {
+		return fmt.Sprintf(`{"address":%q,"primary":false,"connected":%t}`, copies[i].config.Listen, connected)
+	}
+	awaitRole(t, http.DefaultClient, d.url, primaryRole)
+	d.await(query, standby(2, true))
+	copies[2].stop()
+	d.await(query, standby(2, false))
+
+	// A primary that starts later has never heard from it.
+	copies[1].stop()
+	copies[0].stop()
+	copies[0].start(t)
+	copies[1].start(t)
+	awaitRole(t, http.DefaultClient, d.url, primaryRole)
+	d.await(query, standby(1, true))
+	d.want(query, standby(2, false))
 }
 
 func TestOperatorsAndAuditorsAskAllRegions(t *testing.T) {

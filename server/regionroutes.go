@@ -83,7 +83,7 @@ func (s *Region) routes() (http.Handler, error) {
 	s.router.handle("DELETE "+source.ListingPath+"{source...}", access.Edit, s.intake.Listings(s.sources))
 	s.router.handle("POST "+trace.HTTPPath, access.Produce, unlimited(s.intake.WithBody(s.Traces.ServeHTTP)))
 	s.router.handle(trace.GRPCPath, access.Produce, unlimited(s.Traces.GRPC()))
-	s.router.handle("/api/v1/dead/", access.Edit, s.withGapHeader(deadHandler(s.Node, s.intake.Decode)))
+	s.router.handle("/api/v1/dead/", access.Edit, s.withGapHeader(s.deadHandler()))
 	s.router.handleFunc("GET "+BackupPath, access.Administer, s.serveBackup)
 	s.routeAtlas(catalog)
 	s.router.handle("/metrics", access.Observe, m.handler())

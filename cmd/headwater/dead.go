@@ -3,11 +3,13 @@ package main
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"flag"
 	"fmt"
 	"io"
 	"net/http"
 	"net/url"
+	"slices"
 	"text/tabwriter"
 	"time"
 
@@ -43,57 +45,83 @@ func listDead(ctx context.Context, c client, after string, limit int) (list []se
 
 func deadCommand(out io.Writer) func(*flag.FlagSet) func(context.Context, []string) error {
 	return func(f *flag.FlagSet) func(context.Context, []string) error {
-		connect := clientFlags(f)
-		limit := f.Int("limit", 100, "maximum `number` of events")
-		after := f.String("after", "", "continue after this `ID`")
-		asJSON := f.Bool("json", false, "print JSON")
+		connect, d := authorFlags(f), deadRequest{out: out}
+		f.IntVar(&d.limit, "limit", 100, "maximum `number` of events")
+		f.StringVar(&d.after, "after", "", "continue after this `ID`")
+		f.BoolVar(&d.asJSON, "json", false, "print JSON")
 		return func(ctx context.Context, args []string) error {
-			c := connect()
 			switch {
 			case len(args) == 1 && args[0] == "list":
-				if *limit < 1 {
+				if d.limit < 1 {
 					return errLimit
 				}
-				list, err := listDead(ctx, c, *after, *limit)
-				if err != nil {
-					return err
-				}
-				if *asJSON {
-					return printJSON(out, append([]server.DeadLetter{}, list...))
-				}
-				if len(list) == 0 {
-					fmt.Fprintln(f.Output(), "there are no failed events") // not to the output, whose lines a script may count
-					return nil
-				}
-				w := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
-				fmt.Fprintln(w, "ID\tAT\tSTATE\tSUBJECT\tREASON")
-				for _, d := range list {
-					fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%s\n", d.ID, d.At.Format(time.RFC3339), d.State,
-						escapeControls(d.Subject), escapeControls(d.Reason))
-				}
-				return w.Flush()
-			case len(args) == 2 && args[0] == "show":
-				var d json.RawMessage
-				if err := c.do(ctx, http.MethodGet, "/api/v1/dead/"+url.PathEscape(args[1]), nil, &d); err != nil {
-					return err
-				}
-				return printJSON(out, d)
-			case len(args) == 2 && args[0] == "replay":
-				var a struct{ Receipt string }
-				if err := c.do(ctx, http.MethodPost, "/api/v1/dead/"+url.PathEscape(args[1])+"/replay", nil, &a); err != nil {
-					return err
-				}
-				if *asJSON {
-					return printJSON(out, map[string]string{"receipt": a.Receipt})
-				}
-				_, err := fmt.Fprintln(out, "replayed, receipt", a.Receipt)
-				return err
-			case len(args) == 2 && args[0] == "drop":
-				return c.do(ctx, http.MethodDelete, "/api/v1/dead/"+url.PathEscape(args[1]), nil, nil)
+			case len(args) == 2 && slices.Contains([]string{"show", "replay", "drop"}, args[0]):
+				d.id = args[1]
+			default:
+				return errUsage
 			}
-			return errUsage
+			d.client, d.verb = connect(), args[0]
+			err := d.askRegion(ctx)
+			if errors.Is(err, errNotFound) && d.isAtGateway(ctx) {
+				return d.askGateway(ctx)
+			}
+			return err
 		}
 	}
+}
+
+// A deadRequest is a verb of the command dead, with its argument and flags.
+type deadRequest struct {
+	client
+	out             io.Writer
+	verb, id, after string
+	limit           int
+	asJSON          bool
+}
+
+// noDeadLetters goes to the log, and not to the output, whose lines a script may count.
+const noDeadLetters = "there are no failed events"
+
+func (d deadRequest) askRegion(ctx context.Context) error {
+	path := "/api/v1/dead/" + url.PathEscape(d.id)
+	switch d.verb {
+	case "show":
+		var letter json.RawMessage
+		if err := d.do(ctx, http.MethodGet, path, nil, &letter); err != nil {
+			return err
+		}
+		return printJSON(d.out, letter)
+	case "replay":
+		var a struct{ Receipt string }
+		if err := d.do(ctx, http.MethodPost, path+"/replay", nil, &a); err != nil {
+			return err
+		}
+		if d.asJSON {
+			return printJSON(d.out, map[string]string{"receipt": a.Receipt})
+		}
+		_, err := fmt.Fprintln(d.out, "replayed, receipt", a.Receipt)
+		return err
+	case "drop":
+		return d.do(ctx, http.MethodDelete, path, nil, nil)
+	}
+
+	list, err := listDead(ctx, d.client, d.after, d.limit)
+	switch {
+	case err != nil:
+		return err
+	case d.asJSON:
+		return printJSON(d.out, append([]server.DeadLetter{}, list...))
+	case len(list) == 0:
+		d.warn(noDeadLetters)
+		return nil
+	}
+	w := tabwriter.NewWriter(d.out, 0, 0, 2, ' ', 0)
+	fmt.Fprintln(w, "ID\tAT\tSTATE\tSUBJECT\tREASON")
+	for _, l := range list {
+		fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%s\n", l.ID, l.At.Format(time.RFC3339), l.State,
+			escapeControls(l.Subject), escapeControls(l.Reason))
+	}
+	return w.Flush()
 }
 
 func printJSON(out io.Writer, v any) error {

@@ -47,6 +47,7 @@ var flagScopes = map[string][]flagScope{
 	"dead": {
 		{"limit after", "list", func(l commandLine) bool { return l.is("list") }},
 		{"json", "list, show and replay", func(l commandLine) bool { return !l.is("drop") }},
+		{"user", "replay and drop", func(l commandLine) bool { return l.is("replay") || l.is("drop") }},
 	},
 	"deadlines": {
 		{"by time-zone priority why", "set", func(l commandLine) bool { return l.changesDeadline() && l.is("set") }},

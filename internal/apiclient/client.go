@@ -65,7 +65,7 @@ type Error struct {
 func (e *Error) Error() string { return e.Message }
 
 // A Candidate is a node that a short name may refer to.
-type Candidate struct{ Kind, Region, Namespace, Name, Column string }
+type Candidate struct{ ID, Kind, Region, Namespace, Name, Column string }
 
 // HasCode reports whether an error is an Error with a code.
 func HasCode(err error, code string) bool {

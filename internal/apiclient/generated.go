@@ -1054,6 +1054,71 @@ func (v *DayRange) GetFrom() string { return v.From }
 // GetTo returns DayRange.To, and is useful for accessing the field via an interface.
 func (v *DayRange) GetTo() string { return v.To }
 
+// DeadLettersDeadLetters includes the requested fields of the GraphQL type DeadLetters.
+// The GraphQL type's documentation follows.
+//
+// The dead letters of all regions.
+type DeadLettersDeadLetters struct {
+	// The dead letters, sorted by region, oldest first.
+	Letters []DeadLettersDeadLettersLettersDeadLetter `json:"letters"`
+	// Whether a region has more than `first` dead letters.
+	HasMore bool `json:"hasMore"`
+	// The regions that did not respond.
+	Gaps []Gap `json:"gaps"`
+}
+
+// GetLetters returns DeadLettersDeadLetters.Letters, and is useful for accessing the field via an interface.
+func (v *DeadLettersDeadLetters) GetLetters() []DeadLettersDeadLettersLettersDeadLetter {
+	return v.Letters
+}
+
+// GetHasMore returns DeadLettersDeadLetters.HasMore, and is useful for accessing the field via an interface.
+func (v *DeadLettersDeadLetters) GetHasMore() bool { return v.HasMore }
+
+// GetGaps returns DeadLettersDeadLetters.Gaps, and is useful for accessing the field via an interface.
+func (v *DeadLettersDeadLetters) GetGaps() []Gap { return v.Gaps }
+
+// DeadLettersDeadLettersLettersDeadLetter includes the requested fields of the GraphQL type DeadLetter.
+// The GraphQL type's documentation follows.
+//
+// An event that a region could not decode or apply. `headwater dead` shows its content.
+type DeadLettersDeadLettersLettersDeadLetter struct {
+	// The region.
+	Region string `json:"region"`
+	// Identifies the dead letter within its region, for example `1042.0`.
+	Key string `json:"key"`
+	// When the region received the event.
+	At time.Time `json:"at"`
+	// The job or data store that the event is about, or where it came from if it could not be decoded.
+	Subject string `json:"subject"`
+	// Why the event was rejected.
+	Reason string `json:"reason"`
+}
+
+// GetRegion returns DeadLettersDeadLettersLettersDeadLetter.Region, and is useful for accessing the field via an interface.
+func (v *DeadLettersDeadLettersLettersDeadLetter) GetRegion() string { return v.Region }
+
+// GetKey returns DeadLettersDeadLettersLettersDeadLetter.Key, and is useful for accessing the field via an interface.
+func (v *DeadLettersDeadLettersLettersDeadLetter) GetKey() string { return v.Key }
+
+// GetAt returns DeadLettersDeadLettersLettersDeadLetter.At, and is useful for accessing the field via an interface.
+func (v *DeadLettersDeadLettersLettersDeadLetter) GetAt() time.Time { return v.At }
+
+// GetSubject returns DeadLettersDeadLettersLettersDeadLetter.Subject, and is useful for accessing the field via an interface.
+func (v *DeadLettersDeadLettersLettersDeadLetter) GetSubject() string { return v.Subject }
+
+// GetReason returns DeadLettersDeadLettersLettersDeadLetter.Reason, and is useful for accessing the field via an interface.
+func (v *DeadLettersDeadLettersLettersDeadLetter) GetReason() string { return v.Reason }
+
+// DeadLettersResponse is returned by DeadLetters on success.
+type DeadLettersResponse struct {
+	// Returns the events that the regions have set aside because they could not be decoded or applied.
+	DeadLetters DeadLettersDeadLetters `json:"deadLetters"`
+}
+
+// GetDeadLetters returns DeadLettersResponse.DeadLetters, and is useful for accessing the field via an interface.
+func (v *DeadLettersResponse) GetDeadLetters() DeadLettersDeadLetters { return v.DeadLetters }
+
 // Deadline includes the requested fields of the GraphQL type Deadline.
 // The GraphQL type's documentation follows.
 //
@@ -1947,6 +2012,15 @@ type DownstreamResponse struct {
 // GetImpact returns DownstreamResponse.Impact, and is useful for accessing the field via an interface.
 func (v *DownstreamResponse) GetImpact() DownstreamAnswer { return v.Impact }
 
+// DropDeadLetterResponse is returned by DropDeadLetter on success.
+type DropDeadLetterResponse struct {
+	// Deletes a dead letter permanently. Returns true.
+	DropDeadLetter bool `json:"dropDeadLetter"`
+}
+
+// GetDropDeadLetter returns DropDeadLetterResponse.DropDeadLetter, and is useful for accessing the field via an interface.
+func (v *DropDeadLetterResponse) GetDropDeadLetter() bool { return v.DropDeadLetter }
+
 // EndpointNeedsNeeds includes the requested fields of the GraphQL type Needs.
 // The GraphQL type's documentation follows.
 //
@@ -2718,6 +2792,8 @@ type IncidentsIncidentsIncidentConnectionNodesIncident struct {
 	Id string `json:"id"`
 	// Whether the incident is over, or somebody has acted on it.
 	State string `json:"state"`
+	// The acknowledgement, unless there is none or it was withdrawn.
+	Acknowledgement IncidentsIncidentsIncidentConnectionNodesIncidentAcknowledgementIncidentAction `json:"acknowledgement"`
 	// The last 50 actions that people have taken on the incident, oldest first.
 	Actions []IncidentsIncidentsIncidentConnectionNodesIncidentActionsIncidentAction `json:"actions"`
 }
@@ -2746,9 +2822,28 @@ func (v *IncidentsIncidentsIncidentConnectionNodesIncident) GetId() string { ret
 // GetState returns IncidentsIncidentsIncidentConnectionNodesIncident.State, and is useful for accessing the field via an interface.
 func (v *IncidentsIncidentsIncidentConnectionNodesIncident) GetState() string { return v.State }
 
+// GetAcknowledgement returns IncidentsIncidentsIncidentConnectionNodesIncident.Acknowledgement, and is useful for accessing the field via an interface.
+func (v *IncidentsIncidentsIncidentConnectionNodesIncident) GetAcknowledgement() IncidentsIncidentsIncidentConnectionNodesIncidentAcknowledgementIncidentAction {
+	return v.Acknowledgement
+}
+
 // GetActions returns IncidentsIncidentsIncidentConnectionNodesIncident.Actions, and is useful for accessing the field via an interface.
 func (v *IncidentsIncidentsIncidentConnectionNodesIncident) GetActions() []IncidentsIncidentsIncidentConnectionNodesIncidentActionsIncidentAction {
 	return v.Actions
+}
+
+// IncidentsIncidentsIncidentConnectionNodesIncidentAcknowledgementIncidentAction includes the requested fields of the GraphQL type IncidentAction.
+// The GraphQL type's documentation follows.
+//
+// Something that a person has done about an incident.
+type IncidentsIncidentsIncidentConnectionNodesIncidentAcknowledgementIncidentAction struct {
+	// Who did it.
+	Who string `json:"who"`
+}
+
+// GetWho returns IncidentsIncidentsIncidentConnectionNodesIncidentAcknowledgementIncidentAction.Who, and is useful for accessing the field via an interface.
+func (v *IncidentsIncidentsIncidentConnectionNodesIncidentAcknowledgementIncidentAction) GetWho() string {
+	return v.Who
 }
 
 // IncidentsIncidentsIncidentConnectionNodesIncidentActionsIncidentAction includes the requested fields of the GraphQL type IncidentAction.
@@ -2869,10 +2964,12 @@ func (v *IncidentsOfIncidentsIncidentConnection) GetComplete() bool { return v.C
 type IncidentsOfIncidentsIncidentConnectionNodesIncident struct {
 	// Identifies the incident in `acknowledgeIncident`, `assignIncident` and `muteIncident`.
 	Id string `json:"id"`
-	// Whether the incident is over, or somebody has acted on it.
-	State string `json:"state"`
 	// The underlying problem. Its node lists the owners to notify.
 	Cause Finding `json:"cause"`
+	// The acknowledgement, unless there is none or it was withdrawn.
+	Acknowledgement IncidentsOfIncidentsIncidentConnectionNodesIncidentAcknowledgementIncidentAction `json:"acknowledgement"`
+	// The person or team that the incident is assigned to, if any.
+	Assignee string `json:"assignee"`
 	// The mute that is in effect, if any. It can outlast the incident, and then applies if the problem returns.
 	Mute IncidentsOfIncidentsIncidentConnectionNodesIncidentMuteIncidentAction `json:"mute"`
 }
@@ -2880,15 +2977,34 @@ type IncidentsOfIncidentsIncidentConnectionNodesIncident struct {
 // GetId returns IncidentsOfIncidentsIncidentConnectionNodesIncident.Id, and is useful for accessing the field via an interface.
 func (v *IncidentsOfIncidentsIncidentConnectionNodesIncident) GetId() string { return v.Id }
 
-// GetState returns IncidentsOfIncidentsIncidentConnectionNodesIncident.State, and is useful for accessing the field via an interface.
-func (v *IncidentsOfIncidentsIncidentConnectionNodesIncident) GetState() string { return v.State }
-
 // GetCause returns IncidentsOfIncidentsIncidentConnectionNodesIncident.Cause, and is useful for accessing the field via an interface.
 func (v *IncidentsOfIncidentsIncidentConnectionNodesIncident) GetCause() Finding { return v.Cause }
+
+// GetAcknowledgement returns IncidentsOfIncidentsIncidentConnectionNodesIncident.Acknowledgement, and is useful for accessing the field via an interface.
+func (v *IncidentsOfIncidentsIncidentConnectionNodesIncident) GetAcknowledgement() IncidentsOfIncidentsIncidentConnectionNodesIncidentAcknowledgementIncidentAction {
+	return v.Acknowledgement
+}
+
+// GetAssignee returns IncidentsOfIncidentsIncidentConnectionNodesIncident.Assignee, and is useful for accessing the field via an interface.
+func (v *IncidentsOfIncidentsIncidentConnectionNodesIncident) GetAssignee() string { return v.Assignee }
 
 // GetMute returns IncidentsOfIncidentsIncidentConnectionNodesIncident.Mute, and is useful for accessing the field via an interface.
 func (v *IncidentsOfIncidentsIncidentConnectionNodesIncident) GetMute() IncidentsOfIncidentsIncidentConnectionNodesIncidentMuteIncidentAction {
 	return v.Mute
+}
+
+// IncidentsOfIncidentsIncidentConnectionNodesIncidentAcknowledgementIncidentAction includes the requested fields of the GraphQL type IncidentAction.
+// The GraphQL type's documentation follows.
+//
+// Something that a person has done about an incident.
+type IncidentsOfIncidentsIncidentConnectionNodesIncidentAcknowledgementIncidentAction struct {
+	// Who did it.
+	Who string `json:"who"`
+}
+
+// GetWho returns IncidentsOfIncidentsIncidentConnectionNodesIncidentAcknowledgementIncidentAction.Who, and is useful for accessing the field via an interface.
+func (v *IncidentsOfIncidentsIncidentConnectionNodesIncidentAcknowledgementIncidentAction) GetWho() string {
+	return v.Who
 }
 
 // IncidentsOfIncidentsIncidentConnectionNodesIncidentMuteIncidentAction includes the requested fields of the GraphQL type IncidentAction.
@@ -5273,6 +5389,15 @@ type ReopenDoubtsResponse struct {
 
 // GetAnswer returns ReopenDoubtsResponse.Answer, and is useful for accessing the field via an interface.
 func (v *ReopenDoubtsResponse) GetAnswer() Change { return v.Answer }
+
+// ReplayDeadLetterResponse is returned by ReplayDeadLetter on success.
+type ReplayDeadLetterResponse struct {
+	// Accepts a dead letter again and removes it. Returns true, or an error if it still cannot be decoded.
+	ReplayDeadLetter bool `json:"replayDeadLetter"`
+}
+
+// GetReplayDeadLetter returns ReplayDeadLetterResponse.ReplayDeadLetter, and is useful for accessing the field via an interface.
+func (v *ReplayDeadLetterResponse) GetReplayDeadLetter() bool { return v.ReplayDeadLetter }
 
 // ReportInfo includes the requested fields of the GraphQL type ReportInfo.
 // The GraphQL type's documentation follows.
@@ -8775,6 +8900,14 @@ func (v *__CountImpactInput) GetTo() string { return v.To }
 // GetLimit returns __CountImpactInput.Limit, and is useful for accessing the field via an interface.
 func (v *__CountImpactInput) GetLimit() int { return v.Limit }
 
+// __DeadLettersInput is used internally by genqlient
+type __DeadLettersInput struct {
+	First int `json:"first"`
+}
+
+// GetFirst returns __DeadLettersInput.First, and is useful for accessing the field via an interface.
+func (v *__DeadLettersInput) GetFirst() int { return v.First }
+
 // __DeadlineStatesInput is used internally by genqlient
 type __DeadlineStatesInput struct {
 	First int `json:"first"`
@@ -8898,6 +9031,18 @@ func (v *__DownstreamInput) GetOf() NodeRef { return v.Of }
 
 // GetLimit returns __DownstreamInput.Limit, and is useful for accessing the field via an interface.
 func (v *__DownstreamInput) GetLimit() int { return v.Limit }
+
+// __DropDeadLetterInput is used internally by genqlient
+type __DropDeadLetterInput struct {
+	Region string `json:"region"`
+	Key    string `json:"key"`
+}
+
+// GetRegion returns __DropDeadLetterInput.Region, and is useful for accessing the field via an interface.
+func (v *__DropDeadLetterInput) GetRegion() string { return v.Region }
+
+// GetKey returns __DropDeadLetterInput.Key, and is useful for accessing the field via an interface.
+func (v *__DropDeadLetterInput) GetKey() string { return v.Key }
 
 // __EndpointNeedsInput is used internally by genqlient
 type __EndpointNeedsInput struct {
@@ -9554,6 +9699,18 @@ type __ReopenDoubtsInput struct {
 
 // GetIds returns __ReopenDoubtsInput.Ids, and is useful for accessing the field via an interface.
 func (v *__ReopenDoubtsInput) GetIds() []string { return v.Ids }
+
+// __ReplayDeadLetterInput is used internally by genqlient
+type __ReplayDeadLetterInput struct {
+	Region string `json:"region"`
+	Key    string `json:"key"`
+}
+
+// GetRegion returns __ReplayDeadLetterInput.Region, and is useful for accessing the field via an interface.
+func (v *__ReplayDeadLetterInput) GetRegion() string { return v.Region }
+
+// GetKey returns __ReplayDeadLetterInput.Key, and is useful for accessing the field via an interface.
+func (v *__ReplayDeadLetterInput) GetKey() string { return v.Key }
 
 // __ReportInput is used internally by genqlient
 type __ReportInput struct {
@@ -11546,6 +11703,51 @@ func CountImpact(
 	return data_, err_
 }
 
+// The query executed by DeadLetters.
+const DeadLetters_Operation = `
+query DeadLetters ($first: Int!) {
+	deadLetters(first: $first) {
+		letters {
+			region
+			key
+			at
+			subject
+			reason
+		}
+		hasMore
+		gaps {
+			region
+			reason
+		}
+	}
+}
+`
+
+func DeadLetters(
+	ctx_ context.Context,
+	client_ graphql.Client,
+	first int,
+) (data_ *DeadLettersResponse, err_ error) {
+	req_ := &graphql.Request{
+		OpName: "DeadLetters",
+		Query:  DeadLetters_Operation,
+		Variables: &__DeadLettersInput{
+			First: first,
+		},
+	}
+
+	data_ = &DeadLettersResponse{}
+	resp_ := &graphql.Response{Data: data_}
+
+	err_ = client_.MakeRequest(
+		ctx_,
+		req_,
+		resp_,
+	)
+
+	return data_, err_
+}
+
 // The query executed by DeadlineStates.
 const DeadlineStates_Operation = `
 query DeadlineStates ($first: Int!) {
@@ -12315,6 +12517,40 @@ func Downstream(
 	}
 
 	data_ = &DownstreamResponse{}
+	resp_ := &graphql.Response{Data: data_}
+
+	err_ = client_.MakeRequest(
+		ctx_,
+		req_,
+		resp_,
+	)
+
+	return data_, err_
+}
+
+// The mutation executed by DropDeadLetter.
+const DropDeadLetter_Operation = `
+mutation DropDeadLetter ($region: String!, $key: String!) {
+	dropDeadLetter(region: $region, key: $key)
+}
+`
+
+func DropDeadLetter(
+	ctx_ context.Context,
+	client_ graphql.Client,
+	region string,
+	key string,
+) (data_ *DropDeadLetterResponse, err_ error) {
+	req_ := &graphql.Request{
+		OpName: "DropDeadLetter",
+		Query:  DropDeadLetter_Operation,
+		Variables: &__DropDeadLetterInput{
+			Region: region,
+			Key:    key,
+		},
+	}
+
+	data_ = &DropDeadLetterResponse{}
 	resp_ := &graphql.Response{Data: data_}
 
 	err_ = client_.MakeRequest(
@@ -13148,6 +13384,10 @@ query Incidents ($first: Int!, $since: DateTime, $filter: IncidentFilter) {
 		nodes {
 			cause {
 				... problem
+				node {
+					__typename
+					region
+				}
 			}
 			consequences {
 				... problem
@@ -13165,6 +13405,9 @@ query Incidents ($first: Int!, $since: DateTime, $filter: IncidentFilter) {
 			}
 			id
 			state
+			acknowledgement {
+				who
+			}
 			actions {
 				kind
 				who
@@ -13259,10 +13502,18 @@ query IncidentsOf ($of: NodeRef!, $since: DateTime) {
 	incidents(first: 1000, since: $since, filter: {of:$of}) {
 		nodes {
 			id
-			state
 			cause {
 				... problem
+				node {
+					__typename
+					region
+					restricted
+				}
 			}
+			acknowledgement {
+				who
+			}
+			assignee
 			mute {
 				until
 			}
@@ -15701,6 +15952,40 @@ func ReopenDoubts(
 	}
 
 	data_ = &ReopenDoubtsResponse{}
+	resp_ := &graphql.Response{Data: data_}
+
+	err_ = client_.MakeRequest(
+		ctx_,
+		req_,
+		resp_,
+	)
+
+	return data_, err_
+}
+
+// The mutation executed by ReplayDeadLetter.
+const ReplayDeadLetter_Operation = `
+mutation ReplayDeadLetter ($region: String!, $key: String!) {
+	replayDeadLetter(region: $region, key: $key)
+}
+`
+
+func ReplayDeadLetter(
+	ctx_ context.Context,
+	client_ graphql.Client,
+	region string,
+	key string,
+) (data_ *ReplayDeadLetterResponse, err_ error) {
+	req_ := &graphql.Request{
+		OpName: "ReplayDeadLetter",
+		Query:  ReplayDeadLetter_Operation,
+		Variables: &__ReplayDeadLetterInput{
+			Region: region,
+			Key:    key,
+		},
+	}
+
+	data_ = &ReplayDeadLetterResponse{}
 	resp_ := &graphql.Response{Data: data_}
 
 	err_ = client_.MakeRequest(

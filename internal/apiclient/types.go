@@ -20,6 +20,8 @@ type Node struct {
 	Notices                             []Notice
 	DeletedAt                           time.Time
 	Producers, Consumers, Reads, Writes []Node
+	// Restricted is set for a placeholder.
+	Restricted bool
 
 	// Of a data store.
 	Columns struct {

@@ -78,9 +78,13 @@ func (m *mutation) resolveDeadLetter(ctx context.Context, a operator.Action) (bo
 	if m.options.Operator == nil {
 		return false, &clientError{code: codeUnavailable, message: "this server does not accept changes"}
 	}
-	a.Who = undo.SenderOf(ctx).Client
+	author, err := m.options.Who(ctx)
+	if err != nil {
+		return false, err
+	}
+	a.Who, a.Author = undo.SenderOf(ctx).Client, author
 	ctx, cancel := context.WithTimeout(ctx, m.options.Timeout)
 	defer cancel()
-	err := m.options.Operator.ResolveDeadLetter(ctx, a)
-	return err == nil, err
+	_, err = m.options.Operator.ResolveDeadLetter(ctx, a)
+	return err == nil, catalogError(err, "")
 }

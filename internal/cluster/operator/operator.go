@@ -32,8 +32,18 @@ type Action struct {
 	Region, ID string
 	// Replay applies the event again before it is dropped.
 	Replay bool
-	// Who is the name of the client.
-	Who string
+	// DryRun only checks that the action is possible.
+	DryRun bool
+	// Who is the name of the client, and Author that for the audit trail.
+	Who, Author string
+}
+
+// An Outcome is the result of an Action.
+type Outcome struct {
+	// Subject is that of the dead letter, and Receipt that of a replay.
+	Subject, Receipt string
+	// Refusal is how a region tells a gateway why the action is impossible.
+	Refusal string
 }
 
 // Regions answers for one region or for all. The caller has authorized the client.
@@ -43,12 +53,12 @@ type Regions interface {
 	// DeadLetters returns the oldest dead letters of each region, up to limit for each.
 	DeadLetters(ctx context.Context, limit int) ([]DeadLetter, []view.Gap, error)
 	// ResolveDeadLetter returns a *graph.BadInputError if the dead letter does not exist or is still invalid.
-	ResolveDeadLetter(ctx context.Context, a Action) error
+	ResolveDeadLetter(ctx context.Context, a Action) (Outcome, error)
 }
 
-// The methods of a region. ResolveDeadLetter answers why it has refused the action, or with an empty string.
+// The methods of a region.
 const (
 	Copies            call.Method[bool, []Copy]      = "copies"
 	DeadLetters       call.Method[int, []DeadLetter] = "dead-letters"
-	ResolveDeadLetter call.Method[Action, string]    = "resolve-dead-letter"
+	ResolveDeadLetter call.Method[Action, Outcome]   = "resolve-dead-letter"
 )
