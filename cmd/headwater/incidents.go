@@ -6,8 +6,6 @@ import (
 	"flag"
 	"fmt"
 	"io"
-	"regexp"
-	"slices"
 	"strings"
 	"time"
 
@@ -106,53 +104,4 @@ func (a incidentAction) run(ctx context.Context, c client, args []string, out io
 	}
 	r, err := apiclient.MuteIncident(ctx, api, id, a.until, a.note)
 	return api.show(err, changeReport(r.Answer))
-}
-
-// incidentID matches the ID of an incident.
-var incidentID = regexp.MustCompile(`^[\w-]{22}\.[0-9a-z]+\.[0-9a-f]{6}$`)
-
-// longestMute is how long ago the incident of a mute that is still in effect may have ended.
-const longestMute = 90 * 24 * time.Hour
-
-// findIncident returns the ID in the arguments, or that of the only incident of the node that they name.
-func (a incidentAction) findIncident(ctx context.Context, c client, args []string) (string, error) {
-	if len(args) == 1 && incidentID.MatchString(args[0]) {
-		return args[0], nil
-	}
-	args, err := c.expand(ctx, args, nodePlace{count: 2, region: a.region})
-	if err != nil {
-		return "", err
-	}
-	var since time.Time
-	if a.verb == "unmute" {
-		since = time.Now().Add(-longestMute)
-	}
-	r, err := apiclient.IncidentsOf(ctx, c.api(), nodeArgument(args[0], args[1], a.region), since)
-	if err != nil {
-		return "", err
-	}
-
-	// The returns of a problem share its mute, so only the latest of them is listed.
-	var ids, choices, muted []string
-	for _, in := range r.Incidents.Nodes {
-		problem := fmt.Sprint(in.Cause.Node.Name, in.Cause.Kind, in.Mute.Until)
-		if a.verb == "unmute" && (in.Mute.Until.IsZero() || slices.Contains(muted, problem)) {
-			continue
-		}
-		ids, muted = append(ids, in.Id), append(muted, problem)
-		choices = append(choices, "\n  "+in.Id+"  "+escapeControls(in.Cause.Node.Name+": "+in.Cause.Evidence))
-	}
-	name := escapeControls(args[1])
-	switch {
-	case len(ids) == 1:
-		return ids[0], nil
-	case len(ids) > 1:
-		return "", fmt.Errorf("%s has %d incidents; give one of these IDs instead:%s", name, len(ids),
-			strings.Join(choices, ""))
-	case !r.Incidents.Complete:
-		return "", fmt.Errorf("no incident of %s is known, but not everything could be checked; try again", name)
-	case a.verb == "unmute":
-		return "", fmt.Errorf("%w: %s has no muted incident", errNotFound, name)
-	}
-	return "", fmt.Errorf("%w: %s has no open incident", errNotFound, name)
 }

@@ -185,7 +185,7 @@ var layout = map[string][]string{
 	"internal/cluster/touched":      {"graph", "graph/plan", "internal/cluster/call"},
 	"internal/cluster/shared":       {"graph/plan", "graph", "internal/cluster/call", "internal/doubt"},
 	// What people have done about incidents.
-	"gateway/internal/triage": {"analysis/health", "gateway/catalog", "graph"},
+	"gateway/internal/triage": {"analysis/health", "gateway/catalog", "graph", "graph/view", "internal/identity/dated"},
 	"internal/actiontext":     {},
 	// The jobs of the Helm chart.
 	"internal/kube":               {},

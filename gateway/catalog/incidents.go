@@ -15,6 +15,8 @@ import (
 // the catalog has only what people have done about them.
 type IncidentCause struct {
 	Of Node `json:"of"`
+	// Aliases are the other names that the node had. One of them has the problem if the node is split later.
+	Aliases []Node `json:"aliases,omitempty"`
 	// Kind is that of the problem, such as FAILED_RUN. Test and Column are set for a failed test.
 	Kind   string `json:"kind"`
 	Test   string `json:"test,omitempty"`
@@ -70,6 +72,9 @@ func (a IncidentAction) check(now int64) error {
 	cause := a.Cause
 	err := cmp.Or(cause.Of.check(), checkIdentifier("kind of problem", cause.Kind),
 		checkOptionalText("the note", a.Note, 1000), checkOptionalText("the assignee", a.Assignee, 200))
+	for _, alias := range cause.Aliases {
+		err = cmp.Or(err, alias.check())
+	}
 	switch {
 	case err != nil:
 		return err
@@ -92,19 +97,44 @@ func (c ActOnIncident) apply(d *draft) error {
 		return err
 	}
 	if len(d.incidentActions) >= maxIncidentActions {
-		i := slices.IndexFunc(d.incidentActions, func(r row[IncidentAction]) bool { return r.value.Until <= d.at })
+		i := slices.IndexFunc(d.incidentActions, func(r row[*IncidentAction]) bool { return r.value.Until <= d.at })
 		if i < 0 {
 			return refused("%d mutes have not ended yet, which is the limit", maxIncidentActions)
 		}
-		d.incidentActions = withoutRow(d.incidentActions, d.incidentActions[i].key)
+		// The mutes that the dropped action has ended go with it, or they would apply again.
+		dropped := d.incidentActions[i].value
+		for _, r := range d.incidentActions[:i+1] {
+			if r.key == dropped.key() || dropped.endsMuteOf(r.value.Cause) {
+				d.incidentActions = withoutRow(d.incidentActions, r.key)
+			}
+		}
 	}
 	a := c.IncidentAction
 	a.Version, a.Who, a.At = d.version+1, d.who, d.at
-	setEntry(d, &d.incidentActions, a.key(), a)
+	setEntry(d, &d.incidentActions, a.key(), &a)
 	summary := actiontext.Summary(string(a.Verb), a.Assignee, time.Unix(0, a.Until))
 	d.subject = a.Cause.Of.Graph().String() + ": " + summary
 	return nil
 }
 
+// endsMuteOf reports whether an action replaces an earlier mute of a cause.
+func (a IncidentAction) endsMuteOf(c IncidentCause) bool {
+	own := a.Cause
+	isNamed := func(n Node) bool { return n == c.Of || slices.Contains(c.Aliases, n) }
+	sameNode := isNamed(own.Of) || slices.ContainsFunc(own.Aliases, isNamed)
+	sameTest := own.Test == c.Test && own.Column == c.Column
+	sameProblem := own.Kind == c.Kind && (sameTest || own.Since == c.Since)
+	isAboutMutes := a.Verb == Mute || a.Verb == Unmute
+	return isAboutMutes && sameNode && sameProblem
+}
+
 // IncidentActions returns the last 5000 actions, oldest first.
-func (s *State) IncidentActions() iter.Seq[IncidentAction] { return allRows(s.incidentActions) }
+func (s *State) IncidentActions() iter.Seq[IncidentAction] {
+	return func(yield func(IncidentAction) bool) {
+		for a := range allRows(s.incidentActions) {
+			if !yield(*a) {
+				return
+			}
+		}
+	}
+}

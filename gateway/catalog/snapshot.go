@@ -123,7 +123,7 @@ func (l *snapshotWriter) writeRow(t string, v any) {
 	var line []byte
 	isCached := false
 	switch v.(type) {
-	case *AuditEntry, *receipt, *Alias, NamingRule, TagRule, IncidentAction: // these are numerous, comparable, and never modified
+	case *AuditEntry, *receipt, *Alias, NamingRule, TagRule, *IncidentAction: // these are numerous, comparable, and never modified
 		line, isCached = l.lines[v], l.lines != nil
 	}
 	if line == nil {
@@ -236,7 +236,7 @@ func (s *State) addRow(l snapshotRow) error {
 	case "announcement":
 		return readRow(l.Value, &s.announcements, Announcement.key)
 	case "incident":
-		return readRow(l.Value, &s.incidentActions, IncidentAction.key)
+		return readRow(l.Value, &s.incidentActions, (*IncidentAction).key)
 	case "levels":
 		return readRow(l.Value, &s.securityLevels, func([]string) string { return levelsKey })
 	case "tag":

@@ -81,7 +81,7 @@ type State struct {
 	announcements list[Announcement]
 	ledger        Ledger
 
-	incidentActions list[IncidentAction]
+	incidentActions list[*IncidentAction]
 
 	// layerings has at most one entry.
 	layerings      list[Layering]

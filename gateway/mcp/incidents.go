@@ -87,7 +87,12 @@ func listIncidents(ctx context.Context, c *call, since time.Time, filter apiclie
 		section += ", then the resolved ones"
 	}
 	for i, in := range all.Nodes {
-		lines := []string{sentences(words(in.Cause.Kind), "since "+formatTime(in.Cause.Since), "owner: "+cmp.Or(enumerate(in.Cause.Node.Owners), "none known"))}
+		region := in.Cause.Node.Region
+		if region == unnamedRegion {
+			region = ""
+		}
+		lines := []string{sentences(words(in.Cause.Kind), "since "+formatTime(in.Cause.Since),
+			"owner: "+cmp.Or(enumerate(in.Cause.Node.Owners), "none known"), labelled("region", region))}
 		for _, a := range in.Actions[max(0, len(in.Actions)-maxNamed):] {
 			done := actiontext.Summary(a.Kind, a.Assignee, a.Until)
 			lines = append(lines, done+" by "+a.Who+" at "+formatTime(a.At)+withColon(a.Note))
@@ -104,7 +109,9 @@ func listIncidents(ctx context.Context, c *call, since time.Time, filter apiclie
 		}
 		lines = append(lines, consequenceLines(in.Consequences, in.ConsequenceCount)...)
 		title := typed(in.Cause.Node) + ": " + findingText(in.Cause)
-		if cmp.Or(in.State, "OPEN") != "OPEN" {
+		if in.State == "MUTED" && in.Acknowledgement.Who != "" {
+			title = "[acknowledged, muted] " + title
+		} else if cmp.Or(in.State, "OPEN") != "OPEN" {
 			title = "[" + words(in.State) + "] " + title
 		}
 		c.add(section, title, lines...)

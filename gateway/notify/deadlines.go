@@ -165,7 +165,7 @@ func (w *deadlineWatch) explain(ctx context.Context, r *risk) (Finding, error) {
 		for _, in := range report.Incidents {
 			if slices.ContainsFunc(findingsOf(in), holdsUp) {
 				f.Cause, f.Hops = problemFact(in.Cause), cause.Hops(in.Paths[0])
-				f.triage = w.actions.Of(&in.Cause.Problem, w.Through)
+				f.problem = &in.Cause.Problem
 				return f, err
 			}
 		}

@@ -51,7 +51,6 @@ type detection struct {
 	*Detector
 	Query
 	sources cause.Sources
-	actions triage.Actions
 	found   Findings
 	// earlier is the cache of the last query, and used that of this one.
 	earlier, used cache
@@ -71,9 +70,6 @@ func (d *Detector) Detect(ctx context.Context, q Query) (_ Findings, err error) 
 	e := &detection{
 		Detector: d, Query: q, sources: cause.Sources{View: v, Runs: d.Runs, Declared: core.Declarations(cores)},
 		used: cache{map[selector]*search{}, map[nodeUpdate]*updateChanges{}, map[tagState]int64{}},
-	}
-	if e.actions, err = triage.Load(ctx, q.Catalog, v); err != nil {
-		return Findings{}, err
 	}
 	if q.Live {
 		e.earlier = d.cached
@@ -99,6 +95,9 @@ func (d *Detector) Detect(ctx context.Context, q Query) (_ Findings, err error) 
 	if err := deadlines.find(ctx); err != nil {
 		return Findings{}, fmt.Errorf("predict deadlines: %w", err)
 	}
+	if err := e.identify(ctx); err != nil {
+		return Findings{}, fmt.Errorf("names of the findings: %w", err)
+	}
 	if err := e.findStops(ctx); err != nil {
 		return Findings{}, fmt.Errorf("activity of causes: %w", err)
 	}
@@ -106,6 +105,35 @@ func (d *Detector) Detect(ctx context.Context, q Query) (_ Findings, err error) 
 		return Findings{}, fmt.Errorf("doubts: %w", err)
 	}
 	return e.found, nil
+}
+
+// identify gives the facts all names of their nodes, and the findings the actions that were taken under any of these.
+func (e *detection) identify(ctx context.Context) error {
+	var facts []*Fact
+	var ids []graph.ID
+	for i := range e.found.List {
+		f := &e.found.List[i]
+		facts = append(facts, &f.Cause)
+		for j := range f.Facts {
+			facts = append(facts, &f.Facts[j])
+		}
+	}
+	for _, f := range facts {
+		ids = append(ids, f.Node.ID())
+	}
+	names, gaps, err := triage.LoadNames(ctx, e.sources.View, ids)
+	e.note("", false, gaps)
+	for _, f := range facts {
+		f.names = names[f.Node.ID()]
+	}
+
+	actions := triage.Load(e.Catalog)
+	for i := range e.found.List {
+		if f := &e.found.List[i]; f.problem != nil {
+			f.triage = actions.Of(f.problem, f.Cause.names, e.Through)
+		}
+	}
+	return err
 }
 
 // note records what is missing from the answer for a rule.
@@ -155,7 +183,7 @@ func (e *detection) problems(ctx context.Context, s *scope) error {
 		return err
 	}
 	for _, in := range report.Incidents {
-		f := Finding{Rule: s.Name, Cause: problemFact(in.Cause), triage: e.actions.Of(&in.Cause.Problem, e.Through)}
+		f := Finding{Rule: s.Name, Cause: problemFact(in.Cause), problem: &in.Cause.Problem}
 		for _, p := range findingsOf(in) {
 			if _, isOwn := own.Index(p.Node); (isOwn || s.Upstream) && s.asksFor(catalog.Event(p.Kind)) {
 				f.Facts = append(f.Facts, problemFact(p))

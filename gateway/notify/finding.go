@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"headwater/analysis/health"
 	"headwater/gateway/catalog"
 	"headwater/gateway/internal/triage"
 	"headwater/graph"
@@ -61,8 +62,9 @@ type Finding struct {
 	// Doubts are sentences about what the lineage around the cause may lack.
 	Doubts []string
 
-	// triage is what people have done about the cause.
-	triage triage.Status
+	// problem is the cause, if that is one, and triage what people have done about it.
+	problem *health.Problem
+	triage  triage.Status
 }
 
 // A Fact is an event of a node.
@@ -77,36 +79,15 @@ type Fact struct {
 	Summary, Evidence string
 	// Tentative is set for a fact that keeps an incident open, but is no reason for a message.
 	Tentative bool
+
+	// names are all that Node has. They are nil if it could not be read.
+	names triage.Names
 }
 
 // isChange reports whether the event is a moment, which has no message for its end.
 func isChange(e catalog.Event) bool {
 	return slices.Contains([]catalog.Event{catalog.SchemaChange, catalog.TagChange, catalog.DescriptionChange,
 		catalog.SQLChange, catalog.PlannedChange, catalog.TagSpread}, e)
-}
-
-// A span is what the ledger keeps of a fact. Times are in nanoseconds since 1970.
-//
-// Two spans are the same fact if they have the same subject and overlap. Beginnings cannot be compared, since they move: old
-// runs expire, and learnt due times change with every run.
-type span struct {
-	Subject string `json:"s"`
-	Since   int64  `json:"b"`
-	Until   int64  `json:"e,omitempty"`
-}
-
-func (f *Fact) span() span {
-	s := span{Subject: digest(f.Event, f.Node.ID(), f.Detail)[:16], Since: f.Since.UnixNano()}
-	if !f.Until.IsZero() {
-		s.Until = f.Until.UnixNano()
-	}
-	return s
-}
-
-func (s span) isOpen() bool { return s.Until == 0 }
-
-func (s span) same(o span) bool {
-	return s.Subject == o.Subject && (s.isOpen() || o.Since <= s.Until) && (o.isOpen() || s.Since <= o.Until)
 }
 
 // digest returns 32 hexadecimal digits that identify some values.

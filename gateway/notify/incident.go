@@ -46,19 +46,19 @@ type reconciler struct {
 	found    Findings
 	updates  []*update
 	// bySubject has the incidents with a cause or a fact of a subject.
-	bySubject map[string][]*update
+	bySubject subjectIndex[*update]
 }
 
 // reconcile returns an update for each of a receiver's incidents, which it modifies, and for each new one.
 func reconcile(receiver string, incidents []*incident, q Query, found Findings) []*update {
-	r := &reconciler{receiver: receiver, query: q, found: found, bySubject: map[string][]*update{}}
+	r := &reconciler{receiver: receiver, query: q, found: found, bySubject: subjectIndex[*update]{}}
 	groups := groupFindings(receiver, q.Rules, found.List)
-	facts, causes := map[string][]span{}, map[string][]span{}
+	facts, causes := subjectIndex[span]{}, subjectIndex[span]{}
 	for _, g := range groups {
 		cause := g.Cause.span()
-		causes[cause.Subject] = append(causes[cause.Subject], cause)
+		causes.add(cause, cause)
 		for _, s := range g.spans {
-			facts[s.Subject] = append(facts[s.Subject], s)
+			facts.add(s, s)
 		}
 	}
 	for _, in := range incidents {
@@ -71,6 +71,7 @@ func reconcile(receiver string, incidents []*incident, q Query, found Findings) 
 	for _, g := range groups {
 		if u := r.owner(g); u != nil {
 			r.extend(u, g)
+			r.share(g)
 		} else if !g.triage.Silenced {
 			r.open(g)
 		}
@@ -86,47 +87,32 @@ func reconcile(receiver string, incidents []*incident, q Query, found Findings) 
 
 func (r *reconciler) add(u *update) {
 	r.updates = append(r.updates, u)
-	r.index(u, u.Cause)
+	r.bySubject.add(u.Cause, u)
 	for _, s := range u.Facts {
-		r.index(u, s)
-	}
-}
-
-func (r *reconciler) index(u *update, s span) {
-	if list := r.bySubject[s.Subject]; !slices.Contains(list, u) {
-		r.bySubject[s.Subject] = append(list, u)
+		r.bySubject.add(s, u)
 	}
 }
 
 // refresh ends those facts of an open incident that have ended or are no longer found.
-func (r *reconciler) refresh(u *update, facts, causes map[string][]span) {
+func (r *reconciler) refresh(u *update, facts, causes subjectIndex[span]) {
 	partial := len(r.found.Gaps) > 0 || slices.ContainsFunc(u.Message.Rules, func(rule string) bool { return slices.Contains(r.found.Cut, rule) })
 	// follow reports whether the state of s is known.
 	follow := func(s *span, seen []span) bool {
 		if !s.isOpen() {
 			return true
 		}
-		// The earliest is the fact itself, and any other its recurrence.
-		var first *span
-		for i := range seen {
-			if s.same(seen[i]) && (first == nil || seen[i].Since < first.Since) {
-				first = &seen[i]
-			}
-		}
-		switch {
-		case first != nil:
-			s.Until = first.Until
-		case partial:
+		next, isFound := s.continued(seen)
+		if !isFound && partial {
 			return false
-		default:
-			s.Until = r.query.Through.UnixNano()
+		} else if !isFound {
+			next.Until = r.query.Through.UnixNano()
 		}
-		u.changed = u.changed || !s.isOpen()
+		*s, u.changed = next, u.changed || next != *s
 		return true
 	}
-	follow(&u.Cause, slices.Concat(causes[u.Cause.Subject], facts[u.Cause.Subject]))
+	follow(&u.Cause, slices.Concat(causes.of(u.Cause), facts.of(u.Cause)))
 	for i := range u.Facts {
-		if s := &u.Facts[i]; !follow(s, facts[s.Subject]) {
+		if s := &u.Facts[i]; !follow(s, facts.of(*s)) {
 			u.unsure = true
 		}
 	}
@@ -141,7 +127,7 @@ func (r *reconciler) refresh(u *update, facts, causes map[string][]span) {
 // repaired, upstream when an earlier one is reported late, and along a chain that is behind for a deadline.
 func (r *reconciler) owner(g *group) *update {
 	cause := g.Cause.span()
-	for _, u := range r.bySubject[cause.Subject] {
+	for _, u := range r.bySubject.of(cause) {
 		if u.Until == 0 && (u.Cause.same(cause) || slices.ContainsFunc(u.Facts, cause.same)) {
 			return u
 		}
@@ -149,7 +135,7 @@ func (r *reconciler) owner(g *group) *update {
 	for i, s := range g.spans {
 		// A failure is news even if the deadline was at risk before.
 		behind := g.Facts[i].Event == catalog.DeadlineAtRisk && g.Cause.Event != catalog.FailedRun
-		for _, u := range r.bySubject[s.Subject] {
+		for _, u := range r.bySubject.of(s) {
 			if u.Until == 0 && (u.Cause.same(s) || behind && slices.ContainsFunc(u.Facts, s.same)) {
 				return u
 			}
@@ -167,7 +153,7 @@ func (r *reconciler) extend(u *update, g *group) {
 		known := func(k span) bool { return k.same(s) && (k.isOpen() || !s.isOpen()) }
 		if len(u.Facts) < maxFacts && !slices.ContainsFunc(u.Facts, known) {
 			u.Facts, u.changed = append(u.Facts, s), true
-			r.index(u, s)
+			r.bySubject.add(s, u)
 		}
 	}
 	if u.leading == nil && g.Cause.Until.IsZero() {
@@ -179,6 +165,18 @@ func (r *reconciler) extend(u *update, g *group) {
 		m.Key, m.Event, m.Node, m.Since = digest(u.ID, "deadline"), u.Message.Event, u.Message.Node, u.Message.Since
 		u.Message, u.Deadline, u.changed, u.messages = &m, true, true, append(u.messages, m.forSending(g.triage))
 		u.Followed = max(u.Followed, g.triage.Version())
+	}
+}
+
+// share lets all open incidents with the cause of a group follow its actions. There are several if nodes that each had
+// an incident have been merged. They stay open together, since neither has been repaired.
+func (r *reconciler) share(g *group) {
+	cause := g.Cause.span()
+	for _, u := range r.bySubject.of(cause) {
+		isOpen := u.Until == 0 && cause.isOpen()
+		if isOpen && u.leading == nil && u.Cause.same(cause) {
+			u.leading = g
+		}
 	}
 }
 
@@ -202,7 +200,7 @@ func (r *reconciler) open(g *group) {
 
 // told reports whether an incident has a fact. If that was taken to be over but is open again, it returns false and that end.
 func (r *reconciler) told(cause, s span) (told bool, previous int64) {
-	for _, u := range r.bySubject[s.Subject] {
+	for _, u := range r.bySubject.of(s) {
 		for _, k := range u.Facts {
 			if !k.same(s) {
 				continue
@@ -213,7 +211,7 @@ func (r *reconciler) told(cause, s span) (told bool, previous int64) {
 			previous = max(previous, k.Until)
 		}
 	}
-	for _, u := range r.bySubject[cause.Subject] {
+	for _, u := range r.bySubject.of(cause) {
 		if u.Cause.same(cause) && !s.isOpen() && s.Until <= u.Until {
 			return true, 0
 		}

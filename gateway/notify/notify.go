@@ -6,6 +6,7 @@
 //	changes.go, deadlines.go  two of its parts
 //	doubts.go                 what the lineage around a finding may lack
 //	incident.go               findings + the incidents already reported → new messages, without I/O
+//	span.go                   how a fact is recognized again, under any name of its node
 //	triage.go                 the messages about what people do about incidents
 //	message.go                their text
 //	ledger.go                 incidents and messages are committed to the catalog's ledger

@@ -39,7 +39,15 @@ func (n *Notifier) openCauses(l catalog.Ledger) (nodes []graph.ID, _ error) {
 
 // findStops notes which causes have stopped running, among those of the findings and of the open incidents.
 func (e *detection) findStops(ctx context.Context) error {
-	v, causes := e.sources.View, slices.Clone(e.open)
+	// The node of an open incident may have been merged with another since.
+	v, resolved := e.sources.View, make([]graph.ID, len(e.open))
+	for i, id := range e.open {
+		var err error
+		if resolved[i], err = v.Resolve(ctx, id); err != nil {
+			return err
+		}
+	}
+	causes := slices.Clone(resolved)
 	for _, f := range e.found.List {
 		if !isChange(f.Cause.Event) && !f.Cause.Node.IsZero() {
 			causes = append(causes, f.Cause.Node.ID())
@@ -81,22 +89,10 @@ func (e *detection) findStops(ctx context.Context) error {
 		return nil
 	})
 	e.note("", false, slices.Concat(gaps, more, index.Gaps))
-	if err != nil {
-		return err
+	for i, id := range e.open {
+		e.found.stops[id.String()] = e.found.stops[resolved[i].String()]
 	}
-
-	// A problem of a node that has got another name is found under that name, and is not over.
-	for _, id := range e.open {
-		resolved, err := v.Resolve(ctx, id)
-		if err != nil {
-			return err
-		}
-		if resolved != id {
-			e.found.stops[id.String()] = stop{reason: "It was merged with another job or table. " +
-				"If the problem lasts, it is reported under that name."}
-		}
-	}
-	return nil
+	return err
 }
 
 // stopOf returns why the cause of an incident that is over had stopped by then, or "". A test of a data store does not

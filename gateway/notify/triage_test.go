@@ -3,6 +3,7 @@ package notify
 import (
 	"encoding/json"
 	"slices"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -19,8 +20,25 @@ func problemOf(f Fact) *health.Problem {
 // act takes an action on the incident of a finding.
 func (w *world) act(f *Finding, a catalog.IncidentAction) {
 	w.t.Helper()
-	a.Cause = triage.CauseOf(f.Cause.Node, problemOf(f.Cause))
+	a.Cause = triage.CauseOf(f.Cause.names, problemOf(f.Cause))
 	w.change(catalog.ActOnIncident{IncidentAction: a})
+}
+
+// replace replaces all findings, as a merge or a split does.
+func (w *world) replace(causes ...Fact) (findings []*Finding) {
+	for _, cause := range causes {
+		findings = append(findings, &Finding{Rule: "a", Cause: cause, Facts: []Fact{cause}})
+	}
+	w.with(func() { w.findings = findings })
+	return findings
+}
+
+// mergedInto returns a fact as it is found once its job is a part of another.
+func mergedInto(job string, f Fact) Fact {
+	part := f.Node
+	f.Node.Name = job
+	f.names = triage.Names{f.Node, part}
+	return f
 }
 
 func muteFor(d time.Duration) catalog.IncidentAction {
@@ -107,6 +125,63 @@ func TestActionsOnIncidents(t *testing.T) {
 			w.want("hook", "copy failed")
 			time.Sleep(time.Hour)
 			w.want("hook", "load failed")
+		},
+		"an_alert_and_its_actions_outlast_a_merge_and_a_split": func(t *testing.T, w *world) {
+			load := fact(catalog.FailedRun, "load")
+			w.replace(load)
+			w.want("hook", "load failed")
+			merged := w.replace(mergedInto("spark", load))[0]
+			w.want("hook")
+			w.act(merged, catalog.IncidentAction{Verb: catalog.Acknowledge})
+			w.want("hook", "Acknowledged: load failed")
+			parts := w.replace(load, fact(catalog.FailedRun, "spark"))
+			w.want("hook", "spark failed")
+			w.end(parts[0])
+			if m := w.want("hook", "Over: load failed")[0]; m.AcknowledgedBy != "ann" {
+				t.Errorf("got %+v", m)
+			}
+		},
+		"an_alert_of_a_merged_job_follows_the_part_that_fails": func(t *testing.T, w *world) {
+			load := fact(catalog.FailedRun, "load")
+			w.replace(mergedInto("spark", load))
+			w.want("hook", "spark failed")
+			part := w.replace(load)[0]
+			w.want("hook")
+			w.end(part)
+			w.want("hook", "Over: spark failed")
+		},
+		"merged_alerts_share_actions_and_return_to_their_jobs": func(t *testing.T, w *world) {
+			load := fact(catalog.FailedRun, "load")
+			w.replace(load)
+			w.want("hook", "load failed")
+			spark := fact(catalog.FailedRun, "spark")
+			w.replace(load, spark)
+			w.want("hook", "spark failed")
+			w.act(w.replace(mergedInto("spark", load))[0], catalog.IncidentAction{Verb: catalog.Acknowledge})
+			time.Sleep(time.Minute)
+			synctest.Wait()
+			w.with(func() {
+				for _, title := range []string{"Acknowledged: load failed", "Acknowledged: spark failed"} {
+					if got := w.accepted["hook"]; len(got) != 2 || !strings.Contains(got[0]+got[1], title) {
+						t.Errorf("%q is not one of two messages in %q", title, got)
+					}
+				}
+				clear(w.accepted)
+			})
+			parts := w.replace(load, spark)
+			w.want("hook")
+			w.end(parts[1])
+			w.want("hook", "Over: spark failed")
+		},
+		"a_deadline_keeps_its_alert_in_a_merge": func(t *testing.T, w *world) {
+			risk := fact(catalog.DeadlineAtRisk, "report")
+			risk.Detail = "early " + risk.Node.ID().String()
+			w.replace(risk)
+			w.want("hook", "report will miss 06:00")
+			risk = mergedInto("spark", risk)
+			risk.Detail = "early " + risk.Node.ID().String()
+			w.replace(risk)
+			w.want("hook")
 		},
 		"alertmanager_stops_paging_while_muted": func(t *testing.T, w *world) {
 			w.rule("p", "pager")

@@ -86,6 +86,10 @@ var (
 		"the names of all nodes were read %s ago, so newer ones may be missing",
 		"全ノードの名前は {0} 前に読み取ったため、新しいものが欠けている可能性があります",
 		"所有节点的名称读取于 {0} 前，因此可能缺少较新的节点")
+	ActionsStale = define("ACTIONS_STALE", incompleteAnswer,
+		"this gateway is not in step with the others, so recent actions on incidents may be missing",
+		"このゲートウェイは他と同期していないため、インシデントへの最近の操作が欠けている可能性があります",
+		"此网关尚未与其他网关同步，因此可能缺少最近对事件的操作")
 	TagsPending = define("TAGS_PENDING", incompleteAnswer,
 		"tags are still being updated after the latest changes",
 		"最新の変更をタグに反映中です",

@@ -2705,7 +2705,10 @@ enum IncidentActionKind {
 
 "Selects the incidents that match all of the given fields."
 input IncidentFilter {
-  "Only incidents in one of these states. RESOLVED needs the argument ` + "`" + `since` + "`" + `."
+  """
+  Only incidents in one of these states. ACKNOWLEDGED includes those that are muted too. RESOLVED needs the argument
+  ` + "`" + `since` + "`" + `.
+  """
   states: [IncidentState!]
   "Only incidents whose cause is of one of these types."
   kinds: [FindingKind!]
@@ -2713,9 +2716,12 @@ input IncidentFilter {
   owner: String
   "Only incidents that are assigned to this person or team. Case is ignored."
   assignee: String
-  "Only incidents whose cause or a consequence is on a node whose name contains this text. Case is ignored."
+  """
+  Only incidents whose cause or a consequence is on a node with this text in its name, in an alias, or in a name with
+  dates that it stands for. Case is ignored.
+  """
   name: String
-  "Only incidents whose cause or a consequence is on this data store or job."
+  "Only incidents whose cause or a consequence is on this job, or on this data store or a job that writes it."
   of: NodeRef
 }
 

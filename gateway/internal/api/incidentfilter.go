@@ -8,6 +8,8 @@ import (
 	"headwater/analysis/cause"
 	"headwater/graph"
 	"headwater/graph/view"
+	"headwater/internal/identity/dated"
+	"headwater/internal/identity/reported"
 )
 
 // pageOfIncidents returns a page of the incidents that match a filter. Cursors refer to the list of all incidents, so
@@ -35,7 +37,9 @@ func (a *runAnalysis) filterIncidents(ctx context.Context, all []incident, f *In
 		all = slices.DeleteFunc(all, func(in incident) bool { return !matches(in) })
 	}
 	if len(f.States) > 0 {
-		keep(func(in incident) bool { return slices.Contains(f.States, in.state(a.at)) })
+		keep(func(in incident) bool {
+			return slices.ContainsFunc(f.States, func(s IncidentState) bool { return in.isIn(s, a.at) })
+		})
 	}
 	if len(f.Kinds) > 0 {
 		keep(func(in incident) bool { return slices.Contains(f.Kinds, FindingKind(in.Cause.Kind)) })
@@ -46,41 +50,61 @@ func (a *runAnalysis) filterIncidents(ctx context.Context, all []incident, f *In
 			return strings.EqualFold(a.view.restricted.Text(in.triage.Assignee()), *f.Assignee)
 		})
 	}
-	if f.Name != nil {
-		part := strings.ToLower(*f.Name)
-		keep(func(in incident) bool {
-			return in.concerns(func(c *cause.Finding) bool {
-				return strings.Contains(strings.ToLower(c.Name.Name),
-					part)
-			})
-		})
-	}
 	if f.Of != nil {
-		n, err := a.find(ctx, "filter.of", *f.Of)
+		isAbout, err := a.incidentsOf(ctx, *f.Of)
 		if err != nil {
 			return nil, err
 		}
-		keep(func(in incident) bool {
-			return in.concerns(func(c *cause.Finding) bool { return c.Node == n.ID.Base() })
-		})
+		keep(isAbout)
+	}
+	if f.Name == nil && f.Owner == nil {
+		return all, nil
+	}
+
+	// The name and the owner may be those of different nodes of an incident.
+	named, owned, err := a.matchNodes(ctx, all, deref(f.Name), deref(f.Owner))
+	if f.Name != nil {
+		keep(func(in incident) bool { return in.concerns(named) })
 	}
 	if f.Owner != nil {
-		owned, err := a.ownedNodes(ctx, all, *f.Owner)
+		keep(func(in incident) bool { return in.concerns(owned) })
+	}
+	return all, err
+}
+
+// incidentsOf returns a test for the incidents of a node. Those of a data store include the failures of its writers.
+func (a *runAnalysis) incidentsOf(ctx context.Context, ref NodeRef) (func(incident) bool, error) {
+	n, err := a.find(ctx, "filter.of", ref)
+	if err != nil {
+		return nil, err
+	}
+	id := n.ID.Base()
+	nodes := map[graph.ID]bool{id: true}
+	if id.Kind() == graph.DataStoreKind {
+		ctx, cancel := a.readContext(ctx)
+		defer cancel()
+		writers, gaps, err := view.Uses(ctx, a.view, []graph.ID{id}, graph.Upstream)
 		if err != nil {
 			return nil, err
 		}
-		keep(func(in incident) bool { return in.concerns(func(c *cause.Finding) bool { return owned[c.Node] }) })
+		a.gaps = append(a.gaps, gaps...)
+		for _, writer := range writers[id] {
+			nodes[writer] = true
+		}
 	}
-	return all, nil
+	return func(in incident) bool { return in.concerns(nodes) }, nil
 }
 
-// concerns reports whether the cause or a consequence of an incident matches.
-func (in incident) concerns(matches func(*cause.Finding) bool) bool {
-	return matches(in.Cause) || slices.ContainsFunc(in.Consequences, matches)
+// concerns reports whether the cause or a consequence of an incident is on one of some nodes.
+func (in incident) concerns(nodes map[graph.ID]bool) bool {
+	isOnNode := func(c *cause.Finding) bool { return nodes[c.Node] }
+	return isOnNode(in.Cause) || slices.ContainsFunc(in.Consequences, isOnNode)
 }
 
-// ownedNodes returns the nodes of some incidents that have an owner.
-func (a *runAnalysis) ownedNodes(ctx context.Context, incidents []incident, owner string) (map[graph.ID]bool, error) {
+// matchNodes returns the nodes of some incidents that have a text in any of their names, and those that have an owner.
+func (a *runAnalysis) matchNodes(
+	ctx context.Context, incidents []incident, text, owner string,
+) (named, owned map[graph.ID]bool, _ error) {
 	var ids []graph.ID
 	for _, in := range incidents {
 		ids = append(ids, in.Cause.Node)
@@ -90,11 +114,27 @@ func (a *runAnalysis) ownedNodes(ctx context.Context, incidents []incident, owne
 	}
 	ctx, cancel := a.readContext(ctx)
 	defer cancel()
-	owned := map[graph.ID]bool{}
+	named, owned = map[graph.ID]bool{}, map[graph.ID]bool{}
 	gaps, err := a.view.Nodes(ctx, graph.SortedSet(ids), 0, func(n view.Node) error {
+		for name := range reported.Names(&n) {
+			named[n.ID] = named[n.ID] || nameContains(name, text)
+		}
 		owned[n.ID] = slices.ContainsFunc(n.Facts.Owners, func(o string) bool { return strings.EqualFold(o, owner) })
 		return nil
 	})
 	a.gaps = append(a.gaps, gaps...)
-	return owned, err
+	return named, owned, err
+}
+
+// nameContains reports whether a name contains a text in any case, as it is or with the dates that it omits.
+func nameContains(name graph.Name, text string) bool {
+	own, text := strings.ToLower(name.Name), strings.ToLower(text)
+	switch {
+	case strings.Contains(own, text):
+		return true
+	case !dated.OmitsDates(own) || strings.Contains(text, "*"):
+		return false
+	}
+	job, hasDate := datedJob(text)
+	return hasDate && strings.Contains(own, job) || dated.MatchWildcard("*"+text+"*", own)
 }

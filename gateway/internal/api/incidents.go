@@ -93,6 +93,7 @@ func (q *query) Incidents(
 		in.addTriage(converted, a.at)
 		list.Nodes = append(list.Nodes, converted)
 	}
+	b.own = append(b.own, a.doubtOfStaleActions()...)
 	list.coverage, err = a.coverageOf(ctx, all, b)
 	return list, err
 }
@@ -160,11 +161,10 @@ func (a *runAnalysis) findIncidents(ctx context.Context, from time.Time, all *ex
 		}
 	}
 
-	actions, err := a.incidentActions(readCtx)
-	for i, in := range incidents {
-		incidents[i].triage, incidents[i].index = actions.Of(&in.Cause.Problem, a.at), i
+	for i := range incidents {
+		incidents[i].index = i
 	}
-	return incidents, err
+	return incidents, a.addActions(readCtx, incidents)
 }
 
 // openIncidents returns the incidents of some nodes that have a problem, the most urgent first.
@@ -220,12 +220,11 @@ func (a *runAnalysis) troubledNodes(
 	var watched []*view.Node
 	for _, kind := range []graph.Kind{graph.ProcessKind, graph.DataStoreKind} {
 		room := maxWatched - len(watched)
-		listed, err := a.listNodes(ctx, all, inventory.Query{Kind: kind, Flat: true, Limit: room + 1})
+		nodes, err := a.listWithPlaceholders(ctx, all, inventory.Query{Kind: kind, Flat: true, Limit: room + 1})
 		if err != nil || all.pending {
 			*b = basis{}
 			return nil, nil, err
 		}
-		nodes := listed.Nodes
 		if len(nodes) > room {
 			nodes, b.cut = nodes[:room], problem.WatchedNodesCut.New(maxWatched)
 		}
@@ -233,7 +232,7 @@ func (a *runAnalysis) troubledNodes(
 			watched = append(watched, &view.Node{ID: n.ID, Name: n.Name, Aliases: n.Aliases})
 		}
 		if kind == graph.ProcessKind && len(nodes) > 0 {
-			b.runsOf = listedIDs(nodes)
+			b.runsOf = slices.DeleteFunc(listedIDs(nodes), a.view.restricted.IsPlaceholder)
 		}
 	}
 	if err := a.addGlobalNames(ctx, watched); err != nil {

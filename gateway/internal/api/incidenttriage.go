@@ -1,10 +1,13 @@
 package api
 
 import (
+	"cmp"
 	"context"
+	"crypto/rand"
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -16,6 +19,8 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/ingest/redact"
+	"headwater/internal/doubt"
+	"headwater/internal/problem"
 )
 
 // incidentID returns the ID of the incident that a problem causes: its node, its beginning, and what kind it is.
@@ -29,40 +34,40 @@ func problemKey(p *health.Problem) string {
 	return hex.EncodeToString(sum[:3])
 }
 
-// findCause returns the problem that causes the incident with an ID, and the name of its node.
-func (a *runAnalysis) findCause(ctx context.Context, id string) (*health.Problem, graph.Name, error) {
+// findCause returns the problem that causes the incident with an ID, and the names of its node.
+func (a *runAnalysis) findCause(ctx context.Context, id string) (*health.Problem, triage.Names, error) {
 	nodeID, rest, _ := strings.Cut(id, ".")
 	began, key, _ := strings.Cut(rest, ".")
 	nanoseconds, err := strconv.ParseInt(began, 36, 64)
 	if _, nodeErr := graph.ParseID(nodeID); err != nil || nodeErr != nil || key == "" {
-		return nil, graph.Name{}, badInput("incident: %.80q is not the ID of an incident", id)
+		return nil, nil, badInput("incident: %.80q is not the ID of an incident", id)
 	}
 	n, err := a.find(ctx, "incident", NodeRef{ID: &nodeID})
 	if err != nil {
-		return nil, graph.Name{}, err
+		return nil, nil, err
 	}
 
 	ctx, cancel := a.readContext(ctx)
 	defer cancel()
 	declared, err := a.declaredDeadlines(ctx, a.view)
 	if err != nil {
-		return nil, n.Name, err
+		return nil, nil, err
 	}
 	since := time.Unix(0, nanoseconds)
 	problems, gaps, err := a.untracked().Runs.OpenProblems(ctx, a.view, []*view.Node{n}, declared, since, a.at)
 	if err != nil {
-		return nil, n.Name, err
+		return nil, nil, err
 	}
 
 	// The beginning may have moved since the ID was made, so this is the first such problem that had not ended by then.
 	if i := slices.IndexFunc(problems, func(p health.Problem) bool { return problemKey(&p) == key }); i >= 0 {
-		return &problems[i], n.Name, nil
+		return &problems[i], triage.NamesOf(n), nil
 	}
 	if len(gaps) > 0 {
 		message := fmt.Sprintf("incident: cannot be checked, because region %q is unavailable", gaps[0].Region)
-		return nil, n.Name, &clientError{code: codeUnavailable, message: message}
+		return nil, nil, &clientError{code: codeUnavailable, message: message}
 	}
-	return nil, n.Name, &clientError{code: codeNotFound, message: "incident: " + n.Name.Name + " has no such incident"}
+	return nil, nil, &clientError{code: codeNotFound, message: "incident: " + n.Name.Name + " has no such incident"}
 }
 
 // actOnIncident records an action on the incident with an ID.
@@ -73,7 +78,7 @@ func (m *mutation) actOnIncident(
 	if err != nil {
 		return nil, err
 	}
-	p, name, err := a.findCause(ctx, incident)
+	p, names, err := a.findCause(ctx, incident)
 	if err != nil {
 		return nil, err
 	}
@@ -83,8 +88,38 @@ func (m *mutation) actOnIncident(
 	if isOver(p, a.at) && !outlasts {
 		return nil, badInput("incident: it has been over since %s", formatTime(p.Until))
 	}
-	action.Cause, action.Note = triage.CauseOf(name, p), redact.Text(strings.TrimSpace(deref(note)))
+	action.Cause, action.Note = triage.CauseOf(names, p), redact.Text(strings.TrimSpace(deref(note)))
+	if unchanged, err := m.skipIfNoEffect(ctx, action, p, names, deref(id)); unchanged != nil || err != nil {
+		return unchanged, err
+	}
 	return m.change(ctx, id, catalog.ActOnIncident{IncidentAction: action})
+}
+
+// skipIfNoEffect returns the result of an action that would change nothing, and nil for one that must be recorded.
+func (m *mutation) skipIfNoEffect(
+	ctx context.Context, action catalog.IncidentAction, p *health.Problem, names triage.Names, id string,
+) (_ *CatalogChange, err error) {
+	if action.Who, err = m.who(ctx); err != nil {
+		return nil, err
+	}
+	isNeeded := func(state *catalog.State) bool {
+		_, isRetry, _ := state.Receipt(id) // a retry gets the result of the first attempt
+		return isRetry || triage.Load(state).Of(p, names, time.Now()).IsChangedBy(action)
+	}
+	state, _ := m.options.Catalog.Now()
+	if isNeeded(state) {
+		return nil, nil
+	}
+
+	// A gateway may not have received the action that this one undoes.
+	if replica, ok := m.options.Catalog.(*catalog.Replica); ok {
+		if state, err = replica.Latest(ctx); err != nil {
+			return nil, &clientError{code: codeUnavailable, message: err.Error()}
+		} else if isNeeded(state) {
+			return nil, nil
+		}
+	}
+	return &CatalogChange{Version: int(state.Version()), ClientMutationID: cmp.Or(id, rand.Text())}, nil
 }
 
 func isOver(p *health.Problem, at time.Time) bool { return !p.Until.IsZero() && !p.Until.After(at) }
@@ -122,15 +157,36 @@ func (m *mutation) MuteIncident(ctx context.Context, incident string, until, not
 	return m.actOnIncident(ctx, incident, action, note, id)
 }
 
+// addActions gives incidents the actions that were taken under any name of their nodes.
+func (a *runAnalysis) addActions(ctx context.Context, incidents []incident) error {
+	actions, err := a.incidentActions(ctx)
+	if err != nil || len(actions) == 0 {
+		return err
+	}
+	ids := make([]graph.ID, len(incidents))
+	for i, in := range incidents {
+		ids[i] = in.Cause.Node
+	}
+	names, gaps, err := triage.LoadNames(ctx, a.view, ids)
+	a.gaps = append(a.gaps, gaps...)
+	for i, in := range incidents {
+		incidents[i].triage = actions.Of(&in.Cause.Problem, names[in.Cause.Node], a.at)
+	}
+	return err
+}
+
 // incidentActions returns all actions. Those on a hidden node belong to its placeholder, and their texts are withheld.
 func (a *runAnalysis) incidentActions(ctx context.Context) (triage.Actions, error) {
-	all, err := triage.Load(ctx, a.catalogState(ctx), concealingResolver{a.view})
-	for id, actions := range all {
-		if !a.view.restricted.IsPlaceholder(id) {
+	all := triage.Load(a.catalogState(ctx))
+	ids := slices.Collect(maps.Keys(all))
+	shown, err := a.view.restricted.Conceal(ctx, ids...)
+	for i, placeholder := range shown {
+		if placeholder == ids[i] {
 			continue
 		}
-		for i, action := range actions {
-			actions[i].Note, actions[i].Assignee = withheldIfSet(action.Note), withheldIfSet(action.Assignee)
+		for _, action := range all[ids[i]] {
+			action.Note, action.Assignee = withheldIfSet(action.Note), withheldIfSet(action.Assignee)
+			all[placeholder] = append(all[placeholder], action)
 		}
 	}
 	return all, err
@@ -141,17 +197,6 @@ func withheldIfSet(text string) string {
 		return ""
 	}
 	return graph.Withheld
-}
-
-// A concealingResolver resolves the IDs in the catalog to those that the reader knows.
-type concealingResolver struct{ view *sharedView }
-
-func (r concealingResolver) Resolve(ctx context.Context, id graph.ID) (graph.ID, error) {
-	shown, err := r.view.restricted.Conceal(ctx, id)
-	if err != nil {
-		return id, err
-	}
-	return r.view.Resolve(ctx, shown[0])
 }
 
 // state returns the state of an incident at a time.
@@ -165,6 +210,15 @@ func (in incident) state(at time.Time) IncidentState {
 		return IncidentStateAcknowledged
 	}
 	return IncidentStateOpen
+}
+
+// isIn reports whether an incident is in a state at a time. An acknowledged one stays so while it is muted.
+func (in incident) isIn(state IncidentState, at time.Time) bool {
+	own := in.state(at)
+	if state == IncidentStateAcknowledged && own == IncidentStateMuted {
+		return in.triage.Acknowledged != nil
+	}
+	return state == own
 }
 
 // addTriage adds what people have done about an incident to its answer.
@@ -188,4 +242,19 @@ func newIncidentAction(a *catalog.IncidentAction) *IncidentAction {
 		Kind: IncidentActionKind(a.Verb), Who: a.Who, At: *Time(a.At).text(), Note: optional(a.Note),
 		Assignee: optional(a.Assignee), Until: Time(a.Until).text(),
 	}
+}
+
+// maxSilence is how long a gateway may be without a leader before its actions count as stale. Elections are shorter.
+const maxSilence = 10 * time.Second
+
+// doubtOfStaleActions returns a doubt if other gateways may know of actions that this one has not received.
+func (a *runAnalysis) doubtOfStaleActions() []doubt.Doubt {
+	if a.untracked().Catalog == nil {
+		return nil
+	}
+	_, age := a.untracked().Catalog.Now()
+	if silence, heard := age.SinceContact(time.Now()); age.CatchingUp || heard && silence > maxSilence {
+		return []doubt.Doubt{doubt.OfProblem(doubt.Pending, nil, problem.ActionsStale.New())}
+	}
+	return nil
 }

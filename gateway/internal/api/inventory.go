@@ -46,10 +46,38 @@ func (a *runAnalysis) snapshot(ctx context.Context, all *extent) (*snapshot.Snap
 
 // listNodes lists the nodes that a query selects and the client may see, and adds what the list lacks to all.
 func (a *runAnalysis) listNodes(ctx context.Context, all *extent, q inventory.Query) (*inventory.Listing, error) {
+	return a.listFiltered(ctx, all, q, a.visibleNodes(ctx, q.Kind))
+}
+
+// listWithPlaceholders is listNodes with the hidden nodes too, of which it tells only the placeholder and the region.
+func (a *runAnalysis) listWithPlaceholders(
+	ctx context.Context, all *extent, q inventory.Query,
+) ([]inventory.Node, error) {
+	l, err := a.listFiltered(ctx, all, q, nil)
+	if err != nil {
+		return nil, err
+	} else if a.view.restricted == nil {
+		return l.Nodes, nil
+	}
+	if err := a.learnHidden(ctx, q.Kind, l.Nodes); err != nil {
+		return nil, err
+	}
+	nodes := slices.Clone(l.Nodes)
+	for i, n := range nodes {
+		if shown, _ := a.view.restricted.ConcealNow(n.ID); shown != n.ID {
+			nodes[i] = inventory.Node{ID: shown, Name: graph.Name{Kind: q.Kind, Region: n.Name.Region}}
+		}
+	}
+	return nodes, nil
+}
+
+// listFiltered lists the nodes that a query selects and that pass a filter, which may be nil.
+func (a *runAnalysis) listFiltered(
+	ctx context.Context, all *extent, q inventory.Query, visible inventory.Filter,
+) (*inventory.Listing, error) {
 	waiting, cancel := a.readContextFor(ctx, reportShare)
 	defer cancel()
 	until, _ := waiting.Deadline()
-	visible := a.visibleNodes(ctx, q.Kind)
 	l, err := a.untracked().Inventory.List(ctx, q, visible, until)
 	if errors.Is(err, call.ErrUnknown) {
 		s, err := a.snapshot(ctx, all)
@@ -70,17 +98,22 @@ func (a *runAnalysis) visibleNodes(ctx context.Context, kind graph.Kind) invento
 		return nil
 	}
 	return func(nodes []inventory.Node) ([]inventory.Node, error) {
-		// Only its name tells whether a process without flows is hidden, so processes have to be read.
-		if kind == graph.ProcessKind {
-			if _, err := a.view.restricted.Conceal(ctx, listedIDs(nodes)...); err != nil {
-				return nil, err
-			}
+		if err := a.learnHidden(ctx, kind, nodes); err != nil {
+			return nil, err
 		}
 		return slices.DeleteFunc(nodes, func(n inventory.Node) bool {
 			shown, _ := a.view.restricted.ConcealNow(n.ID)
 			return shown != n.ID
 		}), nil
 	}
+}
+
+// learnHidden reads what ConcealNow needs. Only its name tells whether a process without flows is hidden.
+func (a *runAnalysis) learnHidden(ctx context.Context, kind graph.Kind, nodes []inventory.Node) (err error) {
+	if kind == graph.ProcessKind {
+		_, err = a.view.restricted.Conceal(ctx, listedIDs(nodes)...)
+	}
+	return err
 }
 
 func listedIDs(nodes []inventory.Node) []graph.ID {

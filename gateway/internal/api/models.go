@@ -659,7 +659,8 @@ type IncidentAction struct {
 
 // Selects the incidents that match all of the given fields.
 type IncidentFilter struct {
-	// Only incidents in one of these states. RESOLVED needs the argument `since`.
+	// Only incidents in one of these states. ACKNOWLEDGED includes those that are muted too. RESOLVED needs the argument
+	// `since`.
 	States []IncidentState `json:"states"`
 	// Only incidents whose cause is of one of these types.
 	Kinds []FindingKind `json:"kinds"`
@@ -667,9 +668,10 @@ type IncidentFilter struct {
 	Owner *string `json:"owner"`
 	// Only incidents that are assigned to this person or team. Case is ignored.
 	Assignee *string `json:"assignee"`
-	// Only incidents whose cause or a consequence is on a node whose name contains this text. Case is ignored.
+	// Only incidents whose cause or a consequence is on a node with this text in its name, in an alias, or in a name with
+	// dates that it stands for. Case is ignored.
 	Name *string `json:"name"`
-	// Only incidents whose cause or a consequence is on this data store or job.
+	// Only incidents whose cause or a consequence is on this job, or on this data store or a job that writes it.
 	Of *NodeRef `json:"of"`
 }
 

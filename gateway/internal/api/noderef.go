@@ -94,6 +94,9 @@ func (s *session) findNode(ctx context.Context, v view.View, arg string, ref Nod
 	ctx, cancel := s.readContext(ctx)
 	defer cancel()
 	found, gaps, err := r.resolve(ctx, v, want)
+	if err == nil && len(found)+len(gaps) == 0 && onlyReads(ctx) { // a change must not reach all dates by naming one
+		found, gaps, err = r.resolveDatedJob(ctx, v, want)
+	}
 	switch {
 	case err != nil:
 		return nil, nil, fmt.Errorf("find %s: %w", r, err)
@@ -117,6 +120,21 @@ func (r parsedRef) resolve(ctx context.Context, v view.View, want view.Want) ([]
 	r.addColumns(wanted)
 	found, more, err := findImplied(ctx, v, wanted, want)
 	return found, mergeGaps(gaps, more), err
+}
+
+// resolveDatedJob returns the jobs that have the name with a placeholder for its date.
+func (r parsedRef) resolveDatedJob(ctx context.Context, v view.View, want view.Want) ([]view.Node, []view.Gap, error) {
+	var ids []graph.ID
+	for _, n := range r.names {
+		if job, ok := datedJob(n.Name); ok && n.Kind == graph.ProcessKind {
+			n.Name = job
+			ids = append(ids, n.ID())
+		}
+	}
+	if len(ids) == 0 {
+		return nil, nil, nil
+	}
+	return resolveNodes(ctx, v, ids, want)
 }
 
 // resolveStored is resolve without the search for implied fields.

@@ -20,8 +20,12 @@ import (
 // isShortName reports whether a NodeRef has a name without a namespace. That of a mutation is never read as one: what a short
 // name refers to changes with the graph.
 func isShortName(ctx context.Context, ref NodeRef) bool {
-	return ref.ID == nil && ref.Namespace == nil && ref.Name != nil && graphql.HasOperationContext(ctx) &&
-		graphql.GetOperationContext(ctx).Operation.Operation != ast.Mutation
+	return ref.ID == nil && ref.Namespace == nil && ref.Name != nil && onlyReads(ctx)
+}
+
+// onlyReads reports whether the operation is a query or a subscription.
+func onlyReads(ctx context.Context) bool {
+	return graphql.HasOperationContext(ctx) && graphql.GetOperationContext(ctx).Operation.Operation != ast.Mutation
 }
 
 const (
@@ -126,6 +130,10 @@ func (s *session) matchShortName(ctx context.Context, n shortName, text string) 
 			found, err = n.find(ctx, pattern)
 			found = slices.DeleteFunc(found, func(node view.Node) bool { return !dated.IsPattern(node.Name) })
 		}
+		if job, ok := datedJob(text); ok && err == nil && len(found) == 0 && n.wants(NodeKindProcess) {
+			n.ref.Kind = new(NodeKindProcess)
+			found, err = n.find(ctx, job)
+		}
 		matches := shortMatches{nodes: found, Gaps: mergeGaps(n.gaps), Cut: n.cut}
 		for i := range found {
 			matches.IDs = append(matches.IDs, found[i].ID)
@@ -133,6 +141,15 @@ func (s *session) matchShortName(ctx context.Context, n shortName, text string) 
 		return matches, err
 	})
 }
+
+// datedJob returns the name of the job whose runs have names like a text, or false if that has no date. Jobs have one
+// placeholder for dates of any precision.
+func datedJob(text string) (string, bool) {
+	pattern, _, ok := dated.Replace(text)
+	return jobDates.Replace(pattern), ok
+}
+
+var jobDates = strings.NewReplacer("{month}", "{date}", "{hour}", "{date}", "{time}", "{date}")
 
 // withChoices returns an error that lists nodes: in its message, and in its extensions for clients that list them their own way.
 func withChoices(code, arg, problem string, nodes []view.Node) error {

@@ -6,7 +6,8 @@
 package triage
 
 import (
-	"context"
+	"cmp"
+	"slices"
 	"time"
 
 	"headwater/analysis/health"
@@ -14,40 +15,43 @@ import (
 	"headwater/graph"
 )
 
-// Actions has the actions of a catalog by their resolved nodes, oldest first.
+// Actions has the actions of a catalog by the ID of each name that they were stored with.
 type Actions map[graph.ID][]catalog.IncidentAction
 
-// A Resolver follows aliases.
-type Resolver interface {
-	Resolve(context.Context, graph.ID) (graph.ID, error)
-}
-
 // Load returns the actions of a catalog, which may be nil.
-func Load(ctx context.Context, state *catalog.State, v Resolver) (Actions, error) {
+func Load(state *catalog.State) Actions {
 	all := Actions{}
 	if state == nil {
-		return all, nil
+		return all
 	}
-	resolved := map[catalog.Node]graph.ID{}
 	for a := range state.IncidentActions() {
-		id, known := resolved[a.Cause.Of]
-		if !known {
-			var err error
-			if id, err = v.Resolve(ctx, a.Cause.Of.Graph().ID()); err != nil {
-				return nil, err
-			}
-			resolved[a.Cause.Of] = id
+		for _, name := range append([]catalog.Node{a.Cause.Of}, a.Cause.Aliases...) {
+			id := name.Graph().ID()
+			all[id] = append(all[id], a)
 		}
-		all[id] = append(all[id], a)
 	}
-	return all, nil
+	return all
+}
+
+// ofNode returns the actions on a node by any of its names, oldest first.
+func (all Actions) ofNode(node graph.ID, names Names) []catalog.IncidentAction {
+	actions := slices.Clone(all[node])
+	for _, name := range names {
+		actions = append(actions, all[name.ID()]...)
+	}
+	slices.SortFunc(actions, func(a, b catalog.IncidentAction) int { return cmp.Compare(a.Version, b.Version) })
+	return slices.CompactFunc(actions, func(a, b catalog.IncidentAction) bool { return a.Version == b.Version })
 }
 
 // CauseOf returns what identifies a problem of a node in an action.
-func CauseOf(name graph.Name, p *health.Problem) catalog.IncidentCause {
-	return catalog.IncidentCause{
-		Of: catalog.NodeOf(name), Kind: string(p.Kind), Test: p.Test, Column: p.Column, Since: p.Since.UnixNano(),
+func CauseOf(names Names, p *health.Problem) catalog.IncidentCause {
+	c := catalog.IncidentCause{
+		Of: catalog.NodeOf(names[0]), Kind: string(p.Kind), Test: p.Test, Column: p.Column, Since: p.Since.UnixNano(),
 	}
+	for _, alias := range names.StoredAliases() {
+		c.Aliases = append(c.Aliases, catalog.NodeOf(alias))
+	}
+	return c
 }
 
 // A Status is what has been done about one incident. The zero value is nothing.
@@ -60,8 +64,8 @@ type Status struct {
 	Silenced bool
 }
 
-// Of returns the status of the incident that a problem causes, as it was at a time.
-func (all Actions) Of(p *health.Problem, at time.Time) (s Status) {
+// Of returns the status of the incident that a problem causes, as it was at a time. names are those of its node.
+func (all Actions) Of(p *health.Problem, names Names, at time.Time) (s Status) {
 	began, now, end := p.Since.UnixNano(), at.UnixNano(), at.UnixNano()
 	if !p.Until.IsZero() {
 		end = min(now, p.Until.UnixNano())
@@ -69,11 +73,12 @@ func (all Actions) Of(p *health.Problem, at time.Time) (s Status) {
 
 	// Mutes and their ends count whichever return of the problem they were made for.
 	var mute, muteAtEnd *catalog.IncidentAction
-	for i, a := range all[p.Node] {
+	actions := all.ofNode(p.Node, names)
+	for i, a := range actions {
 		if a.At > now || !isAbout(a.Cause, p) {
 			continue
 		}
-		action := &all[p.Node][i]
+		action := &actions[i]
 		isOwn := a.Cause.Since == began || began <= a.At && a.At <= end
 		if isOwn && len(s.Actions) == 0 && lasts(muteAtEnd, began) {
 			s.add(muteAtEnd) // it explains why the incident began in silence
@@ -123,6 +128,27 @@ func (s *Status) add(a *catalog.IncidentAction) {
 	case catalog.Unassign:
 		s.Assigned = nil
 	}
+}
+
+// IsChangedBy reports whether an action would have an effect. Undoing what is not in effect has none, and neither has
+// repeating what is, unless that adds a note or somebody else takes over.
+func (s Status) IsChangedBy(a catalog.IncidentAction) bool {
+	switch a.Verb {
+	case catalog.Unacknowledge:
+		return s.Acknowledged != nil
+	case catalog.Unassign:
+		return s.Assigned != nil
+	case catalog.Unmute:
+		return s.Muted != nil
+	}
+	isRepeated := func(last *catalog.IncidentAction) bool {
+		if last == nil || last.Verb != a.Verb || last.Who != a.Who {
+			return false
+		}
+		addsNote := a.Note != "" && a.Note != last.Note
+		return !addsNote && a.Assignee == last.Assignee && a.Until == last.Until
+	}
+	return !slices.ContainsFunc([]*catalog.IncidentAction{s.Acknowledged, s.Assigned, s.Muted}, isRepeated)
 }
 
 // Assignee returns whom the incident is assigned to, or an empty string.

@@ -1,7 +1,6 @@
 package triage
 
 import (
-	"context"
 	"fmt"
 	"testing"
 	"time"
@@ -15,15 +14,6 @@ var (
 	job   = graph.Name{Kind: graph.ProcessKind, Region: "eu", Namespace: "etl", Name: "load"}
 	alias = graph.Name{Kind: graph.ProcessKind, Region: "eu", Namespace: "etl", Name: "old"}
 )
-
-type aliases struct{}
-
-func (aliases) Resolve(_ context.Context, id graph.ID) (graph.ID, error) {
-	if id == alias.ID() {
-		return job.ID(), nil
-	}
-	return id, nil
-}
 
 func hour(n int) time.Time { return time.Date(2026, 3, 1, n, 0, 0, 0, time.UTC) }
 
@@ -46,7 +36,7 @@ func word(applies bool, text string) string {
 func TestStatus(t *testing.T) {
 	state := catalog.New()
 	act := func(at int, name graph.Name, p *health.Problem, a catalog.IncidentAction) {
-		a.Cause = CauseOf(name, p)
+		a.Cause = CauseOf(Names{name}, p)
 		c := catalog.Command{ID: fmt.Sprint(at), Who: "ann", At: hour(at).UnixNano()}
 		c.Change = catalog.ActOnIncident{IncidentAction: a}
 		var err error
@@ -60,10 +50,7 @@ func TestStatus(t *testing.T) {
 	act(5, job, first, catalog.IncidentAction{Verb: catalog.Mute, Until: hour(20).UnixNano()})
 	act(6, job, first, catalog.IncidentAction{Verb: catalog.Unacknowledge})
 	act(15, job, first, catalog.IncidentAction{Verb: catalog.Unmute})
-	all, err := Load(t.Context(), state, aliases{})
-	if err != nil {
-		t.Fatal(err)
-	}
+	all := Load(state)
 
 	// The cases have a problem, the hour of the question, and the number of actions with what is in effect.
 	failedRun := &health.Problem{Node: job.ID(), Kind: health.FailedRun, Since: hour(2)}
@@ -84,7 +71,7 @@ func TestStatus(t *testing.T) {
 		"an earlier failure":                 {failure("unique", 0, 1), 23, "0"},
 		"another kind":                       {failedRun, 5, "0"},
 	} {
-		s := all.Of(c.problem, hour(c.at))
+		s := all.Of(c.problem, Names{job, alias}, hour(c.at))
 		got := fmt.Sprint(len(s.Actions), word(s.Acknowledged != nil, "acknowledged"),
 			word(s.Assigned != nil, s.Assignee()),
 			word(s.Silenced, "silenced"), word(s.Muted != nil, "muted"))
