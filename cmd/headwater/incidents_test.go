@@ -196,7 +196,7 @@ func TestAnIncidentWithAHiddenCauseIsRefused(t *testing.T) {
 		notifyRun("check_salaries", "source", "checks", now.Add(-time.Hour), now.Add(-time.Hour), "COMPLETE"),
 		notifyRun("check_salaries", "source", "checks", now, now, "FAIL"),
 	} {
-		if err := admin.do(t.Context(), "POST", "/api/v1/lineage?wait=applied", []byte(run), nil); err != nil {
+		if err := admin.do(t.Context(), "POST", "/api/v1/lineage/batch?wait=applied", []byte(run), nil); err != nil {
 			t.Fatal(err)
 		}
 	}
