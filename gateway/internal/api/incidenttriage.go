@@ -104,7 +104,7 @@ func (m *mutation) skipIfNoEffect(
 	}
 	isNeeded := func(state *catalog.State) bool {
 		_, isRetry, _ := state.Receipt(id) // a retry gets the result of the first attempt
-		return isRetry || triage.Load(state).Of(p, names, time.Now()).IsChangedBy(action)
+		return isRetry || triage.Load(state).Of(p, names, sessionOf(ctx).now()).IsChangedBy(action)
 	}
 	state, _ := m.options.Catalog.Now()
 	if isNeeded(state) {
@@ -253,7 +253,7 @@ func (a *runAnalysis) doubtOfStaleActions() []doubt.Doubt {
 		return nil
 	}
 	_, age := a.untracked().Catalog.Now()
-	if silence, heard := age.SinceContact(time.Now()); age.CatchingUp || heard && silence > maxSilence {
+	if silence, heard := age.SinceContact(a.now()); age.CatchingUp || heard && silence > maxSilence {
 		return []doubt.Doubt{doubt.OfProblem(doubt.Pending, nil, problem.ActionsStale.New())}
 	}
 	return nil
