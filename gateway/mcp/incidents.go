@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"headwater/internal/actiontext"
 	"headwater/internal/apiclient"
 )
 
@@ -86,9 +87,15 @@ func listIncidents(ctx context.Context, c *call, since time.Time, filter apiclie
 		section += ", then the resolved ones"
 	}
 	for i, in := range all.Nodes {
-		lines := []string{sentences(words(in.Cause.Kind), "since "+formatTime(in.Cause.Since), "owner: "+cmp.Or(enumerate(in.Cause.Node.Owners), "none known"))}
+		region := in.Cause.Node.Region
+		if region == unnamedRegion {
+			region = ""
+		}
+		lines := []string{sentences(words(in.Cause.Kind), "since "+formatTime(in.Cause.Since),
+			"owner: "+cmp.Or(enumerate(in.Cause.Node.Owners), "none known"), labelled("region", region))}
 		for _, a := range in.Actions[max(0, len(in.Actions)-maxNamed):] {
-			lines = append(lines, describeAction(a.Kind, a.Assignee, a.Until)+" by "+a.Who+" at "+formatTime(a.At)+withColon(a.Note))
+			done := actiontext.Summary(a.Kind, a.Assignee, a.Until)
+			lines = append(lines, done+" by "+a.Who+" at "+formatTime(a.At)+withColon(a.Note))
 		}
 		for _, d := range in.Deadlines {
 			lines = append(lines, "puts deadline "+d.Name+" ("+d.Priority+") at risk: "+short(d.Node)+" "+d.Reason)
@@ -102,7 +109,9 @@ func listIncidents(ctx context.Context, c *call, since time.Time, filter apiclie
 		}
 		lines = append(lines, consequenceLines(in.Consequences, in.ConsequenceCount)...)
 		title := typed(in.Cause.Node) + ": " + findingText(in.Cause)
-		if cmp.Or(in.State, "OPEN") != "OPEN" {
+		if in.State == "MUTED" && in.Acknowledgement.Who != "" {
+			title = "[acknowledged, muted] " + title
+		} else if cmp.Or(in.State, "OPEN") != "OPEN" {
 			title = "[" + words(in.State) + "] " + title
 		}
 		c.add(section, title, lines...)
@@ -131,17 +140,6 @@ func listIncidents(ctx context.Context, c *call, since time.Time, filter apiclie
 	}
 	c.result = strings.TrimSpace(c.result + " " + sentence)
 	return nil
-}
-
-// describeAction returns what somebody has done about an incident.
-func describeAction(kind, assignee string, until time.Time) string {
-	switch kind {
-	case "ASSIGN":
-		return "assigned to " + assignee
-	case "MUTE":
-		return "muted until " + formatTime(until)
-	}
-	return strings.TrimSuffix(words(kind), "e") + "ed"
 }
 
 func withColon(note string) string {
