@@ -51,12 +51,20 @@ type state struct {
 
 func examineUpdate(ctx context.Context, reader view.Reader, id graph.ID, at int64) (u update, gaps []view.Gap, err error) {
 	was, gaps, err := stateAt(ctx, reader, id, at-1)
-	if err != nil || was.node == nil || len(was.versions) == 0 {
+	if err != nil || was.node == nil {
 		return u, gaps, err
 	}
 	now, more, err := stateAt(ctx, reader, id, at+int64(Instant))
 	if gaps = append(gaps, more...); err != nil || now.node == nil {
 		return update{matters: true}, gaps, err
+	}
+
+	isDeclared := len(now.node.Declared) != len(was.node.Declared)
+	for key, v := range now.versions {
+		isDeclared = isDeclared || v.From == at && graph.IsDeclaration(key.Origin)
+	}
+	if len(was.versions) == 0 {
+		return update{matters: isDeclared}, gaps, nil
 	}
 
 	// Only a source that has reported before can change anything. A new one adds what was not known.
@@ -78,10 +86,6 @@ func examineUpdate(ctx context.Context, reader view.Reader, id graph.ID, at int6
 		if _, isDerived := graph.SourceOrigin(key.Origin); !isDerived {
 			u.before = max(u.before, v.From)
 		}
-	}
-	isDeclared := len(now.node.Declared) != len(was.node.Declared)
-	for key, v := range now.versions {
-		isDeclared = isDeclared || v.From == at && graph.IsDeclaration(key.Origin)
 	}
 	hasOtherFacts := changed && (len(compareFacts(was.node, now.node)) > 0 || !slices.Equal(was.node.Facts.Owners, now.node.Facts.Owners))
 	u.matters = u.matters || isDeclared || hasOtherFacts || was.node.Deleted != 0 ||

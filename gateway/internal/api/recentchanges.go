@@ -2,7 +2,11 @@ package api
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"maps"
+	"slices"
+	"time"
 
 	"headwater/analysis/change"
 	"headwater/graph"
@@ -37,6 +41,9 @@ func (q *query) RecentChanges(ctx context.Context, first int, meaningful bool) (
 		examined = min(examinedPerChange*first, maxExaminedChanges)
 	}
 	changes, gaps, err := v.Changes(readCtx, examined)
+	if err == nil && len(s.denied) == 0 { // the past is read without the policy
+		err = markEdited(readCtx, s.untracked().Reader, v, changes)
+	}
 	others := make([]int, len(changes))
 	if err == nil && meaningful {
 		var more []view.Gap
@@ -64,6 +71,41 @@ func (q *query) RecentChanges(ctx context.Context, first int, meaningful bool) (
 	answer.Complete = len(answer.Gaps) == 0
 	answer.Doubts, answer.Certain, err = s.doubts(ctx, v, basis{complete: answer.Complete, gaps: gapValues(answer.Gaps)})
 	return answer, err
+}
+
+// markEdited changes additions to modifications where the first report about a data store is a declaration, although
+// the data store existed before. That is so if only the jobs that read or write it had mentioned it.
+func markEdited(ctx context.Context, reader view.Reader, v view.View, changes []view.Change) error {
+	added := map[graph.ID]*view.Change{}
+	for i, c := range changes {
+		if c.Kind == view.ChangeAdded && c.Node.Kind() == graph.DataStoreKind {
+			added[c.Node] = &changes[i]
+		}
+	}
+	var declared []*view.Change
+	_, err := v.Nodes(ctx, slices.Collect(maps.Keys(added)), 0, func(n view.Node) error {
+		if c := added[n.ID]; c != nil && len(n.Declared) > 0 {
+			declared = append(declared, c)
+		}
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	for _, c := range declared {
+		before, err := reader.View(ctx, view.At{AsOf: time.Unix(0, c.Time-1)})
+		if err != nil {
+			return err
+		}
+		_, err = before.Nodes(ctx, []graph.ID{c.Node}, 0, func(view.Node) error {
+			c.Kind = view.ChangeModified
+			return nil
+		})
+		if err := errors.Join(err, before.Close()); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func changeKind(k view.ChangeKind) ChangeKind {
