@@ -73,7 +73,8 @@ func (q *query) askUsage(ctx context.Context, question usage.Question, of *NodeR
 // basis returns what the answer rests on. missing, unless zero, says which log it lacks.
 func (a *usageAnswer) basis(missing problem.Value) basis {
 	b := basis{Scope: doubt.Scope{Logs: true}, complete: a.complete, gaps: gapValues(a.gaps)}
-	if !missing.IsZero() {
+	// The log may be in a region that did not respond, so a gap is the only known reason for an empty answer.
+	if !missing.IsZero() && len(a.gaps) == 0 {
 		b.own = []doubt.Doubt{doubt.OfProblem(doubt.NoLog, nil, missing)}
 		if a.node != nil {
 			b.own[0].Nodes = []graph.ID{a.node.ID}
@@ -212,7 +213,7 @@ func (q *query) basisOfReads(ctx context.Context, a *usageAnswer, question usage
 	if len(counts.Days) == 0 {
 		b = a.basis(problem.NoQueryLog.New(a.node.Name.Name))
 	}
-	if !a.Tagged {
+	if !a.Tagged && len(a.gaps) == 0 {
 		b.own = append(b.own, doubt.OfProblem(doubt.NoTags, []graph.ID{a.node.ID},
 			problem.NotAudited.New(a.node.Name.Name)))
 	}
