@@ -267,10 +267,16 @@ func (r *shares) Cell(row, column int) report.Cell {
 	return cell
 }
 
+// negligibleShare is the part of the total by which rounding can make a share exceed the own cost.
+const negligibleShare = 1e-9
+
 // Explain implements report.Rows.
 func (r *shares) Explain(row int) (e report.Explanation) {
 	s, n := r.graph, r.rows[row]
 	e.Reason = "Accounts for " + r.percent(r.shareOf(n))
+	if share, own := r.shareOf(n), r.own(n); share.partOf(r.total) > own.partOf(r.total)+negligibleShare {
+		e.Reason += " (including upstream jobs)"
+	}
 	switch members := len(r.dag.Members(r.dag.Component[n])); {
 	case r.isEnd[n]:
 		e.Reason += " and has nothing downstream"

@@ -24,7 +24,9 @@ import (
 )
 
 var costReport = Definition{
-	Name: "cost", Title: "Cost", Description: "What each job and data store costs: its own cost, its allocated share, and the cost of its whole chain.",
+	Name: "cost", Title: "Cost",
+	Description: "What each job and data store costs. Own is the job alone. Share adds its part of the jobs upstream, " +
+		"and chain adds them in full.",
 	Options: []Option{Days},
 	Compute: func(ctx context.Context, in *Input) (*report.Report, error) {
 		m, err := in.costs(ctx)
