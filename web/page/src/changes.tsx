@@ -6,18 +6,24 @@ import {iconOf, kindOf} from './lineage/graph'
 import {formatClock, language, t} from './messages'
 import {missingFrom} from './missing'
 import {Notes} from './state'
-import {showChange, showLineage} from './view'
+import {changeView, showLineage, showOnly} from './view'
 import {Overviews} from './catalog/project'
+import {More, useLength} from './catalog/more'
+import {usePlaceState} from './place'
 
 type Change = RecentChangesQuery['recentChanges']['changes'][number]
 type Labelled = Change & {label: ChangeLabel}
 
 /** The jobs and tables that changed last, by day. A click shows what is different since then. */
 export function Changes() {
-  const result = useApi(RecentChangesDocument, {}, {keep: true, refresh: 15_000})
+  const [every, setEvery] = usePlaceState('every change', false)
+  const [first, grow] = useLength(['changes', every], 40)
+  const result = useApi(RecentChangesDocument, {first, meaningful: !every}, {keep: true, refresh: 15_000})
+  const found = result.data?.recentChanges.changes ?? []
+  const isSifted = result.data?.recentChanges.gaps.length === 0 // the server needs all regions to tell what is cosmetic
   const missing = missingFrom(result)
   // A directory lists the services of all applications. It stays if it heads nodes that were added together.
-  const listed = result.data?.recentChanges.changes.filter(c => kindOf(c.node) !== 'DIRECTORY' || c.others > 0) ?? []
+  const listed = found.filter(c => every || kindOf(c.node) !== 'DIRECTORY' || c.others > 0)
   const labels = labelChanges(listed.map(c => c.node))
   const days = new Map<string, Labelled[]>()
   for (const [i, c] of listed.entries()) {
@@ -30,26 +36,26 @@ export function Changes() {
     <aside className="changes" aria-label={t('recentChanges')}>
       <Overviews brief />
       <h2>{t('recentChanges')}</h2>
-      <Notes notes={missing} busy={result.isLoading} />
+      {days.size > 0 && <p className="quiet">{t(every ? 'everyChange' : isSifted ? 'meaningfulChanges' : 'unsiftedChanges')} <button className="link" onClick={() => setEvery(!every)}>{t(every ? 'showLess' : 'showEveryChange')}</button></p>}
+      <Notes notes={missing} busy={result.isLoading || result.isPlaceholderData} />
       {result.data && days.size === 0 && missing.length === 0 && <p className="quiet">{t('noChanges')}</p>}
       {[...days].map(([day, changes]) => (
         <section key={day}>
           <h3>{dayName(day)}</h3>
-          <ul>{changes.map(c => <li key={c.node.id}><Row change={c} /></li>)}</ul>
+          <ul>{changes.map(c => <li key={c.node.id}><Row change={c} />{c.others > 0 && <button className="link together" onClick={() => setEvery(true)}>{t('addedWith', c.others)}</button>}</li>)}</ul>
         </section>
       ))}
+      {found.length >= first && <p>{t('moreChanges')} <More left={null} length={first} grow={grow} /></p>}
     </aside>
   )
 }
 
-function Row({change: {node, time, kind, others, label}}: {change: Labelled}) {
-  // A second earlier the change had not happened.
-  const before = new Date(Date.parse(time) - 1000).toISOString().slice(0, 19) + 'Z'
+function Row({change: {node, time, kind, label}}: {change: Labelled}) {
   return (
-    <button onClick={() => kind === 'MODIFIED' ? showChange(node.id, before) : showLineage(node.id)}>
+    <button onClick={() => kind === 'MODIFIED' ? showOnly(changeView(node.id, time)) : showLineage(node.id)}>
       <time dateTime={time}>{formatClock(time)}</time>
       <KindIcon kind={label.storeKind ?? iconOf(node)} size={14} />
-      <span className="short" title={label.fullName}>{label.name}<small className={others > 0 ? 'together' : ''}>{others > 0 ? t('addedWith', others) : label.place}</small></span>
+      <span className="short" title={label.fullName}>{label.name}<small>{label.place}</small></span>
       <em className={kind.toLowerCase()}>{t(kind)}</em>
     </button>
   )

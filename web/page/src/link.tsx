@@ -1,6 +1,6 @@
 import type {ComponentProps, ReactNode} from 'react'
 import {t} from './messages'
-import {addressOf, showOnly, useView, type View} from './view'
+import {addressOf, changeView, showOnly, useView, type View} from './view'
 
 /** A link to another view, which the browser can also open in a new tab. */
 export function Link({to, ...rest}: ComponentProps<'a'> & {to: Partial<View>}): ReactNode {
@@ -16,6 +16,20 @@ export function Link({to, ...rest}: ComponentProps<'a'> & {to: Partial<View>}): 
     />
   )
 }
+
+/** Links to what a change did to a node: its former SQL, columns and edges beside the present ones. */
+export const ChangeLink = ({id, time}: {id: string; time: string}): ReactNode => (
+  <Link className="text-link" to={changeView(id, time)}>
+    {t('showChange')}
+  </Link>
+)
+
+/** Links to the change that a finding is about, if it is about one. */
+export const FindingLink = ({
+  finding: {kind, node, since},
+}: {
+  finding: {kind: string; node: {id: string}; since: string}
+}): ReactNode => kind.startsWith('CHANGED_') && <ChangeLink id={node.id} time={since} />
 
 export interface Job {
   id: string

@@ -9,7 +9,7 @@ import {Keys} from './keys'
 import {language, languages, setLanguage, t, timeZone, type Language} from './messages'
 import {Named} from './named'
 import {isId} from './nodeid'
-import {RegionBanner} from './regionbanner'
+import {Outage} from './outage'
 import {Search} from './search'
 import {AccountButton} from './signin'
 import {isSite} from './site/mode'
@@ -89,9 +89,9 @@ function Page() {
         <button onClick={toggleTheme} aria-label={t('theme')} title={t('theme')}><SunMoon size={16} aria-hidden="true" /></button>
         {!isSite && <AccountButton />}
       </header>
-      <RegionBanner>
+      <Outage>
         <Boundary resetOn={view}><Suspense fallback={<Loading />}>{content ?? (!isSite && <Platform />)}</Suspense></Boundary>
-      </RegionBanner>
+      </Outage>
     </>
   )
 }

@@ -45,13 +45,16 @@ export function missingFrom(...results: Result[]): Note[] {
   for (const {data, error} of results) {
     if (error && isForbidden(error)) notes.set('forbidden', {kind: 'gap', text: `${t('forbidden')} (${error.message})`})
     else if (error) notes.set('error', {kind: 'gap', text: t(data ? 'stale' : 'failed', error.message), action: retry})
-    if (data?.warning) notes.set('warning', {kind: 'gap', text: data.warning})
+    let hasGaps = false
     for (const field of Object.values(data ?? {})) {
       const {complete, truncated, gaps = [], doubts: own = []} = (field ?? {}) as Completeness
-      for (const g of gaps) notes.set(`region ${g.region}`, {kind: 'gap', text: t('gap', g.region, g.reason), region: g.region})
+      for (const g of gaps) notes.set(`region ${g.region}`, {kind: 'gap', text: t('partial', g.region), title: g.reason})
+      hasGaps ||= gaps.length > 0
       doubts.push(...own.filter(d => !shownOtherwise.includes(d.kind)))
       if (truncated || complete === false && gaps.length === 0) notes.set('cut', {kind: 'cut', text: t('truncated', term(truncated?.reason ?? 'LIMIT'))})
     }
+    // Fields that have no gaps name the missing regions in a warning.
+    if (data?.warning && !hasGaps) notes.set('warning', {kind: 'gap', text: data.warning})
   }
   return [...notes.values(), ...openNotes(doubts), ...acceptedNotes(doubts)]
 }

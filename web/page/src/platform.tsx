@@ -5,7 +5,7 @@ import {OverviewDocument, SourcesDocument} from './api/generated'
 import {folderView} from './catalog/folders'
 import {Changes} from './changes'
 import {FirstSteps} from './firststeps'
-import {Endangered} from './health/deadlines'
+import {Alarm} from './health/alarm'
 import {Canvas} from './lineage/canvas'
 import type {CardActions} from './lineage/card'
 import {drawOverview} from './lineage/overview'
@@ -15,6 +15,7 @@ import {Questions} from './reports/questions'
 import {Search} from './search'
 import {Failure, Loading, Notes} from './state'
 import {show, showLineage, showOnly, useView} from './view'
+import {None} from './outage'
 
 const levels = ['REGION', 'PLATFORM', 'NAMESPACE', 'DATABASE', 'SCHEMA'] as const
 
@@ -67,7 +68,7 @@ export function Platform() {
         {picture.cards.length > 0 && <h1 className="unseen">{t('platformMap')}</h1>}
         <Search large />
         <Questions />
-        <Endangered />
+        <Alarm />
       </section>
       <div className="columns">
         <div className="drawing">
@@ -83,8 +84,9 @@ export function Platform() {
               {data.regions.filter(r => hasRegions || !r.healthy || error).map(r => <li key={r.name} className={r.healthy && !error ? '' : 'gap'} title={r.problem ?? ''}>{r.name}</li>)}
             </ul>
           </div>
-          {picture.cards.length === 0 ? <FirstSteps />
-            : <Canvas picture={picture} actions={actions} anchor={anchor} fitKey={[by, view.open, isPlaceholderData].join()} label={t('platformMap')} />}
+          {picture.cards.length === 0 && data.overview.complete ? <FirstSteps />
+            : picture.cards.length === 0 ? <None className="empty">{t('nothing')}</None>
+            : <Canvas picture={picture} actions={actions} anchor={anchor} fitKey={[by, view.open, isPlaceholderData, data.overview.gaps.map(g => g.region)].join()} label={t('platformMap')} />}
           <Notes notes={notes} busy={isPlaceholderData} />
         </div>
         <Changes />

@@ -13,6 +13,7 @@ import {Notes, type Note} from './state'
 import {showLineage, showOnly} from './view'
 import {focusDetails} from './keys'
 import {excerptOf, splitFacts, whereabouts} from './names'
+import {None} from './outage'
 
 type Result = Pick<NodeSummaryFragment, 'id' | 'namespace' | 'name' | 'region'> & {kind: string; path: string; excerpt?: string; namesakes?: number}
 
@@ -144,8 +145,8 @@ export function Search({large}: {large?: boolean}) {
               </li>
             ))}
           </ul>
-          <Notes inPlace notes={missing} busy={isFetching && results.length === 0} />
-          {asked && results.length === 0 && !isFetching && missing.length === 0 && <p className="quiet">{t('noResults', asked)}</p>}
+          <Notes notes={missing} busy={isFetching && results.length === 0} />
+          {asked && results.length === 0 && !isFetching && missing.length === 0 && <None className="quiet">{t('noResults', asked)}</None>}
           {asked && <p><button className="link" onMouseDown={e => e.preventDefault()} onClick={showAll}>{t(more ? 'moreResults' : 'allResults')}</button></p>}
           <p className="quiet">{t('searchHint')}</p>
         </div>

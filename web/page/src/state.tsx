@@ -6,7 +6,6 @@ import {isComponent} from './component/mode'
 import type {Cause} from './doubts/causes'
 import {DoubtNote} from './doubts/note'
 import {t} from './messages'
-import {InBanner} from './regionbanner'
 import {Forbidden, Unauthenticated} from './signin'
 import {usePlaceState} from './place'
 
@@ -61,20 +60,16 @@ export interface Note {
   action?: () => void
   /** The doubts that the note expands to. */
   causes?: Cause[]
-  /** The missing region that the note announces. */
-  region?: string
 }
 
-/** Lists what is missing from a picture, and what its lines mean. Missing regions go to the banner, unless inPlace is set. */
-export function Notes({notes, busy, inPlace}: {notes: Note[]; busy?: boolean; inPlace?: boolean}) {
+/** Lists what is missing from a picture, and what its lines mean. */
+export function Notes({notes, busy}: {notes: Note[]; busy?: boolean}) {
   if (notes.length === 0 && !busy) return null
   const legend = notes.filter(n => n.kind === 'legend' || n.kind === 'line')
   return (
     <ul className="notes" aria-live="polite">
       {busy && <li><Spinner size={13} /></li>}
-      {notes.filter(n => !legend.includes(n)).map(n => n.region && !inPlace
-        ? <InBanner key={n.text} region={n.region} text={n.text}><NoteItem note={n} /></InBanner>
-        : <NoteItem key={n.text} note={n} />)}
+      {notes.filter(n => !legend.includes(n)).map(n => <NoteItem key={n.text} note={n} />)}
       {legend.length > 0 && <li className="key"><details><summary>{t('legend')}</summary>{legend.map(n => <p key={n.text} className={n.kind}>{n.text}</p>)}</details></li>}
     </ul>
   )

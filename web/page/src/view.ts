@@ -172,8 +172,9 @@ export function show(change: Partial<View>, replace = false) {
   changed(next)
 }
 
-/** Shows what has changed in the lineage of a node since a time. */
-export const showChange = (of: string, at: string) => show({...initial, of, at, compare: true})
+/** Returns the view that compares a node as it was a second before a change with how it is now. */
+export const changeView = (of: string, time: string): Partial<View> =>
+  ({of, at: new Date(Date.parse(time) - 1000).toISOString().slice(0, 19) + 'Z', compare: true})
 
 /** Shows the lineage of a node, and selects one of its columns if there is a second ID. */
 export const showLineage = (of: string, column = '', replace = false) =>
@@ -190,6 +191,11 @@ export const doubtsReport = 'doubts'
 
 /** So are the reads of tagged data. */
 export const readsReport = 'reads'
+
+export const readsView = (table: string): Partial<View> => ({report: readsReport, selected: table})
+
+/** The section of the impact view that plans a backfill. */
+export const backfillTab = 'backfill'
 
 /** Shows something new, and keeps nothing of the present view. */
 export const showOnly = (view: Partial<View>, replace = false) => show({...initial, ...view}, replace)

@@ -108,7 +108,7 @@ test('a report that is not ready appears by itself', {timeout: patience}, async 
   await page.unrouteAll()
   await click('ads.delivery_times')
   await card('shipments').waitFor()
-  await click('Full lineage graph')
+  await click('Show the full graph')
   await page.getByRole('group', {name: 'Upstream'}).waitFor()
 })
 

@@ -145,7 +145,7 @@ describe('at a gateway', () => {
     await click('Connected sources')
     await table('Connected sources').getByText('Unknown while the region does not respond').waitFor()
     await click('Rejected events')
-    await see('The regions that responded have none')
+    await see('Unknown while region eu is not responding')
     await click('Retract', 'Preview')
     await see('This preview lacks a region')
   })

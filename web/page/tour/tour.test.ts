@@ -159,7 +159,7 @@ test('the path between two tables', async () => {
   await page.getByRole('button', {name: 'Show only the path to daily_revenue'}).click()
   await card('dim_date').waitFor({state: 'detached'}) // it is not on the way
   await card('order_items').waitFor()
-  await page.getByRole('button', {name: 'Full lineage graph'}).click()
+  await page.getByRole('button', {name: 'Show the full graph'}).click()
   await card('dim_date').waitFor()
 }, patience)
 
@@ -257,7 +257,7 @@ test('a stopped region is a gap', async () => {
     await page.goto(url)
     await page.locator('.region-banner', {hasText: 'Region us'}).waitFor()
     await page.locator('.changes section').first().waitFor()
-    expect(await page.getByText(/^\s*Region us/).count()).toBe(1)
+    expect(await page.locator('.region-banner p').count()).toBe(1)
     await page.getByRole('combobox', {name: 'Search'}).fill('crm.users')
     await page.locator('.results .gap').waitFor()
     await page.goto(`${users}&symptom=WRONG`)

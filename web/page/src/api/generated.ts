@@ -1141,6 +1141,7 @@ export type RootCauseQueryVariables = Exact<{
   of: NodeRef;
   symptom?: Symptom | null | undefined;
   at?: string | null | undefined;
+  first: number;
 }>;
 
 
@@ -1168,12 +1169,13 @@ export type RunsQueryVariables = Exact<{
 export type RunsQuery = { runs: { next: string | null, complete: boolean, due: { time: string, why: string } | null, runs: Array<{ runId: string, state: string, startedAt: string, endedAt: string | null, error: string | null, rows: number | null }>, writes: Array<{ time: string, partitions: Array<string>, rows: number | null }>, tests: Array<{ passed: boolean }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type DeadlineListQueryVariables = Exact<{
+  name?: string | null | undefined;
   through?: NodeRef | null | undefined;
   at?: string | null | undefined;
 }>;
 
 
-export type DeadlineListQuery = { deadlines: { totalCount: number, complete: boolean, deadlines: Array<{ name: string, priority: string, state: DeadlineState, reason: string, node:
+export type DeadlineListQuery = { deadlines: { totalCount: number, complete: boolean, deadlines: Array<{ name: string, priority: string, at: string | null, timeZone: string, why: string | null, declared: boolean, state: DeadlineState, reason: string, node:
         | { id: string, name: string }
         | { id: string, name: string }
         | { id: string, name: string }
@@ -1208,10 +1210,18 @@ export type SetDeadlineMutationVariables = Exact<{
   at?: string | null | undefined;
   timeZone: string;
   priority: string;
+  why: string;
 }>;
 
 
 export type SetDeadlineMutation = { setDeadline: { version: number } };
+
+export type RemoveDeadlineMutationVariables = Exact<{
+  name: string;
+}>;
+
+
+export type RemoveDeadlineMutation = { removeDeadline: { version: number } };
 
 export type WatchesQueryVariables = Exact<{
   of: NodeRef;
@@ -1279,7 +1289,7 @@ export type AffectedQuery = { impact: { tracedDays: number | null, certain: bool
         | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
         | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
         | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
-      , lines: Array<{ number: number, text: string }>, process: { id: string, name: string, owners: Array<string>, processKind: string } | null, columns: Array<{ path: string }>, usage: { reads: number, loggedDays: number } | null }>, owners: Array<{ owner: string | null, breaks: number, changes: number }>, tests: Array<{ dataStore: string, name: string, reason: string, doubt: string | null }>, excluded: Array<{ reason: string, from:
+      , lines: Array<{ number: number, text: string }>, process: { id: string, name: string, owners: Array<string>, processKind: string } | null, columns: Array<{ path: string }>, usage: { reads: number, loggedDays: number } | null }>, tests: Array<{ dataStore: string, name: string, reason: string, doubt: string | null }>, excluded: Array<{ reason: string, from:
         | { name: string }
         | { name: string }
         | { name: string }
@@ -1295,7 +1305,7 @@ export type IfDroppedQueryVariables = Exact<{
 }>;
 
 
-export type IfDroppedQuery = { impact: { certain: boolean, affected: Array<{ effect: ImpactEffect, cause: ImpactCause, activity: Activity }>, tests: Array<{ name: string }>, fixes: Array<{ active: boolean }> } };
+export type IfDroppedQuery = { impact: { certain: boolean, complete: boolean, affected: Array<{ effect: ImpactEffect, cause: ImpactCause, activity: Activity, doubt: string | null }>, tests: Array<{ doubt: string | null }>, fixes: Array<{ active: boolean }> } };
 
 export type BackfillQueryVariables = Exact<{
   of: NodeRef;
@@ -1328,6 +1338,11 @@ export type RegionStatesQueryVariables = Exact<{ [key: string]: never; }>;
 
 
 export type RegionStatesQuery = { regions: Array<{ name: string, healthy: boolean, problem: string | null, position: string, lagSeconds: number | null }> };
+
+export type SilentRegionsQueryVariables = Exact<{ [key: string]: never; }>;
+
+
+export type SilentRegionsQuery = { regions: Array<{ name: string, healthy: boolean, problem: string | null, sources: Array<{ name: string }> | null }> };
 
 export type RegionCopiesQueryVariables = Exact<{ [key: string]: never; }>;
 
@@ -1495,7 +1510,10 @@ export type OverviewQueryVariables = Exact<{
 
 export type OverviewQuery = { overview: { complete: boolean, groups: Array<{ id: string, name: string, region: string | null, platform: string | null, namespace: string | null, path: Array<string>, count: number, open: boolean }>, dataStores: Array<{ __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }>, flows: Array<{ from: string, to: string, count: number }>, gaps: Array<{ region: string, reason: string }> }, regions: Array<{ name: string, healthy: boolean, problem: string | null, lagSeconds: number | null }> };
 
-export type RecentChangesQueryVariables = Exact<{ [key: string]: never; }>;
+export type RecentChangesQueryVariables = Exact<{
+  first: number;
+  meaningful: boolean;
+}>;
 
 
 export type RecentChangesQuery = { recentChanges: { changes: Array<{ time: string, kind: ChangeKind, others: number, node:
@@ -3526,8 +3544,8 @@ export const HealthDocument = new TypedDocumentString(`
   }
 }`) as unknown as TypedDocumentString<HealthQuery, HealthQueryVariables>;
 export const RootCauseDocument = new TypedDocumentString(`
-    query RootCause($of: NodeRef!, $symptom: Symptom, $at: DateTime) {
-  rootCause(of: $of, symptom: $symptom, at: $at, first: 5) {
+    query RootCause($of: NodeRef!, $symptom: Symptom, $at: DateTime, $first: Int!) {
+  rootCause(of: $of, symptom: $symptom, at: $at, first: $first) {
     suspects {
       cause {
         ...Problem
@@ -3643,11 +3661,15 @@ fragment DoubtCause on DoubtCause {
   remedy: remedyPhrase
 }`) as unknown as TypedDocumentString<RunsQuery, RunsQueryVariables>;
 export const DeadlineListDocument = new TypedDocumentString(`
-    query DeadlineList($through: NodeRef, $at: DateTime) {
-  deadlines(through: $through, at: $at) {
+    query DeadlineList($name: String, $through: NodeRef, $at: DateTime) {
+  deadlines(name: $name, through: $through, at: $at) {
     deadlines {
       name
       priority
+      at
+      timeZone
+      why
+      declared
       state
       reason: reasonPhrase
       node {
@@ -3762,18 +3784,26 @@ export const SignDeadlineDocument = new TypedDocumentString(`
 }
     `) as unknown as TypedDocumentString<SignDeadlineMutation, SignDeadlineMutationVariables>;
 export const SetDeadlineDocument = new TypedDocumentString(`
-    mutation SetDeadline($name: String!, $of: NodeRef!, $at: String, $timeZone: String!, $priority: String!) {
+    mutation SetDeadline($name: String!, $of: NodeRef!, $at: String, $timeZone: String!, $priority: String!, $why: String!) {
   setDeadline(
     name: $name
     of: $of
     at: $at
     timeZone: $timeZone
     priority: $priority
+    why: $why
   ) {
     version
   }
 }
     `) as unknown as TypedDocumentString<SetDeadlineMutation, SetDeadlineMutationVariables>;
+export const RemoveDeadlineDocument = new TypedDocumentString(`
+    mutation RemoveDeadline($name: String!) {
+  removeDeadline(name: $name) {
+    version
+  }
+}
+    `) as unknown as TypedDocumentString<RemoveDeadlineMutation, RemoveDeadlineMutationVariables>;
 export const WatchesDocument = new TypedDocumentString(`
     query Watches($of: NodeRef!) {
   notificationRules(of: $of) {
@@ -3973,11 +4003,6 @@ export const AffectedDocument = new TypedDocumentString(`
         loggedDays
       }
     }
-    owners {
-      owner
-      breaks
-      changes
-    }
     certain
     tests {
       dataStore
@@ -4085,14 +4110,16 @@ export const IfDroppedDocument = new TypedDocumentString(`
       effect
       cause
       activity
+      doubt
     }
     tests {
-      name
+      doubt
     }
     fixes {
       active
     }
     certain
+    complete
   }
 }
     `) as unknown as TypedDocumentString<IfDroppedQuery, IfDroppedQueryVariables>;
@@ -4196,6 +4223,18 @@ export const RegionStatesDocument = new TypedDocumentString(`
   }
 }
     `) as unknown as TypedDocumentString<RegionStatesQuery, RegionStatesQueryVariables>;
+export const SilentRegionsDocument = new TypedDocumentString(`
+    query SilentRegions {
+  regions {
+    name
+    healthy
+    problem
+    sources {
+      name
+    }
+  }
+}
+    `) as unknown as TypedDocumentString<SilentRegionsQuery, SilentRegionsQueryVariables>;
 export const RegionCopiesDocument = new TypedDocumentString(`
     query RegionCopies {
   regionCopies {
@@ -4876,8 +4915,8 @@ fragment NodeSummary on Node {
   }
 }`) as unknown as TypedDocumentString<OverviewQuery, OverviewQueryVariables>;
 export const RecentChangesDocument = new TypedDocumentString(`
-    query RecentChanges {
-  recentChanges(first: 40, meaningful: true) {
+    query RecentChanges($first: Int!, $meaningful: Boolean!) {
+  recentChanges(first: $first, meaningful: $meaningful) {
     changes {
       time
       kind

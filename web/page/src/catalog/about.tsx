@@ -17,7 +17,7 @@ import {ReportedBy} from '../lineage/reportedby'
 import {platformOf, productOf} from '../lineage/systems'
 import {Tags} from '../lineage/tags'
 import {isWebUrl} from '../lineage/text'
-import {isModel, Link} from '../link'
+import {ChangeLink, isModel, Link} from '../link'
 import {formatShortTime, formatTime, t, term, type Message} from '../messages'
 import {incompleteTag, missingFrom} from '../missing'
 import {ownersOf} from '../owners'
@@ -121,7 +121,14 @@ function Facts({node, runs, isWhole}: {node: Details; isWhole: boolean; runs: Ru
     ['lastRun', run && `${term(run.state)} · ${formatShortTime(run.endedAt ?? run.startedAt)}`],
     ['lastWritten', write && formatShortTime(write.time)],
     ['due', runs?.due && <span title={runs.due.why}>{formatShortTime(runs.due.time)}</span>],
-    ['changed', node.updatedAt && !isSite && formatShortTime(node.updatedAt)],
+    [
+      'changed',
+      node.updatedAt && !isSite && (
+        <>
+          {formatShortTime(node.updatedAt)} <ChangeLink id={node.id} time={node.updatedAt} />
+        </>
+      ),
+    ],
     [
       'link',
       url && isWebUrl(url) ? (

@@ -14,6 +14,7 @@ import {pathOf, placeOf} from './folders'
 import {Results} from './results'
 import {Tree, type Place} from './tree'
 import {takeFocus} from '../place'
+import {None} from '../outage'
 
 export function Catalog(): ReactNode {
   const view = useView()
@@ -47,7 +48,7 @@ export function Catalog(): ReactNode {
         ) : details.error && !node ? (
           <Failure error={details.error} retry={() => void details.refetch()} />
         ) : node === null ? (
-          <p className="empty">{t('notFound')}</p>
+          <None className="empty">{t('notFound')}</None>
         ) : !node || node.__typename === 'Column' ? (
           <Loading />
         ) : (

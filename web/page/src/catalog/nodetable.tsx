@@ -58,9 +58,11 @@ export function NodeTable({nodes, problems, inFolder = false, namesakes, verdict
     const columns = node.__typename === 'DataStore' ? node.columns.totalCount : 0
     const others = namesakes?.get(node.id) ?? 0
     const verdict = verdicts?.get(node.id)
-    const to = column
-      ? {...(others > 0 ? {...view, kind: 'COLUMN'} : {about: column.dataStore.id}), filter: column.path}
-      : {about: node.id}
+    const to = !column
+      ? {about: node.id}
+      : others > 0
+        ? {...view, kind: 'COLUMN', filter: column.path}
+        : {of: column.dataStore.id, selected: column.id}
     const name = column && others > 0 ? column.path : inFolder ? splitName(node.name)[1] : shownName(node)
     return (
       <tr key={node.id}>

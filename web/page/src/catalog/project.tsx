@@ -7,11 +7,12 @@ import {BranchesDocument, SourcesDocument} from '../api/generated'
 import {Breakable} from '../breakable'
 import {groupBy} from '../groupby'
 import {Link} from '../link'
-import {language, t} from '../messages'
+import {t} from '../messages'
 import {Loading} from '../state'
 import {Description} from './description'
 import {folderView, type TreeKind} from './folders'
 import {excerptOf} from '../names'
+import {Count} from '../outage'
 
 /**
  * Shows the descriptions that sources have of themselves, such as the overview of a dbt project. A brief one is plain
@@ -49,7 +50,7 @@ export function Tiles({kind, tiles}: {kind: TreeKind; tiles: Tile[]}): ReactNode
         <li key={path.at(-1)}>
           <Link to={folderView(kind, path)}>
             <Folder size={15} aria-hidden="true" /> <Breakable text={path.at(-1) || '–'} />
-            <small>{count.toLocaleString(language)}</small>
+            <Count of={count} />
           </Link>
         </li>
       ))}

@@ -14,6 +14,7 @@ import {everything, show, useView} from '../view'
 import {byExposure} from './exposure'
 import {More, useLength} from './more'
 import {NodeTable, useProblemsOf} from './nodetable'
+import {useMissingRegions} from '../outage'
 
 const kinds = ['TABLE', 'VIEW', 'COLUMN', 'JOB', 'TOPIC', 'FILE', 'DASHBOARD', 'METRIC', 'PAGE', 'ENDPOINT']
 
@@ -59,6 +60,7 @@ export function Results(): ReactNode {
   notes.push(...unseenNotes(view, unseen.length, unseen.length > 0, show))
   const busy = result.isPlaceholderData || (view.unhealthy && health.isLoading)
   const isNarrowed = view.unhealthy || view.filter !== ''
+  const isPartial = useMissingRegions().length > 0
   const count = !isNarrowed ? (search?.totalCount ?? null) : search?.pageInfo.hasNextPage ? null : matches.length
   return (
     <>
@@ -68,7 +70,7 @@ export function Results(): ReactNode {
       {!search && (result.error ? <Failure error={result.error} retry={() => void result.refetch()} /> : <Loading />)}
       {search && !busy && (
         <p className="quiet" role="status">
-          {count === null ? t('atLeastMatches', matches.length) : t('matches', count)}
+          {count === null || isPartial ? t('atLeastMatches', count ?? matches.length) : t('matches', count)}
         </p>
       )}
       {search && search.similar.length > 0 && <p className="warning">{t('nearNames')}</p>}

@@ -6,13 +6,14 @@ import {Destinations} from '../lineage/destinations'
 import {Task} from '../lineage/task'
 import {verdictsAround} from '../lineage/unseen'
 import {Usage} from '../lineage/usage'
-import {Link} from '../link'
+import {FindingLink, Link} from '../link'
 import {formatTime, t} from '../messages'
 import {missingFrom} from '../missing'
 import {Loading, Notes, Paged} from '../state'
 import {NodeTable} from './nodetable'
 import {shownName} from '../names'
 import {useView} from '../view'
+import {Count, None} from '../outage'
 
 const Code = lazy(() => import('./code'))
 
@@ -49,7 +50,7 @@ export function Definition({id, named}: {id: string; named: boolean}): ReactNode
           </div>
         </Suspense>
       ) : (
-        <p className="quiet">{t('noSql')}</p>
+        <None className="quiet">{t('noSql')}</None>
       )}
     </section>
   )
@@ -69,7 +70,7 @@ export function Neighbours({store}: {store: Extract<Details, {__typename: 'DataS
           return (
             <section key={side}>
               <h2>
-                {t(side === 'upstream' ? 'madeOf' : 'feeds')} <small>{near.length}</small>
+                {t(side === 'upstream' ? 'madeOf' : 'feeds')} <Count of={near.length} />
               </h2>
               <Paged list={near}>{shown => <NodeTable nodes={shown} verdicts={verdicts} />}</Paged>
             </section>
@@ -88,7 +89,7 @@ export function Links({title, list}: {title: string; list: readonly {id: string;
   return (
     <section>
       <h2>
-        {title} <small>{list.length}</small>
+        {title} <Count of={list.length} />
       </h2>
       <Paged list={list.toSorted((a, b) => a.name.localeCompare(b.name))}>
         {shown => (
@@ -139,13 +140,13 @@ export function History({node}: {node: Details}): ReactNode {
       <section>
         <h2>{t('changesUpstream', historyDays)}</h2>
         <Notes notes={notes} busy={result.isLoading} />
-        {changes?.length === 0 && <p className="quiet">{t('noneKnown')}</p>}
+        {changes?.length === 0 && <None className="quiet">{t('noneKnown')}</None>}
         <ul className="history-list">
           {changes?.map((f, i) => (
             <li key={i}>
               <time dateTime={f.since}>{formatTime(f.since)}</time>
               <span>
-                <Link to={{about: f.node.id}}>{shownName(f.node)}</Link> {f.evidence}
+                <Link to={{about: f.node.id}}>{shownName(f.node)}</Link> {f.evidence} <FindingLink finding={f} />
               </span>
             </li>
           ))}

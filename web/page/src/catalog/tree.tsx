@@ -10,11 +10,12 @@ import {distinctElisions} from '../lineage/label'
 import {useResizable, type Side} from '../lineage/resizable'
 import {platformOf, systemOf} from '../lineage/systems'
 import {Link} from '../link'
-import {language, t} from '../messages'
+import {t} from '../messages'
 import {missingFrom} from '../missing'
 import {useHasRegions} from '../regions'
 import {Notes} from '../state'
 import {folderView, refreshList, startsWith, type TreeKind} from './folders'
+import {Count} from '../outage'
 
 /** What the page beside the tree shows: a folder, or a node in it. */
 export interface Place {
@@ -162,7 +163,7 @@ function Folder({path, count, place, alone, width}: FolderProps) {
         >
           {system?.name && <b>{system.name}</b>}
           <span>{(system ? shortNamespace(name) : name) || '–'}</span>
-          <small>{count.toLocaleString(language)}</small>
+          <Count of={count} />
         </Link>
       </div>
       {state.open && <Branches path={path} place={place} width={width} />}

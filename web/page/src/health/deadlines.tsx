@@ -1,4 +1,5 @@
 // The core tasks and tables, and the chain of one of them.
+import {useState} from 'react'
 import {request, useApi} from '../api/client'
 import {DeadlineDocument, DeadlineListDocument, SignDeadlineDocument, type DeadlineQuery} from '../api/generated'
 import {Link} from '../link'
@@ -8,10 +9,14 @@ import {Failure, Loading, Notes, Paged} from '../state'
 import {useTitle} from '../title'
 import {allDeadlines, showDeadlines, showLineage, useView} from '../view'
 import {useChange} from './change'
-import {refresh, sentenceOf, useRisks} from './problems'
+import {refresh, sentenceOf} from './problems'
 import {Timeline} from './timeline'
 import {zoneName} from './zone'
-import {shownName} from '../names'
+import {byUrgency, nameOf} from './urgency'
+import {None} from '../outage'
+import {Matches} from '../matches'
+import {DeadlineForm} from './deadlineform'
+import {word} from './words'
 
 type Deadline = DeadlineQuery['deadlines']['deadlines'][number]
 
@@ -21,13 +26,15 @@ export function Deadlines() {
   useTitle(view.deadline === allDeadlines ? '' : view.deadline, t('deadlines'))
   if (result.error && !result.data) return <Failure error={result.error} retry={() => void result.refetch()} />
   if (!result.data) return <Loading />
-  const {deadlines, totalCount} = result.data.deadlines
+  const {totalCount} = result.data.deadlines
+  const deadlines = byUrgency(result.data.deadlines.deadlines)
   const chosen = view.deadline === allDeadlines ? deadlines[0]?.name : view.deadline
   return (
     <main className="list deadlines">
       <h1>{t('deadlines')}</h1>
+      <NewDeadline />
       <Notes notes={missingFrom(result)} />
-      {deadlines.length === 0 && <p className="quiet">{t('noDeadlines')}</p>}
+      {deadlines.length === 0 && <None className="quiet">{t('noDeadlines')}</None>}
       <ul className="states">
         {deadlines.map(d => (
           <li key={d.name + d.node.id}>
@@ -35,7 +42,7 @@ export function Deadlines() {
               <b className={`state ${d.state.toLowerCase()}`}>{term(d.state)}</b>
               <span className="quiet">{d.priority}</span>
               <span>
-                <b>{d.node.name === d.node.id ? d.name : d.node.name}</b> {d.reason}
+                <b>{nameOf(d)}</b> {d.reason}
               </span>
             </button>
           </li>
@@ -44,6 +51,49 @@ export function Deadlines() {
       {totalCount > deadlines.length && <p className="warning">{t('moreProblems', totalCount - deadlines.length)}</p>}
       {chosen && <Chains key={chosen} name={chosen} />}
     </main>
+  )
+}
+
+function NewDeadline() {
+  const [open, setOpen] = useState(false)
+  const [text, setText] = useState('')
+  const [node, setNode] = useState<{id: string; name: string}>()
+  const find = (name: string) => {
+    setText(name)
+    setNode(undefined)
+  }
+  const done = (name: string | null) => {
+    setOpen(false)
+    find('')
+    showDeadlines(name ?? allDeadlines)
+  }
+  return (
+    <div className="settings">
+      <button className="action" aria-expanded={open} onClick={() => setOpen(!open)}>
+        {word('addDeadline')}
+      </button>
+      {open && (
+        <>
+          <div className="fields">
+            <label>
+              {word('tableOrJob')}{' '}
+              <input
+                type="search"
+                size={40}
+                autoFocus
+                value={node?.name ?? text}
+                onChange={e => find(e.target.value)}
+              />
+            </label>
+          </div>
+          {node ? (
+            <DeadlineForm node={node} done={done} />
+          ) : (
+            text.trim() && <Matches text={text.trim()} kinds={['DATASTORE', 'PROCESS']} choose={setNode} />
+          )}
+        </>
+      )}
+    </div>
   )
 }
 
@@ -62,10 +112,11 @@ function Chains({name}: {name: string}) {
 
 function Chain({deadline, now}: {deadline: Deadline; now: number}) {
   const {name, why, due, blame, criticalPath, failedTests, silent} = deadline
+  const [editing, setEditing] = useState(false)
   return (
     <section>
       <h2 title={name}>
-        {deadline.node.name === deadline.node.id ? name : deadline.node.name}{' '}
+        {nameOf(deadline)}{' '}
         <small>
           {t('timesIn', timeZone)} {deadline.timeZone !== timeZone && t('setIn', zoneName(deadline.timeZone))}
         </small>
@@ -90,6 +141,10 @@ function Chain({deadline, now}: {deadline: Deadline; now: number}) {
       {due && criticalPath.length > 0 && <Timeline tasks={criticalPath} due={Date.parse(due)} now={now} />}
       {silent[0] && <p className="warning">{t('silentTasks', silent.length, silent[0].name)}</p>}
       {deadline.owners.length > 0 && <Owners deadline={deadline} />}
+      <details className="settings" onToggle={e => setEditing(e.currentTarget.open)}>
+        <summary>{word('editDeadline')}</summary>
+        {editing && <DeadlineForm node={deadline.node} name={name} done={set => showDeadlines(set ?? allDeadlines)} />}
+      </details>
     </section>
   )
 }
@@ -138,18 +193,5 @@ function Owners({deadline}: {deadline: Deadline}) {
       </table>
       {change.failure}
     </>
-  )
-}
-
-/** The deadlines that are not safe, for the first page. */
-export function Endangered() {
-  const shown = useRisks(null)
-  if (shown.length === 0) return null
-  // The server lists what is missed first. Here the priority decides, which runs from P0 to P9.
-  const first = shown.toSorted((a, b) => a.priority.localeCompare(b.priority))[0]!
-  return (
-    <button className="problem" onClick={() => showDeadlines(first.name)}>
-      <b>{shownName(first.node)}</b> {first.reason} {shown.length > 1 && t('moreProblems', shown.length - 1)}
-    </button>
   )
 }

@@ -5,7 +5,7 @@ import {DependentsDocument, IncidentsDocument} from '../api/generated'
 import {More, useLength} from '../catalog/more'
 import {Status, Time} from '../datatable'
 import {splitName} from '../lineage/graph'
-import {Link} from '../link'
+import {FindingLink, Link} from '../link'
 import {formatTime, t, term, timeZone} from '../messages'
 import {missingFrom} from '../missing'
 import {useHasRole} from '../roles'
@@ -18,6 +18,7 @@ import {refresh} from './problems'
 import {Actions, Triage, type Incident} from './triage'
 import {word} from './words'
 import {shownName} from '../names'
+import {None} from '../outage'
 
 const tones = {OPEN: 'wrong', ACKNOWLEDGED: 'unsure', MUTED: 'neutral', RESOLVED: 'good'} as const
 
@@ -28,7 +29,8 @@ export function Incidents(): ReactNode {
   const result = useApi(IncidentsDocument, {first, filter, since}, {keep: true, refresh})
   const isEditor = useHasRole('editor')
   const all = result.data?.incidents
-  useTitle(all?.totalCount ? `(${all.totalCount}) ${t('incidents')}` : t('incidents'))
+  const isPartial = all?.complete === false
+  useTitle(all?.totalCount ? `(${all.totalCount}${isPartial ? '+' : ''}) ${t('incidents')}` : t('incidents'))
   const notes = all ? missingFrom(result) : []
   const none = filter ? word('noMatch') : t(notes.length > 0 ? 'noIncidentKnown' : 'noIncident')
   return (
@@ -38,11 +40,12 @@ export function Incidents(): ReactNode {
       {!all && (result.error ? <Failure error={result.error} retry={() => void result.refetch()} /> : <Loading />)}
       {all && all.totalCount > 0 && (
         <p className="quiet">
-          {t('timesIn', timeZone)} {isEditor === false && word('needsEditor')}
+          {word(isPartial ? 'atLeastIncidents' : 'incidentCount', all.totalCount)} {t('timesIn', timeZone)}{' '}
+          {isEditor === false && word('needsEditor')}
         </p>
       )}
       <Notes notes={notes} busy={result.isPlaceholderData} />
-      {all?.totalCount === 0 && !result.isPlaceholderData && <p>{none}</p>}
+      {all?.totalCount === 0 && !result.isPlaceholderData && <None>{none}</None>}
       <ol>
         {all?.nodes.map(incident => (
           <IncidentItem key={incident.id} incident={incident} now={result.dataUpdatedAt}>
@@ -69,7 +72,9 @@ function IncidentItem({incident, now, children}: {incident: Incident; now: numbe
         <span className="bad">{term(cause.kind)}</span> <Link to={{about: id, tab: 'runs'}}>{name}</Link>{' '}
         <Status tone={tones[state]}>{word(state)}</Status>
       </h2>
-      <p>{cause.evidence}</p>
+      <p>
+        {cause.evidence} <FindingLink finding={cause} />
+      </p>
       <p className="quiet">
         {state === 'RESOLVED' ? (
           <>
@@ -110,6 +115,7 @@ function IncidentItem({incident, now, children}: {incident: Incident; now: numbe
       <Actions actions={incident.actions} />
       <p className="links">
         <Link to={{about: id, tab: 'runs'}}>{t('runsTab')}</Link>
+        <Link to={{about: id, tab: 'history'}}>{word('whatChanged')}</Link>
         <Link to={{of: id}}>{t('lineage')}</Link>
         <Link to={{of: id, table: 'down'}}>{t('impact')}</Link>
       </p>
@@ -133,7 +139,9 @@ function Dependents({id}: {id: string}) {
           {splitName(n.name)[1]}
         </Link>
       ))}
-      {stores.length > namedDependents && '…'}
+      {stores.length > namedDependents && (
+        <Link to={{of: id, table: 'down'}}>{t('moreProblems', stores.length - namedDependents)}</Link>
+      )}
     </p>
   )
 }

@@ -6,6 +6,7 @@ import {DeadlineListDocument, HealthDocument, type DeadlineListQuery, type Probl
 import type {Card, Picture} from '../lineage/model'
 import type {Result} from '../missing'
 import type {View} from '../view'
+import {alarming} from './urgency'
 
 /** Returns the time that a view shows, or null for the present. */
 export const timeOf = (view: View): string | null => (view.compare ? null : view.at || null)
@@ -17,10 +18,10 @@ export const refresh = 30_000
 
 const nodesOf = (card: Card): string[] => (card.kind === 'GROUP' ? card.rows.map(r => r.id) : [card.id])
 
-/** Returns the deadlines that are missed or at risk, at a time or else now. */
+/** Returns the deadlines that need attention, at a time or else now. */
 export function useRisks(at: string | null): Risk[] {
-  const deadlines = useApi(DeadlineListDocument, at ? {at} : {}, {refresh}).data?.deadlines.deadlines
-  return useMemo(() => deadlines?.filter(d => d.state === 'MISSED' || d.state === 'AT_RISK') ?? [], [deadlines])
+  const answer = useApi(DeadlineListDocument, at ? {at} : {}, {refresh}).data?.deadlines
+  return useMemo(() => (answer ? alarming(answer) : []), [answer])
 }
 
 type Risk = DeadlineListQuery['deadlines']['deadlines'][number]

@@ -1,27 +1,35 @@
 // The last runs or writes of a node, when it is due, and the deadlines that need it.
-import {lazy, Suspense, useState, type FormEvent} from 'react'
-import {request, useApi} from '../api/client'
-import {DeadlineListDocument, RunsDocument, SetDeadlineDocument, type RunsQuery} from '../api/generated'
+import {lazy, Suspense, useState} from 'react'
+import {useApi} from '../api/client'
+import {DeadlineListDocument, RunsDocument, type RunsQuery} from '../api/generated'
 import {More, useLength} from '../catalog/more'
-import {formatShortTime, t, term, timeZone} from '../messages'
+import {formatShortTime, t, term} from '../messages'
 import {missingFrom} from '../missing'
 import {shownName} from '../names'
 import {Notes} from '../state'
 import {showDeadlines, useView} from '../view'
-import {useChange} from './change'
-import {formatDuration, nameOfDeadline} from './format'
+import {formatDuration} from './format'
 import {timeOf} from './problems'
 import {RunLineage} from './runlineage'
+import {None} from '../outage'
+import {nameOf} from './urgency'
 
 /** The chart stops growing here, since its runs would overlap. */
 const mostRuns = 240
+/** The default length of the query, whose answer other parts of the page share. */
+const fewRuns = 7
 
+const DeadlineForm = lazy(() => import('./deadlineform').then(m => ({default: m.DeadlineForm})))
 const RunChart = lazy(() => import('./runchart').then(m => ({default: m.RunChart})))
 
 /** Lists the last runs or writes. With chart, which needs a wide page, it shows more runs, and draws them. */
 export function Runs({id, chart = false}: {id: string; chart?: boolean}) {
-  const [first, grow] = useLength(`runs of ${id}`, 30)
-  const result = useApi(RunsDocument, {of: {id}, at: timeOf(useView()), ...(chart && {first})}, {keep: chart})
+  const [first, grow] = useLength(`runs of ${id} ${chart}`, chart ? 30 : fewRuns)
+  const result = useApi(
+    RunsDocument,
+    {of: {id}, at: timeOf(useView()), ...(first > fewRuns && {first})},
+    {keep: first > fewRuns},
+  )
   const history = result.data?.runs
   const notes = missingFrom(result)
   if (notes.length === 0 && (!history || history.runs.length + history.writes.length + history.tests.length === 0)) {
@@ -32,7 +40,7 @@ export function Runs({id, chart = false}: {id: string; chart?: boolean}) {
       <h2>{t('runs')}</h2>
       <Notes notes={notes} />
       {history && <History key={id} id={id} history={history} chart={chart} />}
-      {chart && history?.next && first < mostRuns && <More left={null} length={first} grow={grow} />}
+      {history?.next && first < mostRuns && <More left={null} length={first} grow={grow} />}
     </section>
   )
 }
@@ -76,7 +84,9 @@ function History({id, history, chart}: {id: string; history: RunsQuery['runs']; 
         {writes.map((w, i) => (
           <li key={i} title={w.partitions.join('\n')}>
             <time dateTime={w.time}>{formatShortTime(w.time)}</time>
-            <span>{(w.partitions.length > 1 ? '… ' : '') + (w.partitions.at(-1) ?? '')}</span>
+            <span>
+              {w.partitions.at(-1)} {w.partitions.length > 1 && t('moreProblems', w.partitions.length - 1)}
+            </span>
             <small>{rowsOf(w.rows)}</small>
           </li>
         ))}
@@ -93,42 +103,25 @@ export function Core({id, name}: {id: string; name: string}) {
   const [open, setOpen] = useState(false)
   const result = useApi(DeadlineListDocument, {through: {id}}, {enabled: open})
   const deadlines = result.data?.deadlines.deadlines
-  const change = useChange()
-  const submit = (e: FormEvent<HTMLFormElement>) => {
-    e.preventDefault()
-    const form = new FormData(e.currentTarget)
-    const text = (field: string) => form.get(field) as string
-    const variables = {at: text('at') || null, timeZone: text('timeZone'), priority: text('priority')}
-    change.send(() => request(SetDeadlineDocument, {name: nameOfDeadline(name, id), of: {id}, ...variables}))
-  }
   return (
     <details className="settings" onToggle={e => setOpen(e.currentTarget.open)}>
       <summary>{t('deadlines')}</summary>
       <Notes notes={missingFrom(result)} busy={result.isLoading} />
-      {deadlines?.length === 0 && <p className="quiet">{t('notNeeded')}</p>}
+      {deadlines?.length === 0 && <None className="quiet">{t('notNeeded')}</None>}
       <ul>
         {deadlines?.map(d => (
           <li key={d.name + d.node.id}>
             <button onClick={() => showDeadlines(d.name)}>
-              {d.node.name === d.node.id ? d.name : shownName(d.node)}{' '}
-              <small>{`${d.priority} · ${term(d.state)}`}</small>
+              {shownName({name: nameOf(d)})} <small>{`${d.priority} · ${term(d.state)}`}</small>
             </button>
           </li>
         ))}
       </ul>
-      <form onSubmit={submit}>
-        <input type="time" name="at" aria-label={t('deadline')} />
-        <select name="priority" defaultValue="P2" aria-label={t('priority')}>
-          {['P0', 'P1', 'P2', 'P3'].map(p => (
-            <option key={p}>{p}</option>
-          ))}
-        </select>
-        <input name="timeZone" defaultValue={timeZone} aria-label={t('timeZone')} required />
-        <button className="action" disabled={change.pending}>
-          {t('markCore')}
-        </button>
-      </form>
-      {change.failure}
+      {open && (
+        <Suspense>
+          <DeadlineForm node={{id, name}} />
+        </Suspense>
+      )}
     </details>
   )
 }

@@ -10,7 +10,14 @@ interface Props {
   now: number
 }
 
-const spanOf = (state: string) => (state === 'FAILED' || state === 'STALE' ? 'runAgain' : 'timeSpan')
+/** Only the times of a job that is done, and the start of a running one, are facts. */
+const spans = {
+  DONE: 'timeSpan',
+  RUNNING: 'runningSpan',
+  WAITING: 'expectedSpan',
+  FAILED: 'runAgain',
+  STALE: 'runAgain',
+} as const
 
 export function Timeline({tasks, due, now}: Props) {
   const times = [due, ...tasks.flatMap(task => [task.start, task.finish, task.latestFinish].map(Date.parse))]
@@ -34,7 +41,7 @@ export function Timeline({tasks, due, now}: Props) {
             <div>
               <button onClick={() => showLineage(process.id)}>{process.name}</button>
               <small className={state === 'FAILED' || state === 'STALE' ? 'bad' : ''} title={error ?? ''}>
-                {`${term(state)} · ${t(spanOf(state), formatClock(start), formatClock(finish))} · ${t('latestBy', formatClock(latestFinish))}`}
+                {`${term(state)} · ${t(spans[state], formatClock(start), formatClock(finish))} · ${t('latestBy', formatClock(latestFinish))}`}
               </small>
             </div>
             <div className="track" aria-hidden="true">

@@ -18,11 +18,12 @@ import {save} from './export'
 import {Fixes, Observed} from './fixes'
 import {fixRows} from './fixrows'
 import {environmentOf, kindOf, nameOf, valueKinds} from './graph'
-import {filtered, ImpactFilter} from './impactfilter'
+import {filtered, ImpactFilter, OwnersToTell} from './impactfilter'
 import {changeOf, changesOf, type Change} from './question'
 import {parseScope} from './scope'
 import {toCsv} from './text'
 import {Toolbar} from './toolbar'
+import {Count} from '../outage'
 
 type Impact = AffectedQuery['impact']
 
@@ -73,6 +74,7 @@ export function Affected(): ReactNode {
         </div>
       )}
       {impact?.affected.length === 0 && <p>{t('unseenReaders')}</p>}
+      {impact && <OwnersToTell impact={impact} />}
       {impact && <Observed impact={impact} />}
       <Notes notes={notes} />
       {change === 'DATA' && !view.at && <Backfill key={of} id={of} dependencies={dependencies} />}
@@ -84,20 +86,16 @@ export function Affected(): ReactNode {
   )
 }
 
-function Outcomes({impact: {affected, tests, owners}}: {impact: Impact}) {
+function Outcomes({impact: {affected, tests}}: {impact: Impact}) {
   const hasRegions = useHasRegions()
   const {shared, own} = splitFacts(affected, ({node}) => [
     term(kindOf(node)),
     ...whereabouts(node, hasRegions),
     environmentOf(node),
   ])
-  const toTell = owners.flatMap(o =>
-    o.owner && o.breaks + o.changes > 0 ? `${o.owner} (${o.breaks + o.changes})` : [],
-  )
   const hasOwners = new Set(affected.map(e => e.owners.join())).size > 1
   return (
     <>
-      {toTell.length > 0 && <p>{t('ownersToTell', toTell.join(', '))}</p>}
       {outcomes.map(outcome => (
         <Fragment key={outcome}>
           <AffectedRows
@@ -213,7 +211,7 @@ function BrokenTests({tests}: {tests: Impact['tests']}) {
   return (
     <section className="outcome is-tests">
       <h2>
-        {t('brokenTests')} <small>{tests.length}</small>
+        {t('brokenTests')} <Count of={tests.length} />
       </h2>
       <Paged list={tests}>
         {shown => (

@@ -12,6 +12,7 @@ import {KindIcon} from './card'
 import {NoticeMark} from './curation'
 import type {Outcome} from './effects'
 import {iconOf} from './graph'
+import {Count} from '../outage'
 
 export type Entry = AffectedQuery['impact']['affected'][number]
 
@@ -70,7 +71,7 @@ export function AffectedRows({outcome, list, factsOf, hasOwners}: Props): ReactN
   return (
     <section className={`outcome is-${outcome}`} aria-label={t(`outcome ${outcome}`)}>
       <h2>
-        {t(`outcome ${outcome}`)} <small>{list.length.toLocaleString(language)}</small>
+        {t(`outcome ${outcome}`)} <Count of={list.length} />
       </h2>
       {repeated.map((doubt, i) => (
         <p key={doubt} className="warning">{`${t('seeDoubt', i + 1)}: ${doubt}`}</p>

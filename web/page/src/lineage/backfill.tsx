@@ -5,6 +5,9 @@ import {BackfillDocument, type BackfillQuery, type BackfillQueryVariables} from 
 import {t} from '../messages'
 import {missingFrom} from '../missing'
 import {Loading, Notes, Paged} from '../state'
+import {None} from '../outage'
+import {Link} from '../link'
+import {backfillTab, useView} from '../view'
 
 type Step = BackfillQuery['backfill']['steps'][number]
 
@@ -15,7 +18,7 @@ export function Backfill({
   id: string
   dependencies: NonNullable<BackfillQueryVariables['dependencies']> | null
 }) {
-  const [open, setOpen] = useState(false)
+  const [open, setOpen] = useState(useView().tab === backfillTab)
   const [days, setDays] = useState({from: '', to: ''})
   const result = useApi(
     BackfillDocument,
@@ -30,7 +33,7 @@ export function Backfill({
     </label>
   )
   return (
-    <details className="backfill" onToggle={e => setOpen(e.currentTarget.open)}>
+    <details className="backfill" open={open} onToggle={e => setOpen(e.currentTarget.open)}>
       <summary>{t('backfill')}</summary>
       <div className="fields">
         {day('from')}
@@ -38,7 +41,7 @@ export function Backfill({
       </div>
       <Notes notes={missingFrom(result)} />
       {open && !steps && !result.error && <Loading />}
-      {steps?.length === 0 && <p className="quiet">{t('nothingToRun')}</p>}
+      {steps?.length === 0 && <None className="quiet">{t('nothingToRun')}</None>}
       {steps && steps.length > 0 && <Paged list={steps}>{shown => <Steps steps={shown} />}</Paged>}
       <Paged list={result.data?.backfill.skipped ?? []}>
         {shown =>
@@ -73,7 +76,9 @@ function Steps({steps}: {steps: Step[]}) {
       <tbody>
         {steps.map(step => (
           <tr key={step.task.id}>
-            <td>{step.task.name}</td>
+            <td>
+              <Link to={{about: step.task.id}}>{step.task.name}</Link>
+            </td>
             <td>{runsOf(step)}</td>
             <td>
               {step.reason}

@@ -14,6 +14,7 @@ import type {Card, Line, Picture, Tone} from './model'
 import {nextCard} from './arrows'
 import {pack} from './pack'
 import type {Box} from './route'
+import {useMissingRegions} from '../outage'
 
 /** A picture with its layout, its cards and their boxes by ID, and its lines. One with a new key is laid out and fitted afresh. */
 interface Drawn {key: string; picture: Picture; layout: Layout; cards: Map<string, Card>; boxes: Map<string, Box>; routes: (Route & {shape: Path2D})[]}
@@ -203,6 +204,7 @@ function Lines({drawn, lit}: {drawn: Drawn; lit: string}) {
   const width = useStore(s => s.width), height = useStore(s => s.height)
   const canvas = useRef<HTMLCanvasElement>(null)
   const [theme, setTheme] = useState(0)
+  const missing = useMissingRegions()
 
   useEffect(() => { // colours change with the theme
     const observer = new MutationObserver(() => setTheme(n => n + 1))
@@ -224,9 +226,10 @@ function Lines({drawn, lit}: {drawn: Drawn; lit: string}) {
       const top = i === 0 ? 0 : y + (lane.top - margin) * zoom, bottom = i === lanes.length - 1 ? height : y + (lane.bottom + margin) * zoom
       g.fillStyle = colour(i % 2 === 0 ? 'lane-a' : 'lane-b')
       g.fillRect(0, top, width, bottom - top)
-      g.fillStyle = colour('quiet')
+      const isSilent = missing.includes(lane.name)
+      g.fillStyle = colour(isSilent ? 'amber' : 'quiet')
       g.font = `600 12px ${style.fontFamily}`
-      g.fillText(lane.name || t('global'), 8, Math.min(bottom - 8, Math.max(18, top + 18)))
+      g.fillText(isSilent ? t('silentLane', lane.name) : lane.name || t('global'), 8, Math.min(bottom - 8, Math.max(18, top + 18)))
     })
     g.setTransform(ratio * zoom, 0, 0, ratio * zoom, ratio * x, ratio * y)
     g.lineCap = 'round'
@@ -250,7 +253,7 @@ function Lines({drawn, lit}: {drawn: Drawn; lit: string}) {
       }
       g.fill(new Path2D(arrow))
     }
-  }, [drawn, lit, x, y, zoom, width, height, theme])
+  }, [drawn, lit, x, y, zoom, width, height, theme, missing])
 
   return <canvas ref={canvas} className="lines" aria-hidden="true" />
 }

@@ -16,6 +16,7 @@ import type {Card, Line, Row} from './model'
 import {sensitivityOf} from './sensitivity'
 import {isComponent} from '../component/mode'
 import {takeFocus} from '../place'
+import {useMissingRegions} from '../outage'
 
 const icons: Record<string, LucideIcon> = {
   TABLE: Table2, VIEW: ViewIcon, MATERIALIZED_VIEW: ViewIcon, TOPIC: RadioTower, STREAM: RadioTower, KEY_VALUE: Zap, FILE: File, API: Braces,
@@ -41,12 +42,13 @@ export interface CardActions {
 
 /** Shows the label of a card, and its summary without what the label has said already. */
 function Label({card: {label, summary, count, kind}}: {card: Card}) {
+  const counted = useMissingRegions().length > 0 ? t('atLeast', t('dataStores', count)) : t('dataStores', count)
   const said = label.qualifier.join('').split(' · ')
   const rest = summary.split(' · ').filter(part => !said.includes(part)).join(' · ')
   return (
     <>
       <span className="name"><small>{label.prefix}</small><span className="near">{label.lines.map((line, i) => <span key={i}>{line}</span>)}</span></span>
-      <span className="quiet" title={kind === 'GROUP' ? t('dataStores', count) : undefined}>
+      <span className="quiet" title={kind === 'GROUP' ? counted : undefined}>
         <span className="qualifier">{label.qualifier.join('\n')}</span>{said[0] && rest && ' · '}{rest}
       </span>
       {label.distant && <span className="distant">{label.distant}</span>}

@@ -12,6 +12,7 @@ import {KindIcon} from './card'
 import {destinationsOf, type Destination} from './certainty'
 import {isColumn, splitName} from './graph'
 import {isWebUrl} from './text'
+import {Count} from '../outage'
 
 const headings = {DASHBOARD: 'dashboards', PAGE: 'pages', ENDPOINT: 'endpoints'} as const
 const kinds = Object.keys(headings) as (keyof typeof headings)[]
@@ -54,7 +55,8 @@ function Section({title, list}: {title: string; list: Destination[]}): ReactNode
   return (
     <section className="dashboards" aria-label={title}>
       <h2>
-        {title} <small>{traced.length < list.length ? t('tracedCount', traced.length) : list.length}</small>
+        {title}{' '}
+        {traced.length < list.length ? <small>{t('tracedCount', traced.length)}</small> : <Count of={list.length} />}
       </h2>
       <List list={traced} />
       {possible.length > 0 && (

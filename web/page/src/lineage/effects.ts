@@ -1,6 +1,6 @@
 // The outcome of a change for each affected node, and their sum in a line.
 import type {AffectedQuery, IfDroppedQuery} from '../api/generated'
-import {t} from '../messages'
+import {t, type Message} from '../messages'
 import {isActive} from './aside'
 
 type Impact = IfDroppedQuery['impact']
@@ -26,19 +26,25 @@ export function workOf({fixes, complete}: AffectedQuery['impact']): string {
   return first > 0 && first < all ? t('workFirst', work, first) : work
 }
 
+/** Counts some rows, if there are any, and those of them that rest on a guess. */
+function counted(message: Message, rows: readonly {doubt: unknown}[]): string[] {
+  const doubted = rows.filter(row => row.doubt).length
+  if (rows.length === 0) return []
+  return [doubted > 0 ? t('withDoubted', t(message, rows.length), doubted) : t(message, rows.length)]
+}
+
 /** hidden counts what a setting leaves out. Nothing is affected only if nothing is hidden or in doubt. */
-export function headlineOf({affected, tests, fixes, certain}: Impact, hidden = 0): string {
+export function headlineOf({affected, tests, fixes, certain, complete}: Impact, hidden = 0): string {
   const parts = outcomes.flatMap(outcome => {
-    const count = affected.filter(e => outcomeOf(e) === outcome).length
-    return [
-      ...(count > 0 ? [t(`count ${outcome}`, count)] : []),
-      ...(outcome === 'breaks' && tests.length > 0 ? [t('count tests', tests.length)] : []),
-    ]
+    const rows = affected.filter(e => outcomeOf(e) === outcome)
+    return [...counted(`count ${outcome}`, rows), ...(outcome === 'breaks' ? counted('count tests', tests) : [])]
   })
   // A foreign key or a policy is no node, but it is in the way.
   const toFix = fixes.filter(f => f.active).length
   if (parts.length === 0 && toFix > 0) parts.push(t('count fixes', toFix))
   if (parts.length === 0)
     return t(hidden > 0 ? 'noValueAffected' : certain ? 'nothingAffected' : 'nothingKnownAffected')
-  return parts.join(' · ') + (certain ? '' : ` ${t('notCertain')}`)
+  const sum = parts.join(' · ')
+  if (!complete) return t('atLeast', sum)
+  return certain ? sum : `${sum} ${t('notCertain')}`
 }

@@ -8,6 +8,7 @@ import {shownName} from '../names'
 import {Paged} from '../state'
 import {kindOf} from './graph'
 import {NeedUsage, Statement} from './needs'
+import {Count} from '../outage'
 
 type Impact = AffectedQuery['impact']
 type Fix = Impact['fixes'][number]
@@ -26,7 +27,7 @@ function Stage({stage, list}: {stage: Fix['stage']; list: Fix[]}): ReactNode {
   return (
     <section className={`fixes is-${stage.toLowerCase()}`} aria-label={t(`stage ${stage}`)}>
       <h2>
-        {t(`stage ${stage}`)} <small>{list.length}</small>
+        {t(`stage ${stage}`)} <Count of={list.length} />
       </h2>
       <Paged list={list}>
         {shown => (
@@ -47,7 +48,7 @@ function Stage({stage, list}: {stage: Fix['stage']; list: Fix[]}): ReactNode {
                   <td>
                     <Why fix={fix} />
                   </td>
-                  {hasOwners && <td>{fix.owners.join(', ')}</td>}
+                  {hasOwners && <td>{fix.owners.join(', ') || <span className="quiet">{t('noOwner')}</span>}</td>}
                 </tr>
               ))}
             </tbody>

@@ -4,6 +4,9 @@ import type {AffectedQuery} from '../api/generated'
 import {t, term} from '../messages'
 import {show, useView, type View} from '../view'
 import {kindOf} from './graph'
+import {groupBy} from '../groupby'
+import {Count} from '../outage'
+import {isActive} from './aside'
 
 type Impact = AffectedQuery['impact']
 type Filter = Pick<View, 'kind' | 'owner'>
@@ -36,6 +39,32 @@ export function filtered(impact: Impact, {kind, owner}: Filter): Impact {
     fixes: impact.fixes.filter((_, i) => matches(facts.fixes[i]!)),
     tests: impact.tests.filter((_, i) => matches(facts.tests[i]!)),
   }
+}
+
+/** Lists the owners of what is affected or must be fixed, each with a count of nodes. A click shows only their rows. */
+export function OwnersToTell({impact: {affected, fixes}}: {impact: Impact}): ReactNode {
+  const view = useView()
+  const rows = [...affected.filter(isActive), ...fixes.filter(f => f.active)]
+  const pairs = rows.flatMap(({owners, node}) => (owners.length > 0 ? owners : [noOwner]).map(owner => ({owner, node})))
+  const counts = [...groupBy(pairs, pair => pair.owner)]
+    .map(([owner, own]) => ({owner, count: new Set(own.map(pair => pair.node.id)).size}))
+    .sort((a, b) => Number(a.owner === noOwner) - Number(b.owner === noOwner) || b.count - a.count)
+  if (counts.every(c => c.owner === noOwner)) return null
+  return (
+    <p className="owners-to-tell">
+      {t('ownersToTell')}
+      {counts.map(({owner, count}) => (
+        <button
+          key={owner}
+          className="link"
+          aria-pressed={view.owner === owner}
+          onClick={() => show({owner: view.owner === owner ? '' : owner})}
+        >
+          {owner === noOwner ? t('noOwner') : owner} <Count of={count} />
+        </button>
+      ))}
+    </p>
+  )
 }
 
 /** Offers the kinds and the owners that the answer has, and says how much they leave. */

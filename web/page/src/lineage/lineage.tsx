@@ -9,6 +9,7 @@ import {Canvas} from './canvas'
 import {Pane} from './pane'
 import {Toolbar} from './toolbar'
 import {useLineage} from './uselineage'
+import {None} from '../outage'
 
 export function Lineage() {
   const view = useView()
@@ -38,7 +39,7 @@ export function Lineage() {
     <main className="lineage">
       <div className="drawing" ref={drawing}>
         <Toolbar picture={picture} notes={notes} path={depth} drawn={drawn} indirect={indirect} />
-        {!loaded ? <Loading /> : picture.cards.length === 0 ? <p className="empty">{t(view.path ? 'noPath' : 'noFlows')}</p> : <Canvas {...canvas} />}
+        {!loaded ? <Loading /> : picture.cards.length === 0 ? <None className="empty">{t(view.path ? 'noPath' : 'noFlows')}</None> : <Canvas {...canvas} />}
         <Notes notes={notes} busy={busy} />
       </div>
       <Pane id={selected} faded={faded} probed={probed} back={view.process ? () => show({process: ''}) : undefined} showProcess={actions.showProcess} />

@@ -11,7 +11,9 @@ type Overview = OverviewQuery['overview']
 /** More groups than this are summed up in one card, those with the fewest flows. */
 const manyGroups = 150
 
-function cardOfGroup(g: Overview['groups'][number]): Card {
+/** While a region is missing, any group may have tables that only its jobs use, so the count is a lower bound. */
+function cardOfGroup(g: Overview['groups'][number], isPartial: boolean): Card {
+  const count = g.count.toLocaleString(language) + (isPartial ? '+' : '')
   const system = systemOf(g.platform)
   const isSystem = g.platform !== null && g.namespace === null
   const path = g.path.slice(0, -1).join('.')
@@ -28,7 +30,7 @@ function cardOfGroup(g: Overview['groups'][number]): Card {
     region: g.region ?? '',
     count: g.count,
     facts: isSystem ? [] : [system.name, ''],
-    summary: g.path.length > 0 ? t('withFlows', g.count) : g.count.toLocaleString(language),
+    summary: g.path.length > 0 ? t('withFlows', count) : count,
   }
 }
 
@@ -39,7 +41,10 @@ export function drawOverview(o: Overview): Picture {
   const groups = o.groups
     .filter(g => g.count > 0 || !g.open)
     .sort((a, b) => (flows.get(b.id) ?? 0) - (flows.get(a.id) ?? 0))
-  const first = [...groups.slice(0, manyGroups).map(cardOfGroup), ...o.dataStores.map(cardOf)]
+  const first = [
+    ...groups.slice(0, manyGroups).map(g => cardOfGroup(g, o.gaps.length > 0)),
+    ...o.dataStores.map(cardOf),
+  ]
   const cards = new Map(first.map(c => [c.id, c]))
   const place = new Map(first.map(c => [c.id, c.id]))
   for (const g of groups.slice(manyGroups)) {

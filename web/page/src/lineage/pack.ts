@@ -3,33 +3,50 @@ import type {Layout, LayoutEdge, LayoutNode, Size} from './layout'
 
 /** The least gaps have room for the lines that pass between the cards. */
 const [leastGap, widestGap, rowGap] = [36, 120, 16]
+/** The gap between two lanes has room for the name of the lower one. */
+const laneGap = 48
 
 /**
  * Fills columns with the nodes of a layered layout in their order, so that data still flows mostly to the right. It is
- * never wider than the room.
+ * never wider than the room. Each lane is filled by itself.
  */
 export function pack(nodes: LayoutNode[], edges: LayoutEdge[], layered: Layout, room: Size): Layout {
   const width = Math.max(...nodes.map(n => n.width))
-  const rows = Math.ceil(nodes.length / Math.max(1, Math.floor((room.width + leastGap) / (width + leastGap))))
-  const columns = Math.ceil(nodes.length / rows)
+  const mostColumns = Math.max(1, Math.floor((room.width + leastGap) / (width + leastGap)))
+  const at = (n: LayoutNode) => layered.nodes[n.id]!
+  const ordered = nodes.toSorted((a, b) => at(a).x - at(b).x || at(a).y - at(b).y)
+  const lanes = layered.lanes
+    .map(({name}) => {
+      const members = ordered.filter(n => n.lane === name)
+      return {name, members, rows: Math.ceil(members.length / mostColumns)}
+    })
+    .filter(lane => lane.rows > 0)
+
+  // All lanes share one grid.
+  const columns = Math.max(...lanes.map(lane => Math.ceil(lane.members.length / lane.rows)))
+  const allRows = lanes.reduce((sum, lane) => sum + lane.rows, 0)
   const gap = Math.min(widestGap, Math.floor((room.width - columns * width) / Math.max(1, columns - 1)))
   const tallest = Math.max(...nodes.map(n => n.height))
-  const below = Math.max(rowGap, Math.min(3 * rowGap, Math.floor(room.height / rows) - tallest))
+  const pitch = Math.floor((room.height - (lanes.length - 1) * laneGap) / allRows)
+  const below = Math.max(rowGap, Math.min(3 * rowGap, pitch - tallest))
 
-  const at = (n: LayoutNode) => layered.nodes[n.id]!
-  const placed: Layout['nodes'] = {}
-  let [y, height] = [0, 0]
-  for (const [i, node] of nodes.toSorted((a, b) => at(a).x - at(b).x || at(a).y - at(b).y).entries()) {
-    if (i % rows === 0) y = 0
-    placed[node.id] = {x: Math.floor(i / rows) * (width + gap), y, width}
-    height = Math.max(height, y + node.height)
-    y += node.height + below
-  }
-  return {
-    nodes: placed,
+  const packed: Layout = {
+    nodes: {},
     waypoints: edges.map(() => []),
     lanes: [],
     width: columns * (width + gap) - gap,
-    height,
+    height: 0,
   }
+  for (const {name, members, rows} of lanes) {
+    const top = packed.lanes.length > 0 ? packed.height + laneGap : 0
+    let y = top
+    for (const [i, node] of members.entries()) {
+      if (i % rows === 0) y = top
+      packed.nodes[node.id] = {x: Math.floor(i / rows) * (width + gap), y, width}
+      packed.height = Math.max(packed.height, y + node.height)
+      y += node.height + below
+    }
+    packed.lanes.push({name, top, bottom: packed.height})
+  }
+  return packed
 }

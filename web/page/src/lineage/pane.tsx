@@ -8,7 +8,7 @@ import {useFolding} from '../catalog/folding'
 import {briefType} from '../catalog/nesting'
 import {Runs} from '../health/runs'
 import {Why} from '../health/why'
-import {LineLink, Link} from '../link'
+import {ChangeLink, LineLink, Link} from '../link'
 import {formatActivity, formatTime, t, term} from '../messages'
 import {incompleteTag, missingFrom} from '../missing'
 import {ownersOf} from '../owners'
@@ -43,6 +43,7 @@ import {IfDropped} from './ifdropped'
 import {shownName} from '../names'
 import {timeOf} from '../health/problems'
 import {withIndirect} from './indirect'
+import {Count, None} from '../outage'
 
 const Sql = lazy(() => import('./sql'))
 
@@ -71,7 +72,7 @@ export function Pane({id, faded, probed, back, showProcess}: Props) {
     <ResizablePane label={t('details')} wide={view.compare && node?.__typename === 'Process'}>
       {back && <button className="link" onClick={back}><ArrowLeft size={14} aria-hidden="true" /> {t('back')}</button>}
       {!error && <Notes notes={missingFrom(details)} />}
-      {error ? <Failure error={error} retry={() => void refetch()} /> : data?.node === null ? <p className="empty">{t('notFound')}</p>
+      {error ? <Failure error={error} retry={() => void refetch()} /> : data?.node === null ? <None className="empty">{t('notFound')}</None>
         : !node ? <Loading /> : <Node key={node.id} node={node} isWhole={!data?.warning} flow={faded.get(node.id)} probed={probed} showProcess={showProcess} />}
     </ResizablePane>
   )
@@ -90,6 +91,7 @@ function Node({node, isWhole, flow, probed, showProcess}: {node: Details; isWhol
   const flaggable = editable && settings !== undefined && node.__typename !== 'Process' && !node.deletedAt // flags are kept in the catalog
   const region = useHasRegions() && node.region
   const owners = ownersOf(node)
+  const sql = node.__typename === 'Process' && <ProcessSql id={node.id} sql={node.sql} dialect={node.dialect} />
   const pinned = view.pinned.includes(node.id)
   const root = splitName(useApi(FindDocument, {of: {id: view.of}}).data?.node?.name ?? '')[1]
   return (
@@ -114,6 +116,7 @@ function Node({node, isWhole, flow, probed, showProcess}: {node: Details; isWhol
         {editable && <details className="actions"><summary className="action">{t('actions')}</summary><ActionList node={node} hasFlags={flaggable} /></details>}
       </div>
       {column && !node.restricted && !node.deletedAt && <IfDropped id={node.id} asOf={timeOf(view)} />}
+      {view.compare && sql}
       <Curation node={node} />
       {node.restricted && <p>{t('restrictedHint')}</p>}
       {flow && <p className="notice" role="note">{t('fadedCard', formatActivity(flow))}</p>}
@@ -131,7 +134,7 @@ function Node({node, isWhole, flow, probed, showProcess}: {node: Details; isWhol
           <Fact name="namespace">{node.namespace}</Fact>
         </>}
         {environmentOf(node) && <Fact name="environment">{environmentOf(node)}</Fact>}
-        {node.updatedAt && !isSite && <Fact name="changed">{formatTime(node.updatedAt)}</Fact>}
+        {node.updatedAt && !isSite && <Fact name="changed">{formatTime(node.updatedAt)} {!column && !view.at && <ChangeLink id={node.id} time={node.updatedAt} />}</Fact>}
         {run && <Fact name="lastRun">{term(run.state)}{runTime && ` · ${formatTime(runTime)}`}</Fact>}
         {node.__typename === 'DataStore' && node.partitions.nodes.length > 0 && <Fact name="partitions">{node.partitions.nodes.map((p, i) => <div key={i}>{p.name}</div>)}</Fact>}
         {aliases.length > 0 && <Fact name="aliases">{aliases.map(a => <div key={a}>{a}</div>)}</Fact>}
@@ -143,7 +146,7 @@ function Node({node, isWhole, flow, probed, showProcess}: {node: Details; isWhol
         {node.url && isWebUrl(node.url) && <p><a href={node.url} target="_blank" rel="noreferrer">{node.url} <ExternalLink size={12} aria-hidden="true" /></a></p>}
         {node.columns.totalCount > 0 && (
           <section>
-            <h2>{t('columns')} <small>{node.columns.totalCount}</small></h2>
+            <h2>{t('columns')} <small className="own-count">{node.columns.totalCount}</small></h2>
             <ColumnList columns={node.columns.nodes} />
             {node.columns.totalCount > node.columns.nodes.length && <p className="warning">{t('moreColumns', node.columns.totalCount - node.columns.nodes.length)}</p>}
           </section>
@@ -155,7 +158,7 @@ function Node({node, isWhole, flow, probed, showProcess}: {node: Details; isWhol
         {node.unresolved.length > 0 && <section className="warning"><h2>{t('unresolved')}</h2>{node.unresolved.join(', ')}</section>}
         <Stores title={t('reads')} list={node.reads} />
         <Stores title={t('writes')} list={node.writes} />
-        <ProcessSql id={node.id} sql={node.sql} dialect={node.dialect} />
+        {!view.compare && sql}
         {node.plan.length > 0 && !isSite && <Plan process={node.id} plan={node.plan} />}
       </>}
       {!column && <Runs id={node.id} />}
@@ -177,7 +180,7 @@ function ProcessSql({id, sql, dialect}: {id: string; sql: string | null; dialect
   const changed = earlier !== undefined && earlier !== sql
   return (
     <section>
-      <h2>{t(changed ? 'sqlChanged' : 'sql')} <small>{dialect}</small></h2>
+      <h2>{t(changed ? 'sqlChanged' : 'sql')} <small>{[dialect, changed && t('reportedSince', formatTime(at))].filter(Boolean).join(' · ')}</small></h2>
       <Suspense fallback={<Loading />}><Sql text={sql} {...(changed && {earlier})} /></Suspense>
     </section>
   )
@@ -189,7 +192,7 @@ function Processes({title, list, open}: {title: string; list: readonly {id: stri
   if (list.length === 0) return null
   return (
     <section>
-      <h2>{title} <small>{list.length}</small></h2>
+      <h2>{title} <Count of={list.length} /></h2>
       <Paged list={byName(list)} size={25}>{shown =>
         <ul>{shown.map(p => <li key={p.id}><button onClick={() => open(p.id)}><ShortName name={p.name} />{p.processKind !== 'UNKNOWN' && <small>{term(p.processKind)}</small>}</button></li>)}</ul>
       }</Paged>
@@ -201,7 +204,7 @@ function Stores({title, list}: {title: string; list: readonly {id: string; name:
   if (list.length === 0) return null
   return (
     <section>
-      <h2>{title} <small>{list.length}</small></h2>
+      <h2>{title} <Count of={list.length} /></h2>
       <Paged list={byName(list)} size={25}>{shown =>
         <ul>{shown.map(s => <li key={s.id}><button onClick={() => showLineage(s.id)}><ShortName name={s.name} /></button></li>)}</ul>
       }</Paged>

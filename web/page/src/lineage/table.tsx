@@ -17,6 +17,7 @@ import {Toolbar} from './toolbar'
 import {unseenNotes} from './unseen'
 import {shownName, splitFacts, whereabouts} from '../names'
 import {useHasRegions} from '../regions'
+import {Count, None} from '../outage'
 
 /** Tells how a column is computed, and lists all that a node comes from, the sources first. */
 export function LineageTable() {
@@ -67,11 +68,11 @@ export function LineageTable() {
       )}
       <Inputs>
         <Notes notes={[...notes, ...filterNotes, ...probeNotes]} />
-        {!lineage ? <Loading /> : rows.length === 0 ? <p className="empty">{t('noFlows')}</p> : <>
+        {!lineage ? <Loading /> : rows.length === 0 ? <None className="empty">{t('noFlows')}</None> : <>
           <button className="action" onClick={csv}><Download size={14} aria-hidden="true" /> {t('download')}</button>
           {groups.map(([title, rows]) => rows.length > 0 && <Paged key={title} list={rows}>{shown => (
             <table>
-              <caption>{title} <small>{rows.length}</small></caption>
+              <caption>{title} <Count of={rows.length} /></caption>
               <thead><tr><th>{t('name')}</th><th>{t('kind')}</th><th className="number">{t('distance')}</th></tr></thead>
               <tbody>
                 {shown.map(r => (

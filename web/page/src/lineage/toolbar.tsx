@@ -30,7 +30,7 @@ export function Toolbar({picture, notes, path, drawn, indirect}: {picture?: Pict
         ? <Hops key={side} side={side} hops={path.shown[side]} most={path.whole[side]} indirect={indirect?.[side] ?? 0} change={hops => showDepth({...path.shown, [side]: hops})} />
         : <Hops key={side} side={side} hops={view[side]} most={allHops} change={hops => show({[side]: hops})} />)}
       {view.at && <button className="chip" title={t('now')} onClick={() => show({at: '', compare: false})}>{formatShortTime(view.at)} <X size={13} aria-hidden="true" /></button>}
-      {(view.path || view.trail.length > 0) && <button className="chip" onClick={() => show({path: '', trail: []})}>{t('wholePicture')} <X size={13} aria-hidden="true" /></button>}
+      {(view.path || view.trail.length > 0) && <><span className="quiet">{t('onlyPath')}</span><button className="action" onClick={() => show({path: '', trail: []})}>{t('wholePicture')}</button></>}
       <span className="space" />
       {!isSite && <Time />}
       <Share picture={picture} drawn={drawn} notes={notes} />

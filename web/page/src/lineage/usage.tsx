@@ -6,6 +6,8 @@ import {missingFrom} from '../missing'
 import {Notes} from '../state'
 import {fillDays} from './days'
 import {NeededTables, NeedList} from './needs'
+import {Link} from '../link'
+import {readsView} from '../view'
 
 /** The kinds of data stores that a query log could cover. Of others, it is not worth saying that none does. */
 const queried = ['TABLE', 'VIEW', 'MATERIALIZED_VIEW']
@@ -25,6 +27,13 @@ function StoreUsage({id, kind}: {id: string; kind: string}) {
       <h2>{t('usage')}</h2>
       <Notes notes={notes} />
       {usage?.logged && <Reads usage={usage} now={result.dataUpdatedAt} />}
+      {usage?.logged && (
+        <p>
+          <Link className="text-link" to={readsView(id)}>
+            {t('whoRead')}
+          </Link>
+        </p>
+      )}
       {usage?.complete && !usage.logged && <p className="quiet">{t('notLogged')}</p>}
       {usage && usage.traced.length > 0 && (
         <>
@@ -68,7 +77,12 @@ function Reads({usage, now}: {usage: UsageQuery['usage']; now: number}) {
         {columns.length > 0 && (
           <>
             <dt>{t('mostRead')}</dt>
-            <dd>{columns.join(', ') + (usage.columns.length > shownColumns ? ' …' : '')}</dd>
+            <dd>
+              {columns.join(', ') +
+                (usage.columns.length > shownColumns
+                  ? ` ${t('moreProblems', usage.columns.length - shownColumns)}`
+                  : '')}
+            </dd>
           </>
         )}
       </dl>

@@ -1,7 +1,7 @@
 // Who has read tagged data, by tag, table or user.
 import {useState, type ReactNode} from 'react'
-import {useApi} from '../api/client'
-import {ReadsDocument, type ReadsQuery, type ReadStoreFragment} from '../api/generated'
+import {ApiError, useApi} from '../api/client'
+import {FindDocument, ReadsDocument, type ReadsQuery, type ReadStoreFragment} from '../api/generated'
 import {More, useLength} from '../catalog/more'
 import {DataTable, Time} from '../datatable'
 import {save} from '../lineage/export'
@@ -16,6 +16,9 @@ import {useTitle} from '../title'
 import {show, useView} from '../view'
 import {Answer} from './answer'
 import {word} from './words'
+import {None} from '../outage'
+import {Matches} from '../matches'
+import {useTagSettings} from '../tagsettings'
 
 const periods = [7, 30, 90]
 const day = 86_400_000
@@ -33,17 +36,26 @@ export function Reads(): ReactNode {
 }
 
 function Selection(): ReactNode {
-  const {tag, filter: table, user, days} = useView()
+  const {tag: chosenTag, filter: typed, selected, user, days} = useView()
+  const table = useApi(FindDocument, {of: {id: selected}}, {enabled: selected !== ''}).data?.node?.name ?? typed
+
+  // The server needs something to select by. The default tag gives way to a table or a user, whose reads it would hide.
+  const {definitions = [], levels = []} = useTagSettings() ?? {}
+  const tags = [...new Set([...definitions.map(d => d.name), ...levels])].filter(name => name !== levels[0])
+  const defaultTag = selected || typed || user ? '' : (tags.find(name => name === 'pii') ?? tags[0] ?? '')
+  const tag = chosenTag || defaultTag
   const [now] = useState(Date.now)
   const selection = {
     tag: tag || null,
     user: user || null,
-    of: table ? {name: table} : null,
+    of: selected ? {id: selected} : typed ? {name: typed} : null,
     from: new Date(now - days * day).toISOString(),
   }
-  const [first, grow] = useLength([tag, table, user, days], 100)
-  const enabled = Boolean(tag || table || user)
+  const [first, grow] = useLength([tag, selected, typed, user, days], 100)
+  const enabled = Boolean(tag || selected || typed || user)
   const result = useApi(ReadsDocument, {...selection, first}, {enabled})
+  const isUnclear =
+    !selected && result.error instanceof ApiError && ['AMBIGUOUS', 'NOT_FOUND'].includes(result.error.code)
   const download = ({readers}: ReadsQuery['reads']) => {
     const rows = [
       ['user', 'region', 'namespace', 'table', 'tags', 'reads', 'last_read'],
@@ -64,10 +76,12 @@ function Selection(): ReactNode {
     <>
       <div className="controls">
         <label>
-          {t('tag')} <Input type="search" value={tag} placeholder={t('all')} apply={tag => show({tag})} />
+          {t('tag')}{' '}
+          <Input type="search" value={chosenTag} placeholder={defaultTag || t('all')} apply={tag => show({tag})} />
         </label>
         <label>
-          {word('table')} <Input type="search" value={table} placeholder={t('all')} apply={filter => show({filter})} />
+          {word('table')}{' '}
+          <Input type="search" value={table} placeholder={t('all')} apply={filter => show({filter, selected: ''})} />
         </label>
         <label>
           {word('user')} <Input type="search" value={user} placeholder={t('all')} apply={user => show({user})} />
@@ -88,7 +102,24 @@ function Selection(): ReactNode {
           </button>
         )}
       </div>
-      {enabled ? (
+      {!chosenTag && defaultTag && (
+        <p>
+          {word('readsOfTag', defaultTag)}{' '}
+          {tags
+            .filter(name => name !== defaultTag)
+            .map(name => (
+              <button key={name} className="action" onClick={() => show({tag: name})}>
+                {word('otherTag', name)}
+              </button>
+            ))}
+        </p>
+      )}
+      {isUnclear ? (
+        <>
+          <h2>{word('whichTable', typed)}</h2>
+          <Matches text={typed} kinds={['DATASTORE']} choose={node => show({selected: node.id, filter: ''})} />
+        </>
+      ) : enabled ? (
         <Answer result={result}>
           {({reads}) => (
             <>
@@ -116,7 +147,7 @@ function Tables({answer: {from, readers, reads}}: {answer: ReadsQuery['reads']})
     return (
       <>
         <h2>{title}</h2>
-        <p>{word('noReads')}</p>
+        <None>{word('noReads')}</None>
       </>
     )
   return (

@@ -13,6 +13,7 @@ import {t} from '../messages'
 import {Paged} from '../state'
 import {Answer, refresh} from './answer'
 import {word} from './words'
+import {None} from '../outage'
 
 /** The most that the server lists for a region. */
 const first = 1000
@@ -22,9 +23,9 @@ export function Rejected(): ReactNode {
   const headings = (['time', 'region', 'subject', 'reason', 'actions'] as const).map(key => word(key))
   return (
     <Answer result={result}>
-      {({deadLetters: {letters, hasMore, gaps}}) =>
+      {({deadLetters: {letters, hasMore}}) =>
         letters.length === 0 ? (
-          <p>{word(gaps.length > 0 ? 'noneKnown' : 'noRejected')}</p>
+          <None>{word('noRejected')}</None>
         ) : (
           <>
             {hasMore && <p className="warning">{word('onlyOldest', first)}</p>}

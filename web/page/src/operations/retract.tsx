@@ -79,7 +79,7 @@ export function Retract(): ReactNode {
       )}
       {data && (
         <Outcome retraction={data.retract}>
-          <Notes notes={missingFrom({data, error: null, refetch: reset})} inPlace />
+          <Notes notes={missingFrom({data, error: null, refetch: reset})} />
           <NextStep
             retraction={data.retract}
             selection={variables}

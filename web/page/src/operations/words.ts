@@ -54,7 +54,6 @@ export const word = translator({
   drop: ['Drop', '破棄', '丢弃'],
   dropForGood: ['Drop permanently', '完全に破棄', '永久丢弃'],
   noRejected: ['There are no rejected events.', '拒否されたイベントはありません。', '没有被拒绝的事件。'],
-  noneKnown: ['The regions that responded have none.', '応答したリージョンにはありません。', '已响应的区域中没有。'],
   onlyOldest: [
     'Only the oldest {0} of each region are listed. Run headwater dead for the rest.',
     '各リージョンの古い {0} 件のみ表示しています。残りは headwater dead で確認してください。',
@@ -142,6 +141,13 @@ export const word = translator({
     '请输入标签、表或用户。',
   ],
   readers: ['Readers since {0}', '{0} 以降の読み取りユーザー', '{0} 以来的读取者'],
+  readsOfTag: [
+    'These are the reads of data tagged {0}.',
+    'タグ {0} の付いたデータの読み取りです。',
+    '以下是带有标签 {0} 的数据的读取记录。',
+  ],
+  otherTag: ['Show {0}', '{0} を表示', '显示 {0}'],
+  whichTable: ['Which table do you mean by “{0}”?', '「{0}」はどのテーブルですか？', '“{0}”指的是哪张表？'],
   noReads: ['No reads were found.', '読み取りは見つかりませんでした。', '未找到读取记录。'],
   reads: ['Reads', '読み取り', '读取次数'],
   lastRead: ['Last read', '最終読み取り', '最后读取'],

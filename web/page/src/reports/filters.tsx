@@ -22,6 +22,9 @@ interface Props {
 export function Filters({options, kinds, children, status}: Props) {
   const view = useView()
   const [unfolded, setUnfolded] = useState(view.options.length > 0)
+  // The period gives the figures their meaning, so it shows while the options are folded.
+  const period =
+    parseOptions(view.options).find(o => o.name === 'days')?.value ?? options.find(o => o.name === 'days')?.default
   const chosen = kinds.find(k => k.name === view.kind)
   return (
     <div className="selection">
@@ -52,7 +55,9 @@ export function Filters({options, kinds, children, status}: Props) {
       </div>
       {options.length > 0 && (
         <details className="options" open={unfolded} onToggle={e => setUnfolded(e.currentTarget.open)}>
-          <summary>{t('options')}</summary>
+          <summary>
+            {t('options')} {period && <small>{word('lastDays', Number(period))}</small>}
+          </summary>
           <div className="fields">
             {options.map(option => (
               <Option key={option.name} option={option} />

@@ -2,8 +2,7 @@
 import {useApi} from '../api/client'
 import {ReportListDocument, type ReportListQuery} from '../api/generated'
 import {t} from '../messages'
-import {useTagSettings} from '../tagsettings'
-import {showOnly} from '../view'
+import {showReport} from '../view'
 
 export type ReportInfo = ReportListQuery['reports'][number]
 
@@ -30,16 +29,12 @@ const featured = ['security', 'unused', 'quality']
 /** The most common questions, for the first page. */
 export function Questions() {
   const reports = useApi(ReportListDocument, {}).data?.reports ?? []
-  const personal = useTagSettings()?.definitions.find(d => d.name === 'pii')?.name ?? ''
   return (
     <nav className="questions" aria-label={t('reports')}>
       {featured
         .flatMap(name => reports.find(r => r.name === name) ?? [])
         .map(report => (
-          <button
-            key={report.name}
-            onClick={() => showOnly({report: report.name, tag: report.name === 'security' ? personal : ''})}
-          >
+          <button key={report.name} onClick={() => showReport(report.name)}>
             {wordsOf(report).question}
           </button>
         ))}

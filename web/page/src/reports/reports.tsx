@@ -9,8 +9,7 @@ import {formatTime, t} from '../messages'
 import {missingFrom, type Result} from '../missing'
 import {Failure, Loading, Notes, type Note} from '../state'
 import {useTitle} from '../title'
-import {doubtsReport, firstReport, readsReport, showOnly, showReport, useView} from '../view'
-import {useTagSettings} from '../tagsettings'
+import {doubtsReport, firstReport, readsReport, showReport, useView} from '../view'
 import {Download} from './download'
 import {Filters, TagFilter} from './filters'
 import {wordsOf, type ReportInfo} from './questions'
@@ -24,7 +23,6 @@ const Reads = lazy(() => import('../operations/reads').then(m => ({default: m.Re
 
 export function Reports() {
   const view = useView()
-  const tags = useTagSettings()?.definitions.map(d => d.name) ?? []
   const {data, error, refetch} = useApi(ReportListDocument, {})
   if (error && !data) return <Failure error={error} retry={() => void refetch()} />
   if (!data) return <Loading />
@@ -43,10 +41,7 @@ export function Reports() {
             {wordsOf(r).title}
           </button>
         ))}
-        <button
-          aria-current={view.report === readsReport}
-          onClick={() => showOnly({report: readsReport, tag: tags.find(name => name === 'pii') ?? tags[0] ?? ''})}
-        >
+        <button aria-current={view.report === readsReport} onClick={() => showReport(readsReport)}>
           {t('readsTab')}
         </button>
         <button aria-current={showsDoubts} onClick={() => showReport(doubtsReport)}>
@@ -136,7 +131,7 @@ function notesOf({gaps, doubts, complete, omittedCount, notes}: Report, result: 
   const data = {...result.data, report: {gaps, doubts}}
   const list = missingFrom({data, error: result.error, refetch: result.refetch})
   if (omittedCount > 0) list.push({kind: 'cut', text: t('omittedRows', omittedCount)})
-  else if (!complete) list.push({kind: 'gap', text: t('incompleteReport')})
+  else if (!complete && gaps.length === 0) list.push({kind: 'gap', text: t('incompleteReport')})
   return [...list, ...notes.map((text): Note => ({kind: 'info', text}))]
 }
 
@@ -155,7 +150,7 @@ function Computing({result: {error, refetch}}: {result: Result}) {
 function Status({report, busy}: {report: Report; busy: boolean}) {
   const {totalCount, time, ageSeconds, computing} = report
   const parts = [
-    t('rowCount', totalCount),
+    report.gaps.length === 0 ? t('rowCount', totalCount) : totalCount > 0 && t('atLeast', t('rowCount', totalCount)),
     time && t('reportAge', formatTime(time), formatDuration((ageSeconds ?? 0) * 1000)),
     computing && t('computingNewer'),
   ]

@@ -11,8 +11,10 @@ export function Summary({report, name, isFiltered}: {report: Report; name: strin
   const lead = figures.find(f => f.label === report.headline && f.value.number !== null)
   // A report without findings may still have rows to look at, or have had nothing to check.
   const isOpen = report.findingCount === 0 && (!report.complete || report.doubts.length + report.notes.length > 0)
+  const missing = report.gaps.map(gap => gap.region).join(', ')
   return (
     <div className="summary">
+      {missing && <p className="warning">{word('figuresWithout', missing)}</p>}
       {lead && <Figures figures={[{...roundedDown(lead), ...(name === 'quality' && {label: word('understood')})}]} />}
       {report.kinds.some(k => k.finding) && (
         <p className={lead ? '' : 'finding-count'}>

@@ -10,6 +10,8 @@ export const word = translator({
     '来源明确且无疑点的被写入表',
   ],
   notAll: ['in what could be checked', '（確認できた範囲）', '（限于已检查的部分）'],
+  lastDays: ['last {0} {day|days}', '過去 {0} 日間', '过去 {0} 天'],
+  figuresWithout: ['Without region {0}:', 'リージョン {0} を除く:', '不含区域 {0}：'],
   certain: ['traced', '追跡済み', '已追踪'],
   possible: ['possible', '可能性あり', '可能'],
   lookForMore: ['Look for more personal data', 'ほかの個人データを探す', '查找更多个人数据'],
