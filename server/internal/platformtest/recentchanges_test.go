@@ -16,8 +16,9 @@ func TestDeclarationOnAMentionedTableIsAModification(t *testing.T) {
 				Kind string
 				Node named
 			}
-			latest := ask[struct{ RecentChanges struct{ Changes []change } }](t, s.url,
-				`{ recentChanges(meaningful: %t) { changes { kind node { name } } } }`, meaningful).RecentChanges.Changes[0]
+			answer := ask[struct{ RecentChanges struct{ Changes []change } }](t, s.url,
+				`{ recentChanges(meaningful: %t) { changes { kind node { name } } } }`, meaningful)
+			latest := answer.RecentChanges.Changes[0]
 			if latest.Node.Name != "ferry.app.trips" || latest.Kind != "MODIFIED" {
 				t.Errorf("after declaring %s, with meaningful %t, the latest change is %+v", owner, meaningful, latest)
 			}

@@ -56,7 +56,7 @@ export function Filters({options, kinds, children, status}: Props) {
       {options.length > 0 && (
         <details className="options" open={unfolded} onToggle={e => setUnfolded(e.currentTarget.open)}>
           <summary>
-            {t('options')} {period && <small>{word('lastDays', Number(period))}</small>}
+            <span>{t('options')}</span> {period && <small>{word('lastDays', Number(period))}</small>}
           </summary>
           <div className="fields">
             {options.map(option => (
