@@ -56,9 +56,9 @@ func (m *Model) report(ctx context.Context, budget int) (*report.Report, error) 
 	r := &report.Report{
 		Columns: slices.Concat(columnsOf("own", "Own"), columnsOf("share", "Share"), columnsOf("chain", "Chain")),
 		Kinds: []report.Kind{
-			{Name: kindEnd, Description: "A data store or task with nothing downstream. The shares of these rows add up to the total."},
+			{Name: kindEnd, Description: "A data store or job with nothing downstream. The shares of these rows add up to the total."},
 			{Name: kindStore, Description: "A data store whose cost is allocated to its consumers."},
-			{Name: kindTask, Description: "A task whose cost is allocated to its outputs."},
+			{Name: kindTask, Description: "A job whose cost is allocated to its outputs."},
 		},
 		Rows:    rows,
 		Summary: append(m.figures("Total", m.total), report.Count("Tasks with a cost", m.costed)),
@@ -116,7 +116,7 @@ func (m *Model) notes() (notes []string) {
 	case m.costed == 0 && m.ended == 0:
 		notes = append(notes, "Costs are unknown: no run in this period reported a cost or a duration.")
 	case m.costed < m.tasks:
-		notes = append(notes, fmt.Sprintf("No cost is known for %d of %d tasks because they reported no cost or run duration in this period.",
+		notes = append(notes, fmt.Sprintf("No cost is known for %d of %d jobs because they reported no cost or run duration in this period.",
 			m.tasks-m.costed, m.tasks))
 	}
 	if m.total[Reported] > 0 && m.total[RunTime] > 0 {
@@ -267,10 +267,16 @@ func (r *shares) Cell(row, column int) report.Cell {
 	return cell
 }
 
+// negligibleShare is the part of the total by which rounding can make a share exceed the own cost.
+const negligibleShare = 1e-9
+
 // Explain implements report.Rows.
 func (r *shares) Explain(row int) (e report.Explanation) {
 	s, n := r.graph, r.rows[row]
 	e.Reason = "Accounts for " + r.percent(r.shareOf(n))
+	if share, own := r.shareOf(n), r.own(n); share.partOf(r.total) > own.partOf(r.total)+negligibleShare {
+		e.Reason += " (including upstream jobs)"
+	}
 	switch members := len(r.dag.Members(r.dag.Component[n])); {
 	case r.isEnd[n]:
 		e.Reason += " and has nothing downstream"
