@@ -71,7 +71,7 @@ func (f *follower) runRound(r, earlier *indexRound) {
 
 	ctx, cancel := context.WithTimeout(context.Background(), f.g.o.Lease)
 	defer cancel()
-	state, err := readindex.Method.Call(ctx, f.link.Calls, after)
+	state, err := readindex.Ask(ctx, f.link.Calls, after)
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	if err != nil {

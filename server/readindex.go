@@ -8,7 +8,7 @@ import (
 	"headwater/internal/cluster/touched"
 )
 
-// readIndex answers readindex.Method.
+// readIndex answers readindex.Ask.
 func (s *Region) readIndex(ctx context.Context, after touched.Cursor) (readindex.State, error) {
 	state, err := s.Node.ReadIndex(ctx, after)
 	if err != nil {

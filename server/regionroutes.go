@@ -126,7 +126,7 @@ func (s *Region) routeGateways() (err error) {
 	undo.Finish.Handle(calls, s.finishRetractions)
 	undo.Method.Handle(calls, s.undoForGateway)
 	shared.Restricted.Handle(calls, func(context.Context, bool) (bool, error) { return s.router.restriction.applies(), nil })
-	readindex.Method.Handle(calls, s.readIndex)
+	readindex.Serve(calls, s.readIndex)
 	regionOperator{s}.serve(calls)
 	s.indexes.words.Serve(calls)
 	s.indexes.firstTags.Serve(calls)

@@ -82,6 +82,10 @@ func (r *Replica) catchUp() {
 			r.catchingUp.Store(false)
 			return
 		}
+		select {
+		case <-time.After(r.options.Heartbeat / 10):
+		case <-r.lifetime.Done():
+		}
 	}
 }
 

@@ -192,7 +192,7 @@ func (t *viewTracker) Observed(ctx context.Context, n *view.Node, want view.Want
 	o := r.observed[want]
 	if o == nil {
 		o = &observedNodes{want, map[graph.ID]uint64{}, map[string][]graph.ID{}}
-		r.observed[want], r.list = o, append(r.list, t.ifRefreshed(o.check))
+		r.observed[want], r.list = o, append(r.list, t.ifRefreshed(nil, o.check))
 	}
 	if _, known := o.sums[n.ID]; !known {
 		region := unique.Make(n.Name.Region).Value() // the name may be a part of a large message
@@ -262,25 +262,31 @@ func (s *session) dependOnRuns(ctx context.Context, v *sharedView, nodes []graph
 		whole, jobs = v.restricted.Unrestricted(jobs...)
 	}
 	jobs = slices.Clone(graph.SortedSet(jobs))
-	then, ok := sumOfRuns(ctx, whole, jobs)
+	then, names, ok := sumOfRuns(ctx, whole, jobs)
 	if !ok {
 		s.preventCaching(missIncomplete)
 	}
 
-	s.retained.Add(int64(len(jobs) * idSize))
+	s.retained.Add(int64(len(jobs)*idSize + 8*cap(names)))
 	reread := func(ctx context.Context, s *session, v *sharedView) missReason {
 		if !s.mayReread(ctx) {
 			return changedRuns
 		}
-		now, ok := sumOfRuns(ctx, v.tracker.whole, jobs)
+		now, _, ok := sumOfRuns(ctx, v.tracker.whole, jobs)
 		return changedRuns.unless(ok && now == then)
 	}
-	s.depend(ctx, v.tracker.ifRefreshed(reread))
+	s.depend(ctx, v.tracker.ifRefreshed(names, reread))
 }
 
 // sumOfRuns returns a hash of the last runs of some jobs and of their variants, or false if not all could be read.
-func sumOfRuns(ctx context.Context, v view.View, jobs []graph.ID) (sum uint64, ok bool) {
+// names has the sorted prefixes of the IDs under which the jobs were reported.
+func sumOfRuns(ctx context.Context, v view.View, jobs []graph.ID) (sum uint64, names []uint64, ok bool) {
+	for _, id := range jobs {
+		names = append(names, id.Prefix())
+	}
 	gaps, err := v.Contributions(ctx, slices.Clone(jobs), func(c plan.Version) error {
+		reported := c.ReportedName().ID()
+		names = append(names, reported.Prefix())
 		sum += hashOf(c.Record.Key(), c.Record.LastRun())
 		for _, variant := range c.Record.Variants() {
 			last, interval := c.Record.Recurrence(variant.Shape)
@@ -288,7 +294,8 @@ func sumOfRuns(ctx context.Context, v view.View, jobs []graph.ID) (sum uint64, o
 		}
 		return nil
 	})
-	return sum, err == nil && len(gaps) == 0
+	slices.Sort(names)
+	return sum, slices.Compact(names), err == nil && len(gaps) == 0
 }
 
 // dependOnInactiveJobs is dependOnRuns for the loaded jobs that have inactive flows, whose last run answers show.

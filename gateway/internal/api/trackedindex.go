@@ -10,17 +10,21 @@ import (
 	"headwater/internal/cluster/readindex"
 )
 
-// ifRefreshed returns a dependency that calls reread only if a run may have refreshed a node that the view has read.
-// t may be nil.
-func (t *viewTracker) ifRefreshed(reread dependency) dependency {
+// ifRefreshed returns a dependency that calls reread only if a run may have refreshed one of some nodes, given by
+// their sorted prefixes. Without any, all count that the view has read. t may be nil.
+func (t *viewTracker) ifRefreshed(nodes []uint64, reread dependency) dependency {
 	if t == nil || t.session.readIndex == nil {
 		return reread
 	}
-	reads := t.finalReads
+	finalReads := t.finalReads
 	var checked atomic.Pointer[readindex.Position]
 	checked.Store(new(t.refreshPosition))
 	return func(ctx context.Context, s *session, v *sharedView) missReason {
-		if now, ok := s.readIndex.Unrefreshed(ctx, *checked.Load(), reads); ok {
+		reads := *finalReads
+		if len(nodes) > 0 {
+			reads.Nodes = nodes
+		}
+		if now, ok := s.readIndex.Unrefreshed(ctx, *checked.Load(), &reads); ok {
 			checked.Store(&now)
 			return ""
 		}

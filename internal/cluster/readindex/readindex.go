@@ -7,14 +7,43 @@ package readindex
 
 import (
 	"context"
+	"encoding/json"
 
 	"headwater/graph/view"
 	"headwater/internal/cluster/call"
 	"headwater/internal/cluster/touched"
 )
 
-// Method returns the present State of a region. Its question is the cursor of an earlier one.
-const Method call.Method[touched.Cursor, State] = "read-index"
+// method takes a cursor and returns a State, both in JSON. For the types themselves, gob would build a decoder on each
+// call, which took an eighth of the processor time of the servers in bench frontend.
+const method call.Method[[]byte, []byte] = "read-index"
+
+// Ask returns the present state of a region, given the cursor of an earlier one.
+func Ask(ctx context.Context, region *call.Client, after touched.Cursor) (s State, err error) {
+	message, err := json.Marshal(after)
+	if err == nil {
+		message, err = method.Call(ctx, region, message)
+	}
+	if err == nil {
+		err = json.Unmarshal(message, &s)
+	}
+	return s, err
+}
+
+// Serve makes a region answer Ask.
+func Serve(server *call.Server, state func(context.Context, touched.Cursor) (State, error)) {
+	method.Handle(server, func(ctx context.Context, question []byte) ([]byte, error) {
+		var after touched.Cursor
+		if err := json.Unmarshal(question, &after); err != nil {
+			return nil, err
+		}
+		s, err := state(ctx, after)
+		if err != nil {
+			return nil, err
+		}
+		return json.Marshal(s)
+	})
+}
 
 // A State is that of a region at some time after it was asked.
 type State struct {
