@@ -303,5 +303,18 @@ func (n *Node) Replay(ctx context.Context, id string) (ingest.Receipt, error) {
 	if err != nil {
 		return r, err
 	}
-	return r, n.log.DeleteDeadLetter(id)
+	return r, n.DropDeadLetter(ctx, id)
+}
+
+// DropDeadLetter deletes a dead letter. That is an entry of the log, so it survives a failover as events do.
+func (n *Node) DropDeadLetter(ctx context.Context, id string) error {
+	state := n.log.BeginBeside()
+	if err := state.DeleteDeadLetter(id); err != nil {
+		return err
+	}
+	offset, err := n.log.AppendDelivery(ctx, log.Delivery{State: state})
+	if err != nil {
+		return err
+	}
+	return n.awaitStandby(ctx, ingest.Receipt{LogPosition: n.log.Position(offset)}, false)
 }

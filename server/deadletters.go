@@ -68,7 +68,7 @@ func (s *Region) resolveDeadLetter(ctx context.Context, a operator.Action) (outc
 		receipt, err = s.replay(undo.WithSender(ctx, undo.Sender{Client: a.Who}), d, a.DryRun)
 		outcome.Receipt = receipt.String()
 	} else if !a.DryRun {
-		err = s.Node.Dead().DeleteDeadLetter(a.ID)
+		err = s.Node.DropDeadLetter(ctx, a.ID)
 	}
 	if err == nil && !a.DryRun {
 		s.logger.Info("removed a dead letter", "id", a.ID, "replayed", a.Replay, "who", a.Author)
@@ -98,7 +98,7 @@ func (s *Region) replay(ctx context.Context, d log.DeadLetter, dryRun bool) (r i
 	if r, err = s.Node.Update(ctx, resume); err != nil {
 		return r, err
 	}
-	return r, s.Node.Dead().DeleteDeadLetter(d.ID)
+	return r, s.Node.DropDeadLetter(ctx, d.ID)
 }
 
 // deadHandler serves the dead letters of the region.

@@ -38,3 +38,30 @@ func TestLaggingCopyDisownsWhatItLacks(t *testing.T) {
 		t.Errorf("Check(%s) = %v, want ErrOtherHistory", lost, err)
 	}
 }
+
+func TestCopyLosesADeletedDeadLetter(t *testing.T) {
+	l, standby := open(t, vfs.NewMem()), open(t, vfs.NewMem())
+	deliver := func(d Delivery, want int) {
+		t.Helper()
+		_, err := l.AppendDelivery(t.Context(), d)
+		s, read := l.ReadSegment(t.Context(), standby.End(), 1<<20)
+		if err := errors.Join(err, read, standby.AppendSegment(s)); err != nil {
+			t.Fatal(err)
+		}
+		for _, log := range []*Log{l, standby} {
+			if letters, err := log.DeadLetters("", 10); err != nil || len(letters) != want {
+				t.Fatalf("%d dead letters, %v; want %d", len(letters), err, want)
+			}
+		}
+	}
+	letter := DeadLetter{Source: "kafka", Body: []byte("{")}
+	deliver(Delivery{Events: [][]graph.Delta{nil, nil}, Undecoded: map[int]DeadLetter{0: letter, 1: letter}}, 2)
+	state := l.BeginBeside()
+	if err := state.DeleteDeadLetter("2.0"); err != nil {
+		t.Fatal(err)
+	}
+	deliver(Delivery{State: state}, 1)
+	if err := l.BeginBeside().DeleteDeadLetter("2.0"); !errors.Is(err, ErrNoDeadLetter) {
+		t.Errorf("deleting it again: %v", err)
+	}
+}

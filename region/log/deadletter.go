@@ -166,7 +166,20 @@ func (l *Log) getDeadLetter(id string) (k, b []byte, err error) {
 	return k, b, err
 }
 
-// DeleteDeadLetter deletes a dead letter, or returns ErrNoDeadLetter.
+// deadLetterAlias precedes the key of a dead letter in the changes of an entry, which can only have keys of the state.
+// Nothing is stored under it, so earlier releases ignore such a deletion.
+const deadLetterAlias = "dead-letter/"
+
+// DeleteDeadLetter deletes a dead letter from the log and from its copies, or returns ErrNoDeadLetter.
+func (t *Txn) DeleteDeadLetter(id string) error {
+	k, _, err := t.log.getDeadLetter(id)
+	if err == nil {
+		t.Set(deadLetterAlias+string(k), nil)
+	}
+	return err
+}
+
+// DeleteDeadLetter deletes a dead letter, or returns ErrNoDeadLetter. Standbys keep it; see [Txn.DeleteDeadLetter].
 func (l *Log) DeleteDeadLetter(id string) error {
 	k, _, err := l.getDeadLetter(id)
 	if err != nil {

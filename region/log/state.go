@@ -1,6 +1,7 @@
 package log
 
 import (
+	"bytes"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -220,6 +221,9 @@ func eachChange(changes []byte, f func(graph.KeyEdit)) error {
 		case op == opSet && len(second) > 0:
 			e.Value = second
 		case op == opSet:
+			if letter, ok := bytes.CutPrefix(fields[0], []byte(deadLetterAlias)); ok {
+				e.Key = letter
+			}
 		case len(second) > 0:
 			e.End = append([]byte(statePrefix), second...)
 		default:
