@@ -158,6 +158,30 @@ func TestAnIncidentOutlastsAMergeAndItsUndoing(t *testing.T) {
 	}
 }
 
+func TestAPatternFindsAJobAtOnceAfterASplit(t *testing.T) {
+	t.Parallel()
+	in, url := serveWithInbox(t)
+	o := onCall{t, url}
+	o.run("spark", "b", "COMPLETE")
+	o.run("load", "a", "COMPLETE")
+	o.want("job join night load night spark", 0)
+	settle(t, url)
+	mustNotify(t, url, "set", "all", "--namespace", "night", "--events", "failed-run", "--to", "hook")
+	o.run("load", "a", "FAIL")
+	first := in.Next(t, "spark failed")
+
+	o.want("job undo night load night spark", 0)
+	settle(t, url)
+	o.want("incidents ack load", 0, "done")
+	if next := in.Next(t, "Acknowledged: spark failed"); next.Incident != first.Incident {
+		t.Errorf("%+v does not continue %+v", next, first)
+	}
+
+	// A preview shows what the rule catches, whatever is muted today.
+	o.want("incidents mute load --until 1h", 0, "done")
+	o.want("notify dry-run all", 0, "load failed")
+}
+
 func TestIncidentsAreFoundByTheNamesThatPeopleKnow(t *testing.T) {
 	t.Parallel()
 	o := onCall{t, serveForTest(t)}

@@ -124,13 +124,13 @@ func (e *detection) identify(ctx context.Context) error {
 	names, gaps, err := triage.LoadNames(ctx, e.sources.View, ids)
 	e.note("", false, gaps)
 	for _, f := range facts {
-		f.names = names[f.Node.ID()]
+		f.names = new(names[f.Node.ID()])
 	}
 
 	actions := triage.Load(e.Catalog)
 	for i := range e.found.List {
 		if f := &e.found.List[i]; f.problem != nil {
-			f.triage = actions.Of(f.problem, f.Cause.names, e.Through)
+			f.triage = actions.Of(f.problem, f.Cause.allNames(), e.Through)
 		}
 	}
 	return err

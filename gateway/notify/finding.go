@@ -80,8 +80,16 @@ type Fact struct {
 	// Tentative is set for a fact that keeps an incident open, but is no reason for a message.
 	Tentative bool
 
-	// names are all that Node has. They are nil if it could not be read.
-	names triage.Names
+	// names is nil if Node could not be read. It is a pointer, so that facts stay comparable.
+	names *triage.Names
+}
+
+// allNames returns those that Node has, or nil.
+func (f *Fact) allNames() triage.Names {
+	if f.names == nil {
+		return nil
+	}
+	return *f.names
 }
 
 // isChange reports whether the event is a moment, which has no message for its end.

@@ -28,6 +28,7 @@ import (
 
 	"headwater/analysis/health"
 	"headwater/gateway/catalog"
+	"headwater/gateway/internal/triage"
 	"headwater/graph/view"
 	"headwater/internal/retry"
 )
@@ -232,6 +233,9 @@ func (n *Notifier) DryRun(ctx context.Context, rule catalog.NotificationRule, fr
 	found, err := n.o.Detect(ctx, q)
 	if err != nil {
 		return DryRun{}, err
+	}
+	for i := range found.List { // today's mutes did not apply then, and say nothing about the rule
+		found.List[i].triage = triage.Status{}
 	}
 	run := DryRun{Gaps: found.Gaps, Cut: len(found.Cut) > 0}
 	for _, u := range reconcile(rule.Receiver, nil, q, found) {

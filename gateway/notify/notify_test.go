@@ -116,7 +116,7 @@ func (w *world) detect(_ context.Context, q Query) (found Findings, _ error) {
 	defer w.mu.Unlock()
 	for _, f := range w.findings {
 		within := *f
-		within.triage = actions.Of(problemOf(f.Cause), f.Cause.names, q.Through)
+		within.triage = actions.Of(problemOf(f.Cause), f.Cause.allNames(), q.Through)
 		within.Facts = slices.DeleteFunc(slices.Clone(f.Facts), func(f Fact) bool { return !f.Until.IsZero() && f.Until.Before(q.fromOf(within.Rule)) })
 		if len(within.Facts) > 0 && len(w.gaps) == 0 && !slices.Contains(w.cut, f.Rule) {
 			found.List = append(found.List, within)
@@ -141,7 +141,7 @@ func (w *world) rule(name, receiver string) {
 func fact(event catalog.Event, name string) Fact {
 	summary := map[catalog.Event]string{catalog.FailedRun: "failed", catalog.MissingRun: "is late", catalog.DeadlineAtRisk: "will miss 06:00"}[event]
 	node := graph.Name{Kind: graph.ProcessKind, Region: "eu", Namespace: "airflow", Name: name}
-	return Fact{Event: event, Node: node, Since: time.Now(), Summary: summary, Evidence: summary, names: triage.Names{node}}
+	return Fact{Event: event, Node: node, Since: time.Now(), Summary: summary, Evidence: summary, names: &triage.Names{node}}
 }
 
 // find adds a finding whose cause is the first of some facts.

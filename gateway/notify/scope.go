@@ -2,6 +2,7 @@ package notify
 
 import (
 	"context"
+	"maps"
 	"regexp"
 	"slices"
 	"time"
@@ -39,6 +40,24 @@ type search struct {
 	cut  bool
 	gaps []view.Gap
 	time time.Time
+	// aliases has the number of those of each node that has any.
+	aliases map[graph.ID]int
+}
+
+// hasSplitNode reports whether one of the nodes may have lost a name. That is a node now, which the search lacks, and
+// its problems would seem to be over.
+func (s *search) hasSplitNode(ctx context.Context, v view.View) (bool, error) {
+	if len(s.aliases) == 0 {
+		return false, nil
+	}
+	whole := 0
+	_, err := v.Nodes(ctx, graph.SortedSet(slices.Collect(maps.Keys(s.aliases))), 0, func(n view.Node) error {
+		if count, ok := s.aliases[n.ID]; ok && len(n.Aliases) >= count {
+			whole++
+		}
+		return nil
+	})
+	return whole < len(s.aliases), err
 }
 
 func (e *detection) scopeOf(ctx context.Context, rule catalog.NotificationRule) (*scope, error) {
@@ -51,7 +70,11 @@ func (e *detection) scopeOf(ctx context.Context, rule catalog.NotificationRule) 
 	key := selector{rule.Match, rule.Owner}
 	found := e.used.searches[key]
 	if old := e.earlier.searches[key]; found == nil && old != nil && len(old.gaps) == 0 && time.Since(old.time) < e.SearchEvery {
-		found = old
+		if isStale, err := old.hasSplitNode(ctx, e.sources.View); err != nil {
+			return nil, err
+		} else if !isStale {
+			found = old
+		}
 	}
 	if found == nil {
 		var err error
@@ -93,7 +116,7 @@ var mayBeDate = regexp.MustCompile(`([^a-zA-Z0-9]\d|2)[\dTt]*`)
 // search returns the data stores and processes that match. Tags and owners are compared as a search compares them: case is
 // ignored, and a data store has the tags of its columns.
 func (s selector) search(ctx context.Context, v view.View) (*search, error) {
-	found := &search{time: time.Now()}
+	found := &search{time: time.Now(), aliases: map[graph.ID]int{}}
 	q := view.SearchQuery{DataStores: true, Processes: true, Tag: s.match.Tag, Owner: s.owner, Limit: searchPage}
 	// Spellings of a name differ at its beginning and in punctuation, so its last word narrows the search.
 	if words := word.FindAllString(mayBeDate.ReplaceAllString(s.match.Name, "*"), -1); len(words) > 0 {
@@ -110,8 +133,12 @@ func (s selector) search(ctx context.Context, v view.View) (*search, error) {
 			return nil, err
 		}
 		for _, n := range nodes {
-			if len(names.OfNode(n, nil)) > 0 {
-				found.ids = append(found.ids, n.ID)
+			if len(names.OfNode(n, nil)) == 0 {
+				continue
+			}
+			found.ids = append(found.ids, n.ID)
+			if len(n.Aliases) > 0 {
+				found.aliases[n.ID] = len(n.Aliases)
 			}
 		}
 		found.gaps = slices.Concat(found.gaps, page.Gaps, gaps)

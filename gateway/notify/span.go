@@ -23,7 +23,7 @@ type span struct {
 
 func (f *Fact) span() span {
 	var aliases []string
-	for _, alias := range f.names.StoredAliases() {
+	for _, alias := range f.allNames().StoredAliases() {
 		aliases = append(aliases, f.subject(alias))
 	}
 	s := span{Subject: f.subject(f.Node), Aliases: strings.Join(aliases, " "), Since: f.Since.UnixNano()}

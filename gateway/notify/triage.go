@@ -24,6 +24,10 @@ func (r *reconciler) follow(u *update, g *group) {
 	mutedUntil := u.Message.MutedUntil
 	u.Message.setTriage(status)
 	m := *u.Message
+	if u.Deadline { // the prediction in it may have been overtaken
+		current := describe(g, r.receiver, u.ID, r.query.Through)
+		m.Title, m.Lines = current.Title, current.Lines
+	}
 	m.Time, m.Key = r.query.Through.UTC(), digest(u.ID, "triage", status.Version(), mutedUntil.UnixNano())
 	if isUnmuted && status.Acknowledged == nil {
 		m.Title = oneLine("Still open: "+m.Title, maxTitle)

@@ -20,7 +20,7 @@ func problemOf(f Fact) *health.Problem {
 // act takes an action on the incident of a finding.
 func (w *world) act(f *Finding, a catalog.IncidentAction) {
 	w.t.Helper()
-	a.Cause = triage.CauseOf(f.Cause.names, problemOf(f.Cause))
+	a.Cause = triage.CauseOf(f.Cause.allNames(), problemOf(f.Cause))
 	w.change(catalog.ActOnIncident{IncidentAction: a})
 }
 
@@ -37,7 +37,7 @@ func (w *world) replace(causes ...Fact) (findings []*Finding) {
 func mergedInto(job string, f Fact) Fact {
 	part := f.Node
 	f.Node.Name = job
-	f.names = triage.Names{f.Node, part}
+	f.names = &triage.Names{f.Node, part}
 	return f
 }
 
@@ -93,6 +93,13 @@ func TestActionsOnIncidents(t *testing.T) {
 			if m := w.want("hook", "Over: report will miss 06:00, because load failed")[0]; m.Status != Resolved {
 				t.Errorf("got %+v", m)
 			}
+		},
+		"an_action_repeats_no_old_prediction": func(t *testing.T, w *world) {
+			f := w.find("a", fact(catalog.FailedRun, "load"), fact(catalog.DeadlineAtRisk, "report"))
+			w.want("hook", "report will miss 06:00, because load failed")
+			w.with(func() { f.Facts[len(f.Facts)-1].Summary = "has missed 06:00" })
+			w.act(f, catalog.IncidentAction{Verb: catalog.Acknowledge})
+			w.want("hook", "Acknowledged: report has missed 06:00, because load failed")
 		},
 		"a_mute_holds_back_a_deadline_and_ends_with_a_reminder": func(t *testing.T, w *world) {
 			f := w.find("a", fact(catalog.FailedRun, "load"))
