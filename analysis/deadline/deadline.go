@@ -204,11 +204,14 @@ func (c *chains) predict(core Core) *Prediction {
 	}
 	periods := c.periods(schedule, reported)
 	p.Due, p.Zone = periods[0].due, schedule.Zone()
-	last := c.addTasks(p, order, reported, periods)
+	last, unexpected := c.addTasks(p, order, reported, periods)
 	forward(p.Tasks, c.now)
 	backward(p.Tasks, p.Due)
 	p.CriticalPath, p.Owners = criticalPath(last), owners(p)
 	p.judge(last, c.now)
+	if p.State == Safe && !p.Done && len(unexpected) > 0 {
+		p.explainUnexpected(unexpected)
+	}
 	if late, ok := c.late[core.Node]; ok && p.Done && !late.Since.After(p.Due) && !c.now.Before(p.Due) {
 		outlook := phrase.New("HAS_MISSED", "has missed {0}", p.clock(p.Due))
 		p.State, p.Done, p.Finish, p.Outlook = Missed, false, time.Time{}, outlook.String()
@@ -269,8 +272,9 @@ func duesAround(s *health.Schedule, now time.Time) []time.Time {
 }
 
 // addTasks adds the tasks that have to run in the current period, and returns those that the core itself waits for. Other nodes
-// are passed through.
-func (c *chains) addTasks(p *Prediction, order []int, reported map[int][]runs.Run, periods []period) []*Task {
+// are passed through. unexpected are the recurring jobs that are left out because no run is expected, the nearest last.
+func (c *chains) addTasks(p *Prediction, order []int, reported map[int][]runs.Run,
+	periods []period) (last []*Task, unexpected []*view.Node) {
 	nearest := map[int][]*Task{}
 	for _, node := range order {
 		var before []*Task
@@ -289,6 +293,9 @@ func (c *chains) addTasks(p *Prediction, order []int, reported map[int][]runs.Ru
 		isOneOff := t.Node.Facts.Kind == "QUERY" && len(reported[node]) == 1 // a log does not say that a statement will recur
 		if (isOneOff || !t.isExpected(c.histories[t.Node.ID].Plan, periods[0])) && !c.isOnlyWriter(node, order[len(order)-1], reported) {
 			nearest[node] = nil // what it has read before stays as it is
+			if !isOneOff {
+				unexpected = append(unexpected, t.Node)
+			}
 			continue
 		}
 		t.After = slices.DeleteFunc(before, func(b *Task) bool { return !t.waitsFor(b) })
@@ -312,7 +319,7 @@ func (c *chains) addTasks(p *Prediction, order []int, reported map[int][]runs.Ru
 		t.learnStart(periods)
 		t.setState()
 	}
-	return last
+	return last, unexpected
 }
 
 // isOnlyWriter reports whether a process is the core, or the only one of its writers that reports runs.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"headwater/graph/view"
 	"headwater/internal/phrase"
 )
 
@@ -56,6 +57,19 @@ func (p *Prediction) judge(last []*Task, now time.Time) {
 	delay := p.delay(p.Blame, now)
 	p.Outlook, p.Delay = p.Reason, delay.String()
 	p.explain(phrase.New("BECAUSE", "{0}, because {1} {2}", p.Phrase, hopsUp(p.Blame.Node.Name.Name, p.Hops), delay))
+}
+
+// explainUnexpected adds to the reason that some upstream jobs are not waited for. It names the last.
+func (p *Prediction) explainUnexpected(jobs []*view.Node) {
+	name := jobs[len(jobs)-1].Name.Name
+	if len(jobs) == 1 {
+		p.explain(phrase.New("WITHOUT_JOB", "{0}, without new data from {1}, which is not expected to run by then",
+			p.Phrase, name))
+		return
+	}
+	p.explain(phrase.New("WITHOUT_JOBS",
+		"{0}, without new data from {1} jobs that are not expected to run by then, such as {2}",
+		p.Phrase, len(jobs), name))
 }
 
 func (p *Prediction) explain(reason phrase.Phrase) { p.Reason, p.Phrase = reason.String(), reason }

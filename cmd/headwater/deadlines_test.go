@@ -241,7 +241,7 @@ func TestPrioritiesAndSignatures(t *testing.T) {
 	output(t, url, "deadlines remove half")
 	has("deadlines", "half", false)
 	for message, args := range map[string]string{
-		"owns no task":                 "sign c_d nobody",
+		"owns no job":                 "sign c_d nobody",
 		`there is no deadline "other"`: "other",
 		"--by: \"6am\" is neither":     "set x hive://m c.t2 --by 6am",
 		"timeZone:":                    "set x hive://m c.t2 --by 06:00 --time-zone Beijing",
@@ -293,6 +293,10 @@ func TestWhichRunsCountForADeadline(t *testing.T) {
 		if p := predict(t, url, table, due.Add(time.Minute)); p.State+" "+p.Reason != want {
 			t.Errorf("%s:\n got %s %s\nwant %s", table, p.State, p.Reason, want)
 		}
+	}
+	const without = "before 04:00 UTC, without new data from weekend_a, which is not expected to run by then"
+	if p := predict(t, url, "weekend.t2", due.Add(-6*time.Hour)); !strings.HasSuffix(p.Reason, without) {
+		t.Errorf("the reason hides the job that is left out: %s", p.Reason)
 	}
 	if out := output(t, url, "why hive://m backfill.t1 --at "+due.Add(time.Hour).Format(time.RFC3339)); !strings.Contains(out, "MISSING_RUN") {
 		t.Errorf("a backfill has taken the place of the run that is due:\n%s", out)
