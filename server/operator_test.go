@@ -94,6 +94,11 @@ func TestTablesWithoutAnOwner(t *testing.T) {
 	d.await(`{ report(name: "owners") { rows { name kind } } }`,
 		`[{"name":"shop.orphan","kind":"no-owner"},{"name":"shop.written","kind":"job-owner"}]`)
 	d.await(`{ report(name: "owners", kinds: ["job-owner"]) { rows { name } } }`, `[{"name":"shop.written"}]`)
+
+	// A missing region may name the owners.
+	d.await(fmt.Sprintf(`mutation { setRegion(name: "asia", addresses: [%q]) { changed } }`, freeAddress(t)),
+		`"changed":`)
+	d.await(`{ report(name: "owners") { rows { name } gaps { region } } }`, `"rows":[],"gaps":[{"region":"asia"}]`)
 }
 
 func TestOperatorFieldsAreNotCached(t *testing.T) {

@@ -26,7 +26,12 @@ var ownersReport = Definition{
 		if err != nil {
 			return nil, err
 		}
-		return findUnowned(s), nil
+		r := findUnowned(s)
+		if len(in.gaps) > 0 {
+			const why = "Nothing is reported while a region is unavailable, because that region may name the owners."
+			return &report.Report{Columns: r.Columns, Kinds: r.Kinds, Notes: []string{why}}, nil
+		}
+		return r, nil
 	},
 }
 
