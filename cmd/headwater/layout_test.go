@@ -206,7 +206,7 @@ var layout = map[string][]string{
 	"gateway/tagging": {"internal/identity/dated", "ingest/naming", "internal/cachefile", "analysis/tags", "gateway/catalog", "gateway/feed", "graph", "graph/view", "gateway/internal/pattern", "gateway/border", "gateway/internal/derived", "internal/cluster/call", "internal/retry"},
 
 	// Searches by words.
-	"gateway/search": {"internal/cachefile", "gateway/border", "gateway/feed", "gateway/internal/derived", "graph", "graph/view", "internal/cluster/call"},
+	"gateway/search": {"internal/mention", "internal/cachefile", "gateway/border", "gateway/feed", "gateway/internal/derived", "graph", "graph/view", "internal/cluster/call"},
 
 	"gateway/internal/derived": {"internal/cachefile", "gateway/feed", "graph", "graph/view", "internal/cluster/call"},
 

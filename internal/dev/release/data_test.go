@@ -26,11 +26,26 @@ func sameAnswers(t *testing.T, s *server, release, of string) error {
 		}
 		sortMatches(want.Data)
 		sortMatches(got)
+		dropFirstContacts(want.Data)
+		dropFirstContacts(got)
 		if diff := cmp.Diff(want.Data, got); diff != "" {
 			return fmt.Errorf("%s (-release +now):\n%s", want.Query, diff)
 		}
 	}
 	return nil
+}
+
+// dropFirstContacts removes the entries of the audit trail in which a gateway records a region's data. It adds them in
+// the background to a catalog from before there were any.
+func dropFirstContacts(data any) {
+	root, _ := data.(map[string]any)
+	catalog, _ := root["catalog"].(map[string]any)
+	audit, _ := catalog["audit"].(map[string]any)
+	if nodes, ok := audit["nodes"].([]any); ok {
+		audit["nodes"] = slices.DeleteFunc(nodes, func(n any) bool {
+			return strings.Contains(fmt.Sprint(n), `"why":"first contact"`)
+		})
+	}
 }
 
 // sortMatches sorts the nodes of a search by ID. Their order changes once the server has computed heat in the background.
