@@ -38,7 +38,6 @@ func (s *Store) totals(ctx context.Context, after string, days []time.Time, a *A
 	if err != nil {
 		return &graph.BadInputError{What: "after: is not the next of a page of totals"}
 	}
-	covered := map[string]int{}
 	for _, t := range days {
 		var day []Total
 		var next string
@@ -53,13 +52,26 @@ func (s *Store) totals(ctx context.Context, after string, days []time.Time, a *A
 			day = append(day, Total{hex.EncodeToString([]byte(key[len(prefix):])), count.Reads})
 			return err == nil
 		})
-		if a.addTotals(day, next); err == nil && after == "" {
-			err = s.scan(ctx, ingest.DayKey(logPrefix, t), func(namespace string, _ []byte) error {
-				covered[namespace]++
-				return nil
-			})
-		}
+		a.addTotals(day, next)
 		if err = cmp.Or(err, ctx.Err()); err != nil {
+			return err
+		}
+	}
+	if after != "" {
+		return nil
+	}
+	return s.coverage(ctx, days, a)
+}
+
+// coverage sets Answer.Covered.
+func (s *Store) coverage(ctx context.Context, days []time.Time, a *Answer) error {
+	covered := map[string]int{}
+	for _, t := range days {
+		err := s.scan(ctx, ingest.DayKey(logPrefix, t), func(namespace string, _ []byte) error {
+			covered[namespace]++
+			return nil
+		})
+		if err != nil {
 			return err
 		}
 	}

@@ -96,7 +96,7 @@ type Answer struct {
 	// Totals are a page of the sums of all names that were read, sorted by ID. Next is empty on the last page.
 	Totals []Total `json:",omitempty"`
 	Next   string  `json:",omitempty"`
-	// Covered comes with the first page of Totals.
+	// Covered comes with the first page of Totals, and with AllReads.
 	Covered []Coverage `json:",omitempty"`
 
 	// Version differs whenever any counts do. HasLogs comes with it, and is set if there may be any.
@@ -177,8 +177,10 @@ func (s *Store) Answer(ctx context.Context, q Question, now time.Time) (a Answer
 	switch q.Topic {
 	case Counts:
 		err = s.counts(&q, days, &a)
-	case Reads, AllReads:
+	case Reads:
 		err = s.reads(ctx, &q, days, &a)
+	case AllReads:
+		err = cmp.Or(s.reads(ctx, &q, days, &a), s.coverage(ctx, days, &a))
 	case Views:
 		err = s.views(ctx, days, &a)
 	case Disagreements:

@@ -192,6 +192,9 @@ func (q *query) Reads(ctx context.Context, user *string, of *NodeRef, tag, from,
 
 // basisOfReads returns what an answer about reads rests on: that the data store is logged, and has a tag whose reads are kept.
 func (q *query) basisOfReads(ctx context.Context, a *usageAnswer, question usage.Question, of *NodeRef) (basis, error) {
+	if len(a.Readers) > 0 && question.Topic == usage.AllReads && wantsDoubts(ctx) {
+		return q.basisOfReadsOfTag(ctx, a, question)
+	}
 	if len(a.Readers) > 0 && of == nil || !wantsDoubts(ctx) {
 		return a.basis(problem.Value{}), nil
 	}
