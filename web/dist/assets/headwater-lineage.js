@@ -2056,6 +2056,7 @@ fragment DoubtCause on DoubtCause {
     name
     receiver
     upstream
+    events
   }
   notificationReceivers {
     name
@@ -2584,6 +2585,8 @@ fragment DoubtCause on DoubtCause {
       name
     }
     receiver
+    upstream
+    events
   }
 }
     `),new z(`

@@ -131,7 +131,17 @@ describe('at a gateway', () => {
     await click('Alerts', 'Preview')
     await table('Preview').waitFor()
     await table('Sent alerts').getByText('Sent', {exact: true}).first().waitFor({timeout: patience})
+    await click('Add a rule')
+    await page.getByLabel('Table or job').fill('ads.stock_forecast')
+    await page.locator('.matches li').first().waitFor()
+    await page.keyboard.press('Enter')
+    await page.getByLabel('changes', {exact: true}).uncheck()
     await checkBothThemes('alerts')
+    await click('Watch')
+    const rule = table('Rules').getByRole('row').filter({hasText: 'stock_forecast'})
+    await rule.getByText('failed runs, delays, failed tests and row drops', {exact: true}).waitFor()
+    await rule.getByRole('button', {name: 'Remove'}).click()
+    await rule.waitFor({state: 'detached'})
   })
 
   test('an outage is shown as unknown', slow, async () => {

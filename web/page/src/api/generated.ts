@@ -1234,7 +1234,7 @@ export type WatchesQueryVariables = Exact<{
 }>;
 
 
-export type WatchesQuery = { notificationRules: Array<{ name: string, receiver: string, upstream: boolean }>, notificationReceivers: Array<{ name: string }> };
+export type WatchesQuery = { notificationRules: Array<{ name: string, receiver: string, upstream: boolean, events: Array<NotificationEvent> }>, notificationReceivers: Array<{ name: string }> };
 
 export type WatchMutationVariables = Exact<{
   rule: NotificationRuleInput;
@@ -1400,7 +1400,7 @@ export type RetractMutation = { retract: { applied: boolean, reports: number, es
 export type ReceiversQueryVariables = Exact<{ [key: string]: never; }>;
 
 
-export type ReceiversQuery = { notificationReceivers: Array<{ name: string, kind: NotificationReceiverKind, pending: number, lastSuccess: string | null, lastFailure: string | null }>, notificationRules: Array<{ name: string, receiver: string, of: { name: string } | null }> };
+export type ReceiversQuery = { notificationReceivers: Array<{ name: string, kind: NotificationReceiverKind, pending: number, lastSuccess: string | null, lastFailure: string | null }>, notificationRules: Array<{ name: string, receiver: string, upstream: boolean, events: Array<NotificationEvent>, of: { name: string } | null }> };
 
 export type SentAlertsQueryVariables = Exact<{
   first: number;
@@ -3816,6 +3816,7 @@ export const WatchesDocument = new TypedDocumentString(`
     name
     receiver
     upstream
+    events
   }
   notificationReceivers {
     name
@@ -4361,6 +4362,8 @@ export const ReceiversDocument = new TypedDocumentString(`
       name
     }
     receiver
+    upstream
+    events
   }
 }
     `) as unknown as TypedDocumentString<ReceiversQuery, ReceiversQueryVariables>;

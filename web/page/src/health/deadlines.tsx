@@ -14,8 +14,8 @@ import {Timeline} from './timeline'
 import {zoneName} from './zone'
 import {byUrgency, nameOf} from './urgency'
 import {None} from '../outage'
-import {Matches} from '../matches'
 import {DeadlineForm} from './deadlineform'
+import {NodePicker} from './nodepicker'
 import {word} from './words'
 
 type Deadline = DeadlineQuery['deadlines']['deadlines'][number]
@@ -55,45 +55,18 @@ export function Deadlines() {
 }
 
 function NewDeadline() {
-  const [open, setOpen] = useState(false)
-  const [text, setText] = useState('')
-  const [node, setNode] = useState<{id: string; name: string}>()
-  const find = (name: string) => {
-    setText(name)
-    setNode(undefined)
-  }
-  const done = (name: string | null) => {
-    setOpen(false)
-    find('')
-    showDeadlines(name ?? allDeadlines)
-  }
   return (
-    <div className="settings">
-      <button className="action" aria-expanded={open} onClick={() => setOpen(!open)}>
-        {word('addDeadline')}
-      </button>
-      {open && (
-        <>
-          <div className="fields">
-            <label>
-              {word('tableOrJob')}{' '}
-              <input
-                type="search"
-                size={40}
-                autoFocus
-                value={node?.name ?? text}
-                onChange={e => find(e.target.value)}
-              />
-            </label>
-          </div>
-          {node ? (
-            <DeadlineForm node={node} done={done} />
-          ) : (
-            text.trim() && <Matches text={text.trim()} kinds={['DATASTORE', 'PROCESS']} choose={setNode} />
-          )}
-        </>
+    <NodePicker label={word('addDeadline')}>
+      {(node, close) => (
+        <DeadlineForm
+          node={node}
+          done={name => {
+            close()
+            showDeadlines(name ?? allDeadlines)
+          }}
+        />
       )}
-    </div>
+    </NodePicker>
   )
 }
 

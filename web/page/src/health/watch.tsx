@@ -1,5 +1,5 @@
 // Rules that send a message when something happens to a node.
-import {useState, type FormEvent} from 'react'
+import {useState, type FormEvent, type ReactNode} from 'react'
 import {request, useApi} from '../api/client'
 import {UnwatchDocument, WatchDocument, WatchesDocument} from '../api/generated'
 import {serverUrl, shellWord} from '../copy'
@@ -8,28 +8,47 @@ import {t} from '../messages'
 import {missingFrom} from '../missing'
 import {Notes} from '../state'
 import {useChange} from './change'
+import {describeEvents, eventGroups, groupNames} from './events'
+import {word} from './words'
 
 const receiverSetting = 'notify: [{name: on-call, kind: slack, urlFile: /etc/headwater/slack.url}]'
 
-export function Watch({node: {id, namespace, name}}: {node: {id: string; namespace: string; name: string}}) {
+interface Props {
+  node: {id: string; namespace: string; name: string}
+  /** Is called once a rule has been saved. */
+  done?: () => void
+}
+
+export function Watch({node}: Props): ReactNode {
   const [open, setOpen] = useState(false)
-  const result = useApi(WatchesDocument, {of: {id}}, {enabled: open})
+  return (
+    <details className="settings" onToggle={e => setOpen(e.currentTarget.open)}>
+      <summary>{t('watch')}</summary>
+      {open && <WatchForm node={node} />}
+    </details>
+  )
+}
+
+/** Lists the rules for a node, and adds one. */
+export function WatchForm({node: {id, namespace, name}, done}: Props): ReactNode {
+  const [groups, setGroups] = useState(groupNames)
+  const result = useApi(WatchesDocument, {of: {id}})
   const receivers = result.data?.notificationReceivers
   const change = useChange()
   const submit = (e: FormEvent<HTMLFormElement>) => {
     e.preventDefault()
     const form = new FormData(e.currentTarget)
-    const rule = {of: {id}, receiver: form.get('receiver') as string, upstream: form.has('upstream')}
-    change.send(() => request(WatchDocument, {rule}))
+    const events = groups.flatMap(group => eventGroups[group])
+    const rule = {of: {id}, receiver: form.get('receiver') as string, upstream: form.has('upstream'), events}
+    change.send(() => request(WatchDocument, {rule}).then(done))
   }
   return (
-    <details className="settings" onToggle={e => setOpen(e.currentTarget.open)}>
-      <summary>{t('watch')}</summary>
+    <>
       <Notes notes={missingFrom(result)} busy={result.isLoading} />
       <ul>
-        {result.data?.notificationRules.map(({name, receiver, upstream}) => (
+        {result.data?.notificationRules.map(({name, receiver, upstream, events}) => (
           <li key={name} className="rule">
-            {t(upstream ? 'watchedUpstream' : 'watched', receiver)}
+            {t(upstream ? 'watchedUpstream' : 'watched', receiver)} <small>{describeEvents(events)}</small>
             <button className="link" onClick={() => change.send(() => request(UnwatchDocument, {name}))}>
               {t('unwatch')}
             </button>
@@ -58,12 +77,22 @@ export function Watch({node: {id, namespace, name}}: {node: {id: string; namespa
           <label className="check">
             <input type="checkbox" name="upstream" defaultChecked /> {t('alsoUpstream')}
           </label>
-          <button className="action" disabled={change.pending}>
+          {groupNames.map(group => (
+            <label key={group} className="check">
+              <input
+                type="checkbox"
+                checked={groups.includes(group)}
+                onChange={e => setGroups(e.target.checked ? [...groups, group] : groups.filter(g => g !== group))}
+              />{' '}
+              {word(group)}
+            </label>
+          ))}
+          <button className="action" disabled={change.pending || groups.length === 0}>
             {t('watch')}
           </button>
         </form>
       )}
       {change.failure}
-    </details>
+    </>
   )
 }

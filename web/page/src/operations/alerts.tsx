@@ -1,15 +1,22 @@
 // The receivers of notifications, the messages sent to them, and the messages that a rule would cause.
 import {useState, type ReactNode} from 'react'
-import {useApi} from '../api/client'
+import {request, useApi} from '../api/client'
 import {
   AlertPreviewDocument,
   ReceiversDocument,
   SentAlertsDocument,
+  UnwatchDocument,
   type AlertFragment,
   type ReceiversQuery,
 } from '../api/generated'
 import {DataTable, Status, Time} from '../datatable'
+import {useChange} from '../health/change'
+import {describeEvents} from '../health/events'
+import {NodePicker} from '../health/nodepicker'
+import {WatchForm} from '../health/watch'
+import {word as healthWord} from '../health/words'
 import {t} from '../messages'
+import {useHasRole} from '../roles'
 import {Answer, refresh} from './answer'
 import {word} from './words'
 
@@ -106,18 +113,28 @@ function Message({message: {title, lines}}: {message: AlertFragment}): ReactNode
 
 function Rules({rules}: {rules: ReceiversQuery['notificationRules']}): ReactNode {
   const [previewed, setPreviewed] = useState('')
+  const mayEdit = useHasRole('editor') !== false
+  const change = useChange()
+  const remove = (name: string) => {
+    setPreviewed('')
+    change.send(() => request(UnwatchDocument, {name}))
+  }
   return (
     <>
       <h2>{word('rules')}</h2>
+      {mayEdit && (
+        <NodePicker label={word('addRule')}>{(node, close) => <WatchForm node={node} done={close} />}</NodePicker>
+      )}
       {rules.length === 0 ? (
         <p className="quiet">{word('noRules')}</p>
       ) : (
-        <DataTable label={word('rules')} headings={[t('name'), t('receiver'), word('actions')]}>
-          {rules.map(({name, of, receiver}) => (
+        <DataTable label={word('rules')} headings={[t('name'), healthWord('events'), t('receiver'), word('actions')]}>
+          {rules.map(({name, of, receiver, upstream, events}) => (
             <tr key={name}>
               <td>
-                {of?.name ?? name} {of && <small>{name}</small>}
+                {of?.name ?? name} {upstream && word('andUpstream')} {of && <small>{name}</small>}
               </td>
+              <td>{describeEvents(events)}</td>
               <td>{receiver}</td>
               <td>
                 <button
@@ -126,12 +143,18 @@ function Rules({rules}: {rules: ReceiversQuery['notificationRules']}): ReactNode
                   onClick={() => setPreviewed(name === previewed ? '' : name)}
                 >
                   {word('preview')}
-                </button>
+                </button>{' '}
+                {mayEdit && (
+                  <button className="action" disabled={change.pending} onClick={() => remove(name)}>
+                    {healthWord('remove')}
+                  </button>
+                )}
               </td>
             </tr>
           ))}
         </DataTable>
       )}
+      {change.failure}
       {previewed && <Preview name={previewed} />}
     </>
   )

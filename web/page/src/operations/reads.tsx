@@ -102,11 +102,11 @@ function Selection(): ReactNode {
           </button>
         )}
       </div>
-      {!chosenTag && defaultTag && (
+      {tag && (
         <p>
-          {word('readsOfTag', defaultTag)}{' '}
+          {word('readsOfTag', tag)}{' '}
           {tags
-            .filter(name => name !== defaultTag)
+            .filter(name => name !== tag)
             .map(name => (
               <button key={name} className="action" onClick={() => show({tag: name})}>
                 {word('otherTag', name)}

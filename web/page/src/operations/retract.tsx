@@ -153,7 +153,10 @@ function Outcome({retraction, children}: {retraction: Retraction; children: Reac
         </DataTable>
       )}
       {changes.length > 0 && (
-        <DataTable label={word('changes')} headings={[word('effect'), t('name'), word('region'), word('details')]}>
+        <DataTable
+          label={word('changes')}
+          headings={[word(applied ? 'effect' : 'expectedEffect'), t('name'), word('region'), word('details')]}
+        >
           {changes.map((c, i) => (
             <tr key={i}>
               <td>

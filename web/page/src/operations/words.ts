@@ -113,11 +113,10 @@ export const word = translator({
   waiting: ['Waiting', '送信待ち', '待发送'],
   unused: ['Nothing sent yet', '未送信', '尚未发送'],
   rules: ['Rules', 'ルール', '规则'],
-  noRules: [
-    'There are no rules. To add one, choose Watch under Actions on any table or job.',
-    'ルールはありません。テーブルやジョブの操作メニューから追加できます。',
-    '没有规则。可在表或作业的操作菜单中添加。',
-  ],
+  noRules: ['There are no rules.', 'ルールはありません。', '没有规则。'],
+  addRule: ['Add a rule', 'ルールを追加', '添加规则'],
+  andUpstream: ['and everything upstream', '上流を含む', '含上游'],
+  expectedEffect: ['Effect if confirmed', '確定した場合の結果', '确认后的结果'],
   wouldSend: [
     '{0}: messages for the last 7 days ({1})',
     '{0}: 過去 7 日間の通知（{1}）',
@@ -142,9 +141,9 @@ export const word = translator({
   ],
   readers: ['Readers since {0}', '{0} 以降の読み取りユーザー', '{0} 以来的读取者'],
   readsOfTag: [
-    'These are the reads of data tagged {0}.',
-    'タグ {0} の付いたデータの読み取りです。',
-    '以下是带有标签 {0} 的数据的读取记录。',
+    'These are the reads of tables with data tagged {0}, whichever of their columns were read.',
+    'タグ {0} の付いたデータを含むテーブルの読み取りです。どのカラムを読んだかは問いません。',
+    '以下是含有标签 {0} 数据的表的读取记录，不论读取了哪些字段。',
   ],
   otherTag: ['Show {0}', '{0} を表示', '显示 {0}'],
   whichTable: ['Which table do you mean by “{0}”?', '「{0}」はどのテーブルですか？', '“{0}”指的是哪张表？'],
