@@ -30,6 +30,8 @@ type finding struct {
 	changed []graph.ID
 	// reachesCode is set if the task hands the column to an application, which may use it.
 	reachesCode bool
+	// mayBeStar is set if the task is assumed to fail, but may instead copy whatever columns there are.
+	mayBeStar bool
 	// needs are the statements that are concerned, if fixes are wanted.
 	needs []need.Need
 }
@@ -175,7 +177,9 @@ func (s *search) applyFindings(ctx context.Context, inspections map[need.Unit]*i
 		failed := in.failure(worst, needs)
 		for _, l := range in.uses {
 			failed.using = append(failed.using, l.to.Base())
-			if s.Fixes && l.to.IsColumn() && l.from.IsColumn() {
+			// A job that names a renamed column can be repaired so that its output stays the same.
+			passesOn := s.Change == Drop || worst.mayBeStar && l.to.ColumnHash() == l.from.ColumnHash()
+			if s.Fixes && passesOn && l.to.IsColumn() && l.from.IsColumn() {
 				s.copies = append(s.copies, l.to)
 			}
 		}
@@ -335,6 +339,7 @@ func (s *search) inspectFlows(inputs []reader, own []alteration, stored []link, 
 			case l.kinds&^graph.Identity == 0 && l.to.ColumnHash() == l.from.ColumnHash():
 				next.doubt = phrase.New("STAR_POSSIBLE",
 					"the job's SQL is unavailable, so Headwater assumes that the job copies the column with SELECT *")
+				return finding{fails: true, mayBeStar: true, step: next}
 			}
 			return finding{fails: true, step: next}
 		}

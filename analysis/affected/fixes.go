@@ -102,7 +102,7 @@ func (s *search) collectFixes(ctx context.Context) error {
 		f.Later = f.Later || s.waiting[f.Needs[0].Unit]
 	}
 	s.result.Fixes = fixes
-	if s.Change == Drop {
+	if s.Change == Drop || s.Change == Rename {
 		err = s.fixBehindCopies(ctx)
 	}
 	s.result.sortFixes()
@@ -212,7 +212,8 @@ func heldReason(n need.Need, table, column phrase.Phrase, a alteration) phrase.P
 }
 
 // fixBehindCopies adds the fixes of what needs a copy of the dropped column. While the job that makes the copy is
-// broken, these only wait for it. Once it is repaired, the copy is gone too.
+// broken, these only wait for it. Once it is repaired, the copy is gone too. A rename reaches only the copies that a
+// job without SQL may make with a star.
 func (s *search) fixBehindCopies(ctx context.Context) error {
 	lost := map[graph.ID]bool{}
 	known := maps.Clone(s.fixes)
@@ -227,7 +228,9 @@ func (s *search) fixBehindCopies(ctx context.Context) error {
 		}
 
 		// The next level is a search of its own, of which only the fixes count.
-		level = s.another(Options{Roots: copies, Change: Drop, Limit: s.Limit, SQL: s.SQL, Fixes: true, Past: s.Past})
+		level = s.another(Options{
+			Roots: copies, Change: s.Change, To: s.To, Limit: s.Limit, SQL: s.SQL, Fixes: true, Past: s.Past,
+		})
 		level.onlyReaders, level.activeOnly = true, s.activeOnly
 		altered := map[graph.ID][]alteration{}
 		for _, c := range copies {
@@ -242,6 +245,12 @@ func (s *search) fixBehindCopies(ctx context.Context) error {
 			return err
 		}
 		for _, f := range fixes {
+			if s.Change == Rename && f.step.doubt == "" {
+				f.step = new(*f.step)
+				f.step.doubted = f.step.node
+				f.step.doubt = phrase.New("RENAME_MAY_PASS",
+					"this needs no fix if the job that copies the column keeps its old name")
+			}
 			u := f.Needs[0].Unit
 			if u.Task.IsZero() || known[u] == nil {
 				f.Later, known[u], s.result.Fixes = true, f, append(s.result.Fixes, f)
