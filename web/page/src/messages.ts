@@ -39,6 +39,7 @@ const messages = {
   meaningfulChanges: ['Cosmetic changes and repeated reports are left out.', '表面的な変更と重複した報告は省略しています。', '已省略格式变更和重复上报。'],
   unsiftedChanges: ['Some of these may be cosmetic changes or repeated reports.', '表面的な変更や重複した報告が含まれる可能性があります。', '其中可能有格式变更或重复上报。'],
   everyChange: ['The latest change of each job and table, even if cosmetic.', '各ジョブ・テーブルの最新の変更です（表面的なものを含む）。', '每个作业和表的最新变更（含格式变更）。'],
+  cosmeticChange: ['cosmetic, or only reported again', '表面的な変更、または再報告のみ', '仅格式变更或重复上报'],
   showEveryChange: ['Show all', 'すべて表示', '显示全部'],
   showChange: ['Show the change', '変更内容を表示', '查看变更'],
   today: ['Today', '今日', '今天'],

@@ -117,3 +117,15 @@ test('a share of the cost says that it includes upstream jobs, and for which per
   await see(/last \d+ days/)
   await checkBothThemes('cost')
 })
+
+test('a column has the owner of its table, and a repeated report is not shown as a change', slow, async () => {
+  await open('')
+  await page.locator('.changes').getByRole('button', {name: 'Show all'}).click()
+  const row = (name: string) => page.locator('.changes li').filter({hasText: name})
+  await row('dwd_settlements').getByText('cosmetic, or only reported again').waitFor()
+  expect(await row('dws_order_revenue').first().innerText()).not.toContain('cosmetic')
+  await checkBothThemes('every change')
+
+  await open('of=ods.users.email')
+  await see('(owns the job that writes it)')
+})

@@ -1,7 +1,7 @@
 // Rules that send a message when something happens to a node.
 import {useState, type FormEvent, type ReactNode} from 'react'
 import {request, useApi} from '../api/client'
-import {UnwatchDocument, WatchDocument, WatchesDocument} from '../api/generated'
+import {UnwatchDocument, WatchDocument, WatchesDocument, type NotificationRuleInput} from '../api/generated'
 import {serverUrl, shellWord} from '../copy'
 import {Command} from '../firststeps'
 import {t} from '../messages'
@@ -17,6 +17,8 @@ interface Props {
   node: {id: string; namespace: string; name: string}
   /** Is called once a rule has been saved. */
   done?: () => void
+  /** Shows what a rule would send, before it is saved. */
+  preview?: (rule: NotificationRuleInput) => ReactNode
 }
 
 export function Watch({node}: Props): ReactNode {
@@ -30,16 +32,17 @@ export function Watch({node}: Props): ReactNode {
 }
 
 /** Lists the rules for a node, and adds one. */
-export function WatchForm({node: {id, namespace, name}, done}: Props): ReactNode {
+export function WatchForm({node: {id, namespace, name}, done, preview}: Props): ReactNode {
   const [groups, setGroups] = useState(groupNames)
+  const [upstream, setUpstream] = useState(true)
+  const events = groups.flatMap(group => eventGroups[group])
   const result = useApi(WatchesDocument, {of: {id}})
   const receivers = result.data?.notificationReceivers
   const change = useChange()
   const submit = (e: FormEvent<HTMLFormElement>) => {
     e.preventDefault()
     const form = new FormData(e.currentTarget)
-    const events = groups.flatMap(group => eventGroups[group])
-    const rule = {of: {id}, receiver: form.get('receiver') as string, upstream: form.has('upstream'), events}
+    const rule = {of: {id}, receiver: form.get('receiver') as string, upstream, events}
     change.send(() => request(WatchDocument, {rule}).then(done))
   }
   return (
@@ -75,7 +78,8 @@ export function WatchForm({node: {id, namespace, name}, done}: Props): ReactNode
             ))}
           </select>
           <label className="check">
-            <input type="checkbox" name="upstream" defaultChecked /> {t('alsoUpstream')}
+            <input type="checkbox" checked={upstream} onChange={e => setUpstream(e.target.checked)} />{' '}
+            {t('alsoUpstream')}
           </label>
           {groupNames.map(group => (
             <label key={group} className="check">
@@ -93,6 +97,7 @@ export function WatchForm({node: {id, namespace, name}, done}: Props): ReactNode
         </form>
       )}
       {change.failure}
+      {receivers?.[0] && events.length > 0 && preview?.({of: {id}, receiver: receivers[0].name, upstream, events})}
     </>
   )
 }

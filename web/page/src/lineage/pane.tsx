@@ -90,7 +90,7 @@ function Node({node, isWhole, flow, probed, showProcess}: {node: Details; isWhol
   const editable = (view.at === '' || view.compare) && !node.restricted && !isSite
   const flaggable = editable && settings !== undefined && node.__typename !== 'Process' && !node.deletedAt // flags are kept in the catalog
   const region = useHasRegions() && node.region
-  const owners = ownersOf(node)
+  const owners = ownersOf(column ? {owners: column.owners, producers: column.dataStore.producers} : node)
   const sql = node.__typename === 'Process' && <ProcessSql id={node.id} sql={node.sql} dialect={node.dialect} />
   const pinned = view.pinned.includes(node.id)
   const root = splitName(useApi(FindDocument, {of: {id: view.of}}).data?.node?.name ?? '')[1]

@@ -7,6 +7,7 @@ import {
   SentAlertsDocument,
   UnwatchDocument,
   type AlertFragment,
+  type NotificationRuleInput,
   type ReceiversQuery,
 } from '../api/generated'
 import {DataTable, Status, Time} from '../datatable'
@@ -123,7 +124,11 @@ function Rules({rules}: {rules: ReceiversQuery['notificationRules']}): ReactNode
     <>
       <h2>{word('rules')}</h2>
       {mayEdit && (
-        <NodePicker label={word('addRule')}>{(node, close) => <WatchForm node={node} done={close} />}</NodePicker>
+        <NodePicker label={word('addRule')}>
+          {(node, close) => (
+            <WatchForm node={node} done={close} preview={rule => <Preview name={node.name} rule={rule} />} />
+          )}
+        </NodePicker>
       )}
       {rules.length === 0 ? (
         <p className="quiet">{word('noRules')}</p>
@@ -160,8 +165,9 @@ function Rules({rules}: {rules: ReceiversQuery['notificationRules']}): ReactNode
   )
 }
 
-function Preview({name}: {name: string}): ReactNode {
-  const result = useApi(AlertPreviewDocument, {name})
+/** Shows the messages of a rule that is not saved yet, or else of the saved one with the name. */
+function Preview({name, rule}: {name: string; rule?: NotificationRuleInput}): ReactNode {
+  const result = useApi(AlertPreviewDocument, rule ? {rule} : {name})
   return (
     <Answer result={result}>
       {({notificationDryRun: {messages, totalCount}}) => (

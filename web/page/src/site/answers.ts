@@ -68,7 +68,8 @@ async function detailsOf(site: Site, {of}: {of: api.NodeRef}) {
   }
   const tags = node.tags.map(tag => ({...tag, from: null, why: null}))
   const {updatedAt, notices, hiddenBy} = saved
-  return {node: {...node, tags, updatedAt, notices, hiddenBy, declarations: [], facets: null}}
+  const dataStore = {...node.dataStore, producers: saved.__typename === 'DataStore' ? saved.producers : []}
+  return {node: {...node, dataStore, tags, updatedAt, notices, hiddenBy, declarations: [], facets: null}}
 }
 
 function nodeAnswers(): [unknown, unknown][] {
