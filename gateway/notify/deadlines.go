@@ -123,6 +123,9 @@ func (w *deadlineWatch) risks(ctx context.Context) (all []*risk, _ error) {
 			case p.Done:
 			case r != nil && (bad || narrow || p.State == deadline.Unknown && len(a.Gaps) > 0):
 				lasting[key] = r
+				if bad && w.Live { // the message is sent now, when an earlier time for a rerun may have passed
+					r.Summary, r.Evidence = p.Outlook, p.Reason
+				}
 			case bad:
 				lasting[key] = begin(at)
 			case narrow && last:
