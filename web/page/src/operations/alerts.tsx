@@ -123,13 +123,6 @@ function Rules({rules}: {rules: ReceiversQuery['notificationRules']}): ReactNode
   return (
     <>
       <h2>{word('rules')}</h2>
-      {mayEdit && (
-        <NodePicker label={word('addRule')}>
-          {(node, close) => (
-            <WatchForm node={node} done={close} preview={rule => <Preview name={node.name} rule={rule} />} />
-          )}
-        </NodePicker>
-      )}
       {rules.length === 0 ? (
         <p className="quiet">{word('noRules')}</p>
       ) : (
@@ -161,6 +154,13 @@ function Rules({rules}: {rules: ReceiversQuery['notificationRules']}): ReactNode
       )}
       {change.failure}
       {previewed && <Preview name={previewed} />}
+      {mayEdit && (
+        <NodePicker label={word('addRule')}>
+          {(node, close) => (
+            <WatchForm node={node} done={close} preview={rule => <Preview name={node.name} rule={rule} />} />
+          )}
+        </NodePicker>
+      )}
     </>
   )
 }

@@ -103,8 +103,8 @@ function Selection(): ReactNode {
         )}
       </div>
       {tag && (
-        <p>
-          {word('readsOfTag', tag)}{' '}
+        <p className="controls">
+          {word('readsOfTag', tag)}
           {tags
             .filter(name => name !== tag)
             .map(name => (
