@@ -54,7 +54,8 @@ func TestReadIndexMissesNoRefresh(t *testing.T) {
 				if holds && cached < e.refreshes {
 					t.Fatalf("seed %d: the answer has %d of %d refreshes", seed, cached, e.refreshes)
 				}
-				if since = x.position("eu"); holds {
+				since = x.position("eu")
+				if holds {
 					spared++
 				} else {
 					cached = refreshes

@@ -6,9 +6,15 @@ import (
 	"testing"
 )
 
-// warmFully repeats a query until a hit reads nothing again.
+func (c *policyCluster) hasGateway() bool { return c.regions["eu"] != c.url }
+
+// warmFully repeats a query until a hit reads nothing again. A server that runs alone reads runs on every hit.
 func (c *policyCluster) warmFully(who, query string) {
 	c.t.Helper()
+	if !c.hasGateway() {
+		c.warm(who, query)
+		return
+	}
 	untilAnswered(c.t, "true 0", func() string {
 		before := c.answerCount("rechecked_total")
 		_, cached := c.askCached(who, query)
@@ -16,12 +22,9 @@ func (c *policyCluster) warmFully(who, query string) {
 	})
 }
 
-func TestHitsAtAGatewayShowWhatRegionsHaveApplied(t *testing.T) {
+func TestHitsShowWhatRegionsHaveApplied(t *testing.T) {
 	t.Parallel()
 	forEachDeployment(t, func(t *testing.T, cluster *policyCluster) {
-		if cluster.regions["eu"] == cluster.url {
-			t.Skip("a server that runs alone reads these values on every hit")
-		}
 		c := newChanger(cluster, 0)
 		const symlink = `"symlinks": {"identifiers": [{"namespace": "db", "name": "shop.copy", "type": "TABLE"}]}`
 		c.run("eu", "j0", "shop.orders", "shop.fees", "", symlink)
@@ -51,12 +54,13 @@ func TestHitsAtAGatewayShowWhatRegionsHaveApplied(t *testing.T) {
 			}
 		}
 
-		// Another job's run costs no read.
+		// Another job's run costs a gateway no read.
 		c.warmFully("reader", table)
 		c.run("eu", "j2", "shop.users", "shop.carts", "", "")
 		before := c.answerCount("rechecked_total")
-		if _, cached := c.askCached("reader", table); !cached || c.answerCount("rechecked_total") != before {
-			t.Errorf("cached: %t, but read again", cached)
+		_, cached := c.askCached("reader", table)
+		if isReread := c.answerCount("rechecked_total") != before; !cached || isReread && c.hasGateway() {
+			t.Errorf("cached: %t, read again: %t", cached, isReread)
 		}
 
 		// A restriction takes effect as soon as the region has applied it.

@@ -241,7 +241,7 @@ func TestPrioritiesAndSignatures(t *testing.T) {
 	output(t, url, "deadlines remove half")
 	has("deadlines", "half", false)
 	for message, args := range map[string]string{
-		"owns no job":                 "sign c_d nobody",
+		"owns no job":                  "sign c_d nobody",
 		`there is no deadline "other"`: "other",
 		"--by: \"6am\" is neither":     "set x hive://m c.t2 --by 6am",
 		"timeZone:":                    "set x hive://m c.t2 --by 06:00 --time-zone Beijing",

@@ -172,7 +172,8 @@ func ownersMember(r *reader, owners *[]string) {
 				r.skip()
 			}
 		}
-		if owner := r.required(name, "name"); !r.ignoreFault(depth) {
+		owner := r.required(name, "name")
+		if !r.ignoreFault(depth) {
 			*owners = append(*owners, owner)
 		}
 	}

@@ -175,12 +175,13 @@ func (x *tableIndex) guessUses(c rules.Call, tables []tableArgument) {
 	hasTarget := slices.ContainsFunc(tables, func(t tableArgument) bool { return targetKey.MatchString(t.Name) })
 	hasInput := c.HasRows || slices.ContainsFunc(c.Arguments, func(a rules.Argument) bool { return a.IsSQL }) ||
 		tables[0].Name != tables[len(tables)-1].Name
+	isNamedForUse := readingCall.MatchString(name) || writingCall.MatchString(name)
+	tellsUse := hasTarget || c.HasRows || isNamedForUse
 	for i := range tables {
 		t := &tables[i]
 		hasWriter := slices.ContainsFunc(t.known, func(n graph.Name) bool { return x.isWritten[n] })
 		t.use, t.isStated = mention.Reads, targetKey.MatchString(t.Name) || sourceKey.MatchString(t.Name)
-		t.isOpen = !t.isStated && !hasTarget && !c.HasRows &&
-			!readingCall.MatchString(name) && !writingCall.MatchString(name)
+		t.isOpen = !t.isStated && !tellsUse
 		switch {
 		case targetKey.MatchString(t.Name):
 			t.use = mention.Writes

@@ -2718,7 +2718,7 @@ input IncidentFilter {
   assignee: String
   """
   Only incidents whose cause or a consequence is on a node with this text in its name, in an alias, or in a name with
-  dates that it stands for. Case is ignored.
+  dates that it covers. Case is ignored.
   """
   name: String
   "Only incidents whose cause or a consequence is on this job, or on this data store or a job that writes it."

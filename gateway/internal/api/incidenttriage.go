@@ -39,7 +39,8 @@ func (a *runAnalysis) findCause(ctx context.Context, id string) (*health.Problem
 	nodeID, rest, _ := strings.Cut(id, ".")
 	began, key, _ := strings.Cut(rest, ".")
 	nanoseconds, err := strconv.ParseInt(began, 36, 64)
-	if _, nodeErr := graph.ParseID(nodeID); err != nil || nodeErr != nil || key == "" || nanoseconds > a.at.UnixNano() {
+	hasBegun := err == nil && nanoseconds <= a.at.UnixNano()
+	if _, nodeErr := graph.ParseID(nodeID); !hasBegun || nodeErr != nil || key == "" {
 		return nil, nil, badInput("incident: %.80q is not the ID of an incident", id)
 	}
 	n, err := a.find(ctx, "incident", NodeRef{ID: &nodeID})

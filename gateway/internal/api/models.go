@@ -669,7 +669,7 @@ type IncidentFilter struct {
 	// Only incidents that are assigned to this person or team. Case is ignored.
 	Assignee *string `json:"assignee"`
 	// Only incidents whose cause or a consequence is on a node with this text in its name, in an alias, or in a name with
-	// dates that it stands for. Case is ignored.
+	// dates that it covers. Case is ignored.
 	Name *string `json:"name"`
 	// Only incidents whose cause or a consequence is on this job, or on this data store or a job that writes it.
 	Of *NodeRef `json:"of"`

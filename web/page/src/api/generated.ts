@@ -404,7 +404,7 @@ export type IncidentFilter = {
   kinds?: Array<FindingKind> | null | undefined;
   /**
    * Only incidents whose cause or a consequence is on a node with this text in its name, in an alias, or in a name with
-   * dates that it stands for. Case is ignored.
+   * dates that it covers. Case is ignored.
    */
   name?: string | null | undefined;
   /** Only incidents whose cause or a consequence is on this job, or on this data store or a job that writes it. */
