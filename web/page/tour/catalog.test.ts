@@ -92,7 +92,11 @@ test('an incident has its error, its owner and what it endangers', {timeout: pat
     .filter({hasText: /Held up by.*team:payments.*NumberFormatException/})
     .waitFor()
   await page.getByRole('button', {name: 'Show its lineage'}).click()
-  await page.getByRole('complementary').getByRole('link', {name: 'cash-position'}).waitFor()
+  await page
+    .getByRole('complementary')
+    .getByRole('link', {name: /cash_position$/})
+    .first()
+    .waitFor()
 })
 
 /** Starts a server that has the table shop.orders, until the test ends. */

@@ -62,6 +62,7 @@ test('the search leads to a page, and that to the picture of a column', {timeout
   await page.getByRole('combobox', {name: 'Search'}).fill('euros paid')
   await page.keyboard.press('Shift+Enter')
   await content().getByRole('link', {name: 'amount'}).click()
+  await page.getByRole('complementary').getByRole('link', {name: 'Open its page'}).click()
   await content().locator('strong', {hasText: 'euros'}).waitFor()
   expect(await content().locator('img').count()).toBe(0)
   for (const tab of await page.getByRole('tab').all()) {
