@@ -443,6 +443,7 @@ func (r *remedyTrial) doubtsOfField(field string) (doubts []placeOfDoubt) {
 	if !strings.HasSuffix(field, "}\n") { // otherwise it has a selection of its own, which the doubts join
 		field += "{"
 	}
+	field = strings.ReplaceAll(field, "$LATELY", time.Now().Add(-time.Hour).UTC().Format(time.RFC3339))
 	query := `{ ` + field + ` doubts { stableId reason: message reasonPhrase: messagePhrase
 		remedy acceptance { reason }`
 	var answer json.RawMessage

@@ -85,7 +85,7 @@ type Fact struct {
 }
 
 // allNames returns those that Node has, or nil.
-func (f *Fact) allNames() triage.Names {
+func (f Fact) allNames() triage.Names {
 	if f.names == nil {
 		return nil
 	}
