@@ -1,5 +1,5 @@
 // The nodes that a name may mean, to choose from.
-import type {ReactNode} from 'react'
+import {useEffect, type ReactNode} from 'react'
 import {useApi} from './api/client'
 import {ResultsDocument, type NodeKind, type NodeSummaryFragment} from './api/generated'
 import {KindIcon} from './lineage/card'
@@ -15,14 +15,20 @@ interface Props {
   text: string
   kinds: NodeKind[]
   choose: (node: NodeSummaryFragment) => void
+  /** Chooses the first match of this text, as soon as it has arrived. */
+  chooseFirst?: boolean
 }
 
-export function Matches({text, kinds, choose}: Props): ReactNode {
+export function Matches({text, kinds, choose, chooseFirst}: Props): ReactNode {
   const result = useApi(ResultsDocument, {text, kinds, first: 10, counted: true}, {keep: true})
   const hasRegions = useHasRegions()
   const {edges = [], similar = [], totalCount} = result.data?.search ?? {}
   const nodes = edges.length > 0 ? edges.map(edge => edge.node) : similar
   const left = (totalCount ?? 0) - edges.length
+  const chosen = chooseFirst && !result.isPlaceholderData ? edges[0]?.node : undefined
+  useEffect(() => {
+    if (chosen) choose(chosen)
+  }, [chosen, choose])
   return (
     <div className="matches">
       <Notes notes={missingFrom(result)} busy={result.isLoading} />

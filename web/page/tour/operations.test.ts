@@ -133,8 +133,7 @@ describe('at a gateway', () => {
     await table('Sent alerts').getByText('Sent', {exact: true}).first().waitFor({timeout: patience})
     await click('Preview', 'Add a rule')
     await page.getByLabel('Table or job').fill('ads.stock_forecast')
-    await page.locator('.matches li').first().waitFor()
-    await page.keyboard.press('Enter')
+    await page.keyboard.press('Enter') // before the matches have arrived
     await page.getByLabel('changes', {exact: true}).uncheck()
     await table('Preview')
       .getByText(/stock_forecast/)

@@ -1,5 +1,5 @@
 // A button that asks for a table or job, and then shows a form for it.
-import {useRef, useState, type ReactNode} from 'react'
+import {useState, type ReactNode} from 'react'
 import type {NodeSummaryFragment} from '../api/generated'
 import {Matches} from '../matches'
 import {word} from './words'
@@ -13,18 +13,18 @@ export function NodePicker({label, children}: Props): ReactNode {
   const [open, setOpen] = useState(false)
   const [text, setText] = useState('')
   const [node, setNode] = useState<NodeSummaryFragment>()
-  const panel = useRef<HTMLDivElement>(null)
+  const [entered, setEntered] = useState(false)
   const find = (name: string) => {
     setText(name)
     setNode(undefined)
+    setEntered(false)
   }
   const close = () => {
     setOpen(false)
     find('')
   }
-  const chooseFirst = () => panel.current?.querySelector<HTMLButtonElement>('.matches li button')?.click()
   return (
-    <div className="settings" ref={panel}>
+    <div className="settings">
       <button className="action" aria-expanded={open} onClick={() => setOpen(!open)}>
         {label}
       </button>
@@ -39,13 +39,15 @@ export function NodePicker({label, children}: Props): ReactNode {
                 autoFocus
                 value={node?.name ?? text}
                 onChange={e => find(e.target.value)}
-                onKeyDown={e => e.key === 'Enter' && !e.nativeEvent.isComposing && chooseFirst()}
+                onKeyDown={e => e.key === 'Enter' && !e.nativeEvent.isComposing && setEntered(true)}
               />
             </label>
           </div>
           {node
             ? children(node, close)
-            : text.trim() && <Matches text={text.trim()} kinds={['DATASTORE', 'PROCESS']} choose={setNode} />}
+            : text.trim() && (
+                <Matches text={text.trim()} kinds={['DATASTORE', 'PROCESS']} choose={setNode} chooseFirst={entered} />
+              )}
         </>
       )}
     </div>
