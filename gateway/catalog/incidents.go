@@ -25,6 +25,13 @@ type IncidentCause struct {
 	Since int64 `json:"since"`
 }
 
+// IsLike reports whether two causes on one node are the same problem, or returns of it. Tests that fail together are
+// one incident, whose cause is whichever of them still fails.
+func (c IncidentCause) IsLike(other IncidentCause) bool {
+	sameTest := c.Test == other.Test && c.Column == other.Column
+	return c.Kind == other.Kind && (sameTest || c.Since == other.Since)
+}
+
 // An IncidentVerb says what somebody has done about an incident.
 type IncidentVerb string
 
@@ -122,10 +129,8 @@ func (a IncidentAction) endsMuteOf(c IncidentCause) bool {
 	own := a.Cause
 	isNamed := func(n Node) bool { return n == c.Of || slices.Contains(c.Aliases, n) }
 	sameNode := isNamed(own.Of) || slices.ContainsFunc(own.Aliases, isNamed)
-	sameTest := own.Test == c.Test && own.Column == c.Column
-	sameProblem := own.Kind == c.Kind && (sameTest || own.Since == c.Since)
 	isAboutMutes := a.Verb == Mute || a.Verb == Unmute
-	return isAboutMutes && sameNode && sameProblem
+	return isAboutMutes && sameNode && own.IsLike(c)
 }
 
 // IncidentActions returns the last 5000 actions, oldest first.

@@ -45,13 +45,17 @@ func (all Actions) ofNode(node graph.ID, names Names) []catalog.IncidentAction {
 
 // CauseOf returns what identifies a problem of a node in an action.
 func CauseOf(names Names, p *health.Problem) catalog.IncidentCause {
-	c := catalog.IncidentCause{
-		Of: catalog.NodeOf(names[0]), Kind: string(p.Kind), Test: p.Test, Column: p.Column, Since: p.Since.UnixNano(),
-	}
+	c := unnamedCause(p)
+	c.Of = catalog.NodeOf(names[0])
 	for _, alias := range names.StoredAliases() {
 		c.Aliases = append(c.Aliases, catalog.NodeOf(alias))
 	}
 	return c
+}
+
+// unnamedCause is CauseOf without the names of the node.
+func unnamedCause(p *health.Problem) catalog.IncidentCause {
+	return catalog.IncidentCause{Kind: string(p.Kind), Test: p.Test, Column: p.Column, Since: p.Since.UnixNano()}
 }
 
 // A Status is what has been done about one incident. The zero value is nothing.
@@ -73,9 +77,9 @@ func (all Actions) Of(p *health.Problem, names Names, at time.Time) (s Status) {
 
 	// Mutes and their ends count whichever return of the problem they were made for.
 	var mute, muteAtEnd *catalog.IncidentAction
-	actions := all.ofNode(p.Node, names)
+	actions, cause := all.ofNode(p.Node, names), unnamedCause(p)
 	for i, a := range actions {
-		if a.At > now || !isAbout(a.Cause, p) {
+		if a.At > now || !a.Cause.IsLike(cause) {
 			continue
 		}
 		action := &actions[i]
@@ -108,13 +112,6 @@ func (all Actions) Of(p *health.Problem, names Names, at time.Time) (s Status) {
 
 // lasts reports whether a mute, which may be nil, ends after a time.
 func lasts(mute *catalog.IncidentAction, after int64) bool { return mute != nil && mute.Until > after }
-
-// isAbout reports whether an action is about a problem of its node, or about an earlier or later one like it. Tests
-// that fail together are one incident, whose cause is whichever of them still fails.
-func isAbout(c catalog.IncidentCause, p *health.Problem) bool {
-	sameTest := c.Test == p.Test && c.Column == p.Column
-	return c.Kind == string(p.Kind) && (sameTest || c.Since == p.Since.UnixNano())
-}
 
 func (s *Status) add(a *catalog.IncidentAction) {
 	s.Actions = append(s.Actions, *a)
