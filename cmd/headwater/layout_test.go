@@ -44,7 +44,7 @@ var layout = map[string][]string{
 	"ingest":             {"internal/accept", "graph", "internal/mention"},
 	"ingest/application": {"internal/traced", "internal/arrival", "internal/cluster/tracelink", "graph", "graph/view", "ingest", "ingest/derive", "ingest/naming", "ingest/redact", "ingest/sql"},
 	"ingest/openlineage": {"internal/mention", "internal/jobs/skipped", "graph", "ingest", "ingest/naming", "internal/budget"},
-	"ingest/jobname":     {"ingest/openlineage", "graph", "graph/plan", "graph/view", "ingest", "ingest/sql/syntax"},
+	"ingest/jobname":     {"internal/identity/dated", "ingest/openlineage", "graph", "graph/plan", "graph/view", "ingest", "ingest/sql/syntax"},
 	"ingest/naming":      {"internal/identity/dated", "graph", "ingest/redact"},
 	"ingest/redact":      {"graph"},
 	"ingest/dbt":         {"internal/identity/dbttarget", "internal/sqlshape", "graph", "ingest/internal/jinja", "ingest/internal/models", "ingest/sql/syntax", "ingest/openlineage", "ingest/dashboard", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/task/parser/config", "internal/usertext", "internal/budget"},

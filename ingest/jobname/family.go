@@ -14,6 +14,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
+	"headwater/internal/identity/dated"
 )
 
 // A family has the jobs whose reported names differ only in dates and IDs.
@@ -65,7 +66,7 @@ func undated(datasets []graph.Dataset, at int64) (names []graph.Name) {
 	for i := range datasets {
 		n := datasets[i].Name.Normalized()
 		if isDated(n.Name, at) {
-			n.Name = replace(n.Name, dates, datePlaceholder, isDigit)
+			n.Name = dated.OfJob(n.Name)
 		}
 		names = append(names, n)
 	}
@@ -190,7 +191,7 @@ func (f *family) nameByWork(next *member, folded string, ended bool) (name strin
 	m := f.byName[folded]
 	ownID := func(id string) bool { return strings.Contains(twin.reported, id) && !strings.Contains(m.reported, id) }
 	if m != nil && m.work != "" && (m.last >= min(twin.last, next.last) || !overlap(m.writes, next.writes) ||
-		slices.ContainsFunc(slices.Concat(ids.FindAllString(next.reported, -1), dates.FindAllString(next.reported, -1)), ownID)) {
+		slices.ContainsFunc(slices.Concat(ids.FindAllString(next.reported, -1), dated.JobDates.FindAllString(next.reported, -1)), ownID)) {
 		folded = qualify(folded, next.work[:8])
 	}
 	return folded, twin

@@ -16,6 +16,7 @@ import (
 	"headwater/graph"
 	"headwater/ingest"
 	"headwater/ingest/sql/syntax"
+	"headwater/internal/identity/dated"
 )
 
 // A Rule names jobs whose names match a pattern. It takes precedence over the folding of names.
@@ -132,20 +133,13 @@ const runIDs = `(?i)\d{8}_\d{6}_\d{5}_[a-z0-9]{5}|(application|app|job)[-_]\d{13
 
 const (
 	idPlaceholder   = "{id}"
-	datePlaceholder = "{date}"
+	datePlaceholder = dated.JobPlaceholder
 )
 
-// The parts of names that differ from run to run. Short hashes are not among them: dbt's tests have one that stays.
-var (
-	ids = regexp.MustCompile(runIDs +
-		`|[0-9a-f]{8}([-_][0-9a-f]{4}){3}[-_][0-9a-f]{12}` + // a UUID, or a query of Snowflake; Spark writes _ for -
-		`|[0-9a-f]{32,}`) // a hash
-	dates = regexp.MustCompile(`(19|20)\d\d[-_/.]?(0[1-9]|1[0-2])[-_/.]?(0[1-9]|[12]\d|3[01])` +
-		`([Tt_ -]?([01]\d|2[0-3])[:_-]?[0-5]\d([:_-]?[0-5]\d([.,]\d+)?)?(Z|[+-]\d\d:?\d\d)?` + // a time of the day
-		`|[T_-]?([01]\d|2[0-3])` + // an hour
-		`|([t ./]|[_ ./-](h|hr|hour)[_=-]?)([01]\d|2[0-3])\b)?` + // an hour that no number can continue
-		`|1\d{9}(\d{3}){0,3}`) // seconds since 1970, or fractions of them
-)
+// ids matches the IDs of runs in names. Short hashes are not among them: dbt's tests have one that stays.
+var ids = regexp.MustCompile(runIDs +
+	`|[0-9a-f]{8}([-_][0-9a-f]{4}){3}[-_][0-9a-f]{12}` + // a UUID, or a query of Snowflake; Spark writes _ for -
+	`|[0-9a-f]{32,}`) // a hash
 
 // sparkWrites are the first steps of plans by which Spark writes a table or a file. It names the job after the step, which is another
 // one as soon as the query has a join, for instance.
@@ -164,8 +158,9 @@ func fold(name string) (folded string, hasID bool) {
 	if digits < 8 { // as in nearly all names; an ID or a date has more
 		return name, false
 	}
-	folded = replace(name, ids, idPlaceholder, func(c byte) bool { return isDigit(c) || c|0x20 >= 'a' && c|0x20 <= 'z' })
-	return replace(folded, dates, datePlaceholder, isDigit), folded != name
+	isAlphanumeric := func(c byte) bool { return isDigit(c) || c|0x20 >= 'a' && c|0x20 <= 'z' }
+	folded = dated.ReplaceWords(name, ids, idPlaceholder, isAlphanumeric)
+	return dated.OfJob(folded), folded != name
 }
 
 // withoutSteps removes from the name of a job what depends on how it is run.
@@ -186,33 +181,6 @@ func withoutSteps(name string) string {
 }
 
 func isDigit(c byte) bool { return c >= '0' && c <= '9' }
-
-// replace replaces the matches of a pattern that are not part of a longer word.
-func replace(name string, pattern *regexp.Regexp, by string, inWord func(byte) bool) string {
-	var b strings.Builder
-	last := 0
-	for from := 0; ; {
-		at := pattern.FindStringIndex(name[from:])
-		if at == nil {
-			break
-		}
-		at[0], at[1] = at[0]+from, at[1]+from
-		if at[1] < len(name) && inWord(name[at[1]]) && pattern == dates { // what looked like an hour begins a longer number
-			if day := strings.LastIndexAny(name[at[0]:at[1]], "T_-"); day >= len("20060102") && day == at[1]-at[0]-len("_15") {
-				at[1] = at[0] + day
-			}
-		}
-		if at[0] > 0 && inWord(name[at[0]-1]) || at[1] < len(name) && inWord(name[at[1]]) {
-			// The match may have reached into the next word, which gets its own chance.
-			for from = at[0] + 1; from < len(name) && inWord(name[from]); from++ {
-			}
-			continue
-		}
-		b.WriteString(name[last:at[0]] + by)
-		last, from = at[1], at[1]
-	}
-	return b.String() + name[last:]
-}
 
 // describe says what a job does: the beginning of its SQL, up to the name of the table that it writes, and a hash of the
 // whole statement without its literals; without SQL, what it writes or reads.

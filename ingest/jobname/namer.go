@@ -11,6 +11,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/ingest/openlineage"
+	"headwater/internal/identity/dated"
 )
 
 // A Namer names jobs as NewDecoder does, but takes two names for one job only on evidence:
@@ -169,7 +170,7 @@ const (
 // isDated reports whether all that looks like a date in a name is one, given the time of the run.
 func isDated(name string, at int64) bool {
 	const day, seconds = len("20060102"), len("1136239445")
-	for _, span := range dates.FindAllStringIndex(name, -1) {
+	for _, span := range dated.JobDates.FindAllStringIndex(name, -1) {
 		number := name[span[0]:span[1]]
 		inLonger := span[0] > 0 && isDigit(name[span[0]-1]) || span[1] < len(name) && isDigit(name[span[1]])
 		if inLonger || strings.Trim(number, "0123456789") != "" {

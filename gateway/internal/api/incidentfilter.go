@@ -128,13 +128,12 @@ func (a *runAnalysis) matchNodes(
 
 // nameContains reports whether a name contains a text in any case, as it is or with the dates that it omits.
 func nameContains(name graph.Name, text string) bool {
-	own, text := strings.ToLower(name.Name), strings.ToLower(text)
+	own, job, text := strings.ToLower(name.Name), strings.ToLower(dated.OfJob(text)), strings.ToLower(text)
 	switch {
 	case strings.Contains(own, text):
 		return true
 	case !dated.OmitsDates(own) || strings.Contains(text, "*"):
 		return false
 	}
-	job, hasDate := datedJob(text)
-	return hasDate && strings.Contains(own, job) || dated.MatchWildcard("*"+text+"*", own)
+	return strings.Contains(own, job) || dated.MatchWildcard("*"+text+"*", own)
 }

@@ -12,6 +12,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/ingest/naming"
+	"headwater/internal/identity/dated"
 )
 
 // A parsedRef is a valid NodeRef: an ID, or the names that it can refer to.
@@ -126,7 +127,7 @@ func (r parsedRef) resolve(ctx context.Context, v view.View, want view.Want) ([]
 func (r parsedRef) resolveDatedJob(ctx context.Context, v view.View, want view.Want) ([]view.Node, []view.Gap, error) {
 	var ids []graph.ID
 	for _, n := range r.names {
-		if job, ok := datedJob(n.Name); ok && n.Kind == graph.ProcessKind {
+		if job := dated.OfJob(n.Name); job != n.Name && n.Kind == graph.ProcessKind {
 			n.Name = job
 			ids = append(ids, n.ID())
 		}

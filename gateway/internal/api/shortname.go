@@ -130,7 +130,7 @@ func (s *session) matchShortName(ctx context.Context, n shortName, text string) 
 			found, err = n.find(ctx, pattern)
 			found = slices.DeleteFunc(found, func(node view.Node) bool { return !dated.IsPattern(node.Name) })
 		}
-		if job, ok := datedJob(text); ok && err == nil && len(found) == 0 && n.wants(NodeKindProcess) {
+		if job := dated.OfJob(text); job != text && err == nil && len(found) == 0 && n.wants(NodeKindProcess) {
 			n.ref.Kind = new(NodeKindProcess)
 			found, err = n.find(ctx, job)
 		}
@@ -141,15 +141,6 @@ func (s *session) matchShortName(ctx context.Context, n shortName, text string) 
 		return matches, err
 	})
 }
-
-// datedJob returns the name of the job whose runs have names like a text, or false if that has no date. Jobs have one
-// placeholder for dates of any precision.
-func datedJob(text string) (string, bool) {
-	pattern, _, ok := dated.Replace(text)
-	return jobDates.Replace(pattern), ok
-}
-
-var jobDates = strings.NewReplacer("{month}", "{date}", "{hour}", "{date}", "{time}", "{date}")
 
 // withChoices returns an error that lists nodes: in its message, and in its extensions for clients that list them their own way.
 func withChoices(code, arg, problem string, nodes []view.Node) error {
