@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
+	"strings"
 	"text/tabwriter"
 	"time"
 
@@ -111,15 +112,29 @@ func (d deadRequest) askRegion(ctx context.Context) error {
 		return err
 	case d.asJSON:
 		return printJSON(d.out, append([]server.DeadLetter{}, list...))
-	case len(list) == 0:
-		d.warn(noDeadLetters)
+	}
+	return d.printTable(list, true)
+}
+
+// printTable prints dead letters, or says that there are none if the list is complete. A gateway reports no states.
+func (d deadRequest) printTable(list []server.DeadLetter, isComplete bool) error {
+	if len(list) == 0 {
+		if isComplete {
+			d.warn(noDeadLetters)
+		}
 		return nil
 	}
 	w := tabwriter.NewWriter(d.out, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(w, "ID\tAT\tSTATE\tSUBJECT\tREASON")
+	row := func(id, at, state, subject, reason string) {
+		cells := []string{escapeControls(id), at, state, escapeControls(subject), escapeControls(reason)}
+		if list[0].State == "" {
+			cells = slices.Delete(cells, 2, 3)
+		}
+		fmt.Fprintln(w, strings.Join(cells, "\t"))
+	}
+	row("ID", "AT", "STATE", "SUBJECT", "REASON")
 	for _, l := range list {
-		fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%s\n", l.ID, l.At.Format(time.RFC3339), l.State,
-			escapeControls(l.Subject), escapeControls(l.Reason))
+		row(l.ID, l.At.Format(time.RFC3339), l.State, l.Subject, l.Reason)
 	}
 	return w.Flush()
 }

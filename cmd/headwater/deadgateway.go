@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"strings"
-	"text/tabwriter"
 	"time"
 
 	"headwater/internal/apiclient"
@@ -73,25 +72,14 @@ func (d deadRequest) listAtGateway(ctx context.Context) error {
 		d.warn(fmt.Sprintf("only the oldest %d of each region are listed; raise --limit up to %d, or %s",
 			first, server.MaxDeadLetters, askRegionInstead))
 	}
-	list := []gatewayLetter{}
+	objects, rows := []gatewayLetter{}, []server.DeadLetter{}
 	for _, l := range r.DeadLetters.Letters {
-		list = append(list, gatewayLetter{l.Region + "/" + l.Key, l.At, l.Subject, l.Reason})
+		id := l.Region + "/" + l.Key
+		objects = append(objects, gatewayLetter{id, l.At, l.Subject, l.Reason})
+		rows = append(rows, server.DeadLetter{ID: id, At: l.At, Subject: l.Subject, Reason: l.Reason})
 	}
-
-	switch {
-	case d.asJSON:
-		return printJSON(d.out, list)
-	case len(list) == 0:
-		if len(r.DeadLetters.Gaps) == 0 {
-			d.warn(noDeadLetters)
-		}
-		return nil
+	if d.asJSON {
+		return printJSON(d.out, objects)
 	}
-	w := tabwriter.NewWriter(d.out, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(w, "ID\tAT\tSUBJECT\tREASON")
-	for _, l := range list {
-		fmt.Fprintf(w, "%s\t%s\t%s\t%s\n", escapeControls(l.ID), l.At.Format(time.RFC3339),
-			escapeControls(l.Subject), escapeControls(l.Reason))
-	}
-	return w.Flush()
+	return d.printTable(rows, len(r.DeadLetters.Gaps) == 0)
 }
