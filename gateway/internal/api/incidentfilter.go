@@ -102,6 +102,7 @@ func (in incident) concerns(nodes map[graph.ID]bool) bool {
 }
 
 // matchNodes returns the nodes of some incidents that have a text in any of their names, and those that have an owner.
+// The owner of a job answers for the data stores that it writes, too.
 func (a *runAnalysis) matchNodes(
 	ctx context.Context, incidents []incident, text, owner string,
 ) (named, owned map[graph.ID]bool, _ error) {
@@ -114,6 +115,20 @@ func (a *runAnalysis) matchNodes(
 	}
 	ctx, cancel := a.readContext(ctx)
 	defer cancel()
+	var writers map[graph.ID][]graph.ID
+	if owner != "" {
+		isJob := func(id graph.ID) bool { return id.Kind() == graph.ProcessKind }
+		stores := slices.DeleteFunc(slices.Clone(ids), isJob)
+		found, gaps, err := view.Uses(ctx, a.view, graph.SortedSet(stores), graph.Upstream)
+		if err != nil {
+			return nil, nil, err
+		}
+		writers, a.gaps = found, append(a.gaps, gaps...)
+		for _, jobs := range writers {
+			ids = append(ids, jobs...)
+		}
+	}
+
 	named, owned = map[graph.ID]bool{}, map[graph.ID]bool{}
 	gaps, err := a.view.Nodes(ctx, graph.SortedSet(ids), 0, func(n view.Node) error {
 		for name := range reported.Names(&n) {
@@ -123,6 +138,9 @@ func (a *runAnalysis) matchNodes(
 		return nil
 	})
 	a.gaps = append(a.gaps, gaps...)
+	for store, jobs := range writers {
+		owned[store] = owned[store] || slices.ContainsFunc(jobs, func(job graph.ID) bool { return owned[job] })
+	}
 	return named, owned, err
 }
 
