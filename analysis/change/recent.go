@@ -11,6 +11,69 @@ import (
 	"headwater/graph/view"
 )
 
+// A Class says what a change has done to its node.
+type Class struct {
+	Kind view.ChangeKind
+	// Cosmetic is set if the node means what it did before. It is nil if the change was not examined.
+	Cosmetic *bool
+}
+
+// Classify returns the class of each of the latest changes of the view now. It examines only so many modifications for
+// being cosmetic, since each needs views of its own, and none after a gap.
+//
+// A store lists the first report about a data store as an addition. If that is a declaration about a data store which
+// jobs had mentioned before, its class is a modification.
+func Classify(
+	ctx context.Context, reader view.Reader, now view.View, changes []view.Change, modifications int,
+) (classes []Class, gaps []view.Gap, err error) {
+	declared, gaps, err := declaredAdditions(ctx, now, changes)
+	if err != nil {
+		return nil, nil, err
+	}
+	for _, c := range changes {
+		class, isWanted := Class{Kind: c.Kind}, declared[c.Node]
+		if c.Kind == view.ChangeModified {
+			isWanted = modifications > 0 && len(gaps) == 0
+			modifications--
+		} else {
+			class.Cosmetic = new(false)
+		}
+		if isWanted {
+			u, more, err := examineUpdate(ctx, reader, c.Node, c.Time)
+			if err != nil {
+				return nil, nil, err
+			}
+			if u.existed {
+				class.Kind = view.ChangeModified
+			}
+			if len(more) == 0 {
+				class.Cosmetic = new(!u.matters && u.before != 0)
+			}
+			gaps = append(gaps, more...)
+		}
+		classes = append(classes, class)
+	}
+	return classes, gaps, nil
+}
+
+// declaredAdditions returns the added data stores about which something is declared.
+func declaredAdditions(
+	ctx context.Context, now view.View, changes []view.Change,
+) (map[graph.ID]bool, []view.Gap, error) {
+	var added []graph.ID
+	for _, c := range changes {
+		if c.Kind == view.ChangeAdded && c.Node.Kind() == graph.DataStoreKind {
+			added = append(added, c.Node)
+		}
+	}
+	declared := map[graph.ID]bool{}
+	gaps, err := now.Nodes(ctx, graph.SortedSet(added), 0, func(n view.Node) error {
+		declared[n.ID] = len(n.Declared) > 0
+		return nil
+	})
+	return declared, gaps, err
+}
+
 // Meaningful dates each modified node by its last change of meaning, and returns all, the latest first. A node that has had none
 // counts as added.
 func Meaningful(ctx context.Context, reader view.Reader, changes []view.Change) (_ []view.Change, gaps []view.Gap, err error) {
@@ -39,8 +102,9 @@ func Meaningful(ctx context.Context, reader view.Reader, changes []view.Change) 
 
 // An update is what a source has done to a node at one time. before is the time of the last one before it, or 0.
 type update struct {
-	matters bool
-	before  int64
+	// existed is set if the node was known before.
+	existed, matters bool
+	before           int64
 }
 
 // A state is a node at one time. node is nil if it did not exist.
@@ -54,9 +118,10 @@ func examineUpdate(ctx context.Context, reader view.Reader, id graph.ID, at int6
 	if err != nil || was.node == nil {
 		return u, gaps, err
 	}
+	u.existed = true
 	now, more, err := stateAt(ctx, reader, id, at+int64(Instant))
 	if gaps = append(gaps, more...); err != nil || now.node == nil {
-		return update{matters: true}, gaps, err
+		return update{existed: true, matters: true}, gaps, err
 	}
 
 	isDeclared := len(now.node.Declared) != len(was.node.Declared)
@@ -64,7 +129,7 @@ func examineUpdate(ctx context.Context, reader view.Reader, id graph.ID, at int6
 		isDeclared = isDeclared || v.From == at && graph.IsDeclaration(key.Origin)
 	}
 	if len(was.versions) == 0 {
-		return update{matters: isDeclared}, gaps, nil
+		return update{existed: true, matters: isDeclared}, gaps, nil
 	}
 
 	// Only a source that has reported before can change anything. A new one adds what was not known.

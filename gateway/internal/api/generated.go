@@ -1433,6 +1433,11 @@ type RecentChange {
   time: DateTime! @filtered
   "What happened."
   kind: ChangeKind! @filtered
+  """
+  Whether the change leaves the meaning of the node as it was, as reformatted SQL does. Null if that is not known: for
+  restricted readers, while a region is unavailable, and after the first 500 modifications.
+  """
+  cosmetic: Boolean @filtered
   "If ` + "`" + `meaningful` + "`" + ` is set, the number of other examined nodes that were added together with this node."
   others: Int! @filtered
 }
@@ -2712,7 +2717,10 @@ input IncidentFilter {
   states: [IncidentState!]
   "Only incidents whose cause is of one of these types."
   kinds: [FindingKind!]
-  "Only incidents whose cause or a consequence is on a node with this owner. Case is ignored."
+  """
+  Only incidents whose cause or a consequence is on a node with this owner, or on a data store that a job with this
+  owner writes. Case is ignored.
+  """
   owner: String
   "Only incidents that are assigned to this person or team. Case is ignored."
   assignee: String
@@ -8061,6 +8069,8 @@ func (ec *executionContext) childFields_RecentChange(ctx context.Context, field 
 		return ec.fieldContext_RecentChange_time(ctx, field)
 	case "kind":
 		return ec.fieldContext_RecentChange_kind(ctx, field)
+	case "cosmetic":
+		return ec.fieldContext_RecentChange_cosmetic(ctx, field)
 	case "others":
 		return ec.fieldContext_RecentChange_others(ctx, field)
 	}
@@ -36003,6 +36013,29 @@ func (ec *executionContext) fieldContext_RecentChange_kind(_ context.Context, fi
 	return graphql.NewScalarFieldContext("RecentChange", field, false, false, "ChangeKind")
 }
 
+func (ec *executionContext) _RecentChange_cosmetic(ctx context.Context, field graphql.CollectedField, obj *recentChange) (ret graphql.Marshaler) {
+	return graphql.ResolveField(
+		ctx,
+		ec.OperationContext,
+		field,
+		func(ctx context.Context, field graphql.CollectedField) (*graphql.FieldContext, error) {
+			return ec.fieldContext_RecentChange_cosmetic(ctx, field)
+		},
+		func(ctx context.Context) (any, error) {
+			return obj.Cosmetic, nil
+		},
+		nil,
+		func(ctx context.Context, selections ast.SelectionSet, v *bool) graphql.Marshaler {
+			return ec.marshalOBoolean2ᚖbool(ctx, selections, v)
+		},
+		true,
+		false,
+	)
+}
+func (ec *executionContext) fieldContext_RecentChange_cosmetic(_ context.Context, field graphql.CollectedField) (fc *graphql.FieldContext, err error) {
+	return graphql.NewScalarFieldContext("RecentChange", field, false, false, "Boolean")
+}
+
 func (ec *executionContext) _RecentChange_others(ctx context.Context, field graphql.CollectedField, obj *recentChange) (ret graphql.Marshaler) {
 	return graphql.ResolveField(
 		ctx,
@@ -55002,6 +55035,11 @@ func (ec *executionContext) _RecentChange(ctx context.Context, sel ast.Selection
 		case "kind":
 			out.Values[i] = ec._RecentChange_kind(ctx, field, obj)
 			if out.Values[i] == graphql.Null {
+				out.Invalids++
+			}
+		case "cosmetic":
+			out.Values[i] = ec._RecentChange_cosmetic(ctx, field, obj)
+			if out.Values[i] == graphql.RequiredNull {
 				out.Invalids++
 			}
 		case "others":

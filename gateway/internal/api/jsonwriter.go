@@ -128,6 +128,14 @@ func writeEnum[T ~string](w *jsonWriter, v *T) {
 	w.string(string(*v))
 }
 
+func (w *jsonWriter) optionalBool(v *bool) {
+	if v == nil {
+		w.null()
+		return
+	}
+	w.bool(*v)
+}
+
 func (w *jsonWriter) optionalFloat(v *float64) {
 	if v == nil {
 		w.null()

@@ -664,7 +664,8 @@ type IncidentFilter struct {
 	States []IncidentState `json:"states"`
 	// Only incidents whose cause is of one of these types.
 	Kinds []FindingKind `json:"kinds"`
-	// Only incidents whose cause or a consequence is on a node with this owner. Case is ignored.
+	// Only incidents whose cause or a consequence is on a node with this owner, or on a data store that a job with this
+	// owner writes. Case is ignored.
 	Owner *string `json:"owner"`
 	// Only incidents that are assigned to this person or team. Case is ignored.
 	Assignee *string `json:"assignee"`

@@ -2,11 +2,8 @@ package api
 
 import (
 	"context"
-	"errors"
 	"fmt"
-	"maps"
 	"slices"
-	"time"
 
 	"headwater/analysis/change"
 	"headwater/graph"
@@ -15,10 +12,13 @@ import (
 
 // A recentChange implements the GraphQL type RecentChange.
 type recentChange struct {
-	Node   node
-	Time   Time
-	Kind   ChangeKind
-	Others int
+	Node     node
+	Time     Time
+	Kind     ChangeKind
+	Cosmetic *bool
+	Others   int
+
+	id graph.ID
 }
 
 // Limits of the nodes that are examined for changes of meaning. Each needs views of its own.
@@ -36,76 +36,78 @@ func (q *query) RecentChanges(ctx context.Context, first int, meaningful bool) (
 	}
 	readCtx, cancel := s.readContext(ctx)
 	defer cancel()
-	examined := first
-	if meaningful {
-		examined = min(examinedPerChange*first, maxExaminedChanges)
-	}
-	changes, gaps, err := v.Changes(readCtx, examined)
-	if err == nil && len(s.denied) == 0 { // the past is read without the policy
-		err = markEdited(readCtx, s.untracked().Reader, v, changes)
-	}
-	others := make([]int, len(changes))
-	if err == nil && meaningful {
-		var more []view.Gap
-		if len(s.denied) == 0 { // the past is read without the policy
-			changes, more, err = change.Meaningful(readCtx, s.untracked().Reader, changes)
-		}
-		changes, others = change.Together(changes)
-		changes, gaps = changes[:min(len(changes), first)], append(gaps, more...)
-	}
+	markCosmetic := selected(ctx).at("changes").has("cosmetic")
+	changes, gaps, err := listChanges(readCtx, s, v, first, meaningful, markCosmetic)
 	if err != nil {
 		return nil, fmt.Errorf("recent changes: %w", err)
 	}
 	ids := make([]graph.ID, len(changes))
 	for i, c := range changes {
-		ids[i] = c.Node
+		ids[i] = c.id
 	}
 	list, more, err := newNodeList(readCtx, s, v, selected(ctx).at("changes").at("node"), ids)
 	if err != nil {
 		return nil, fmt.Errorf("recent changes: %w", err)
 	}
-	answer := &RecentChanges{Changes: []*recentChange{}, Gaps: s.gapPointers(v.gaps, gaps, more)}
-	for i, c := range changes {
-		answer.Changes = append(answer.Changes, &recentChange{list.typed(c.Node), Time(c.Time), changeKind(c.Kind), others[i]})
+	for _, c := range changes {
+		c.Node = list.typed(c.id)
 	}
+	answer := &RecentChanges{Changes: changes, Gaps: s.gapPointers(v.gaps, gaps, more)}
 	answer.Complete = len(answer.Gaps) == 0
 	answer.Doubts, answer.Certain, err = s.doubts(ctx, v, basis{complete: answer.Complete, gaps: gapValues(answer.Gaps)})
 	return answer, err
 }
 
-// markEdited changes additions to modifications where the first report about a data store is a declaration, although
-// the data store existed before. That is so if only the jobs that read or write it had mentioned it.
-func markEdited(ctx context.Context, reader view.Reader, v view.View, changes []view.Change) error {
-	added := map[graph.ID]*view.Change{}
-	for i, c := range changes {
-		if c.Kind == view.ChangeAdded && c.Node.Kind() == graph.DataStoreKind {
-			added[c.Node] = &changes[i]
-		}
+// listChanges returns the recent changes without their nodes. Cosmetic ones are left out if meaningful is set, and
+// otherwise marked if markCosmetic is.
+func listChanges(
+	ctx context.Context, s *session, v view.View, first int, meaningful, markCosmetic bool,
+) ([]*recentChange, []view.Gap, error) {
+	// A restricted reader's view withholds SQL and columns, so a change of these would look cosmetic.
+	canCompare := len(s.denied) == 0
+	count, marked := first, 0
+	if meaningful {
+		count = min(examinedPerChange*first, maxExaminedChanges)
+	} else if markCosmetic && canCompare {
+		marked = maxExaminedChanges
 	}
-	var declared []*view.Change
-	_, err := v.Nodes(ctx, slices.Collect(maps.Keys(added)), 0, func(n view.Node) error {
-		if c := added[n.ID]; c != nil && len(n.Declared) > 0 {
-			declared = append(declared, c)
-		}
-		return nil
-	})
+	changes, gaps, err := v.Changes(ctx, count)
 	if err != nil {
-		return err
+		return nil, nil, err
 	}
-	for _, c := range declared {
-		before, err := reader.View(ctx, view.At{AsOf: time.Unix(0, c.Time-1)})
-		if err != nil {
-			return err
+	classes, more, err := change.Classify(ctx, s.past(), v, changes, marked)
+	if err != nil {
+		return nil, nil, err
+	}
+	gaps = append(gaps, more...)
+	changes = slices.Clone(changes)
+	for i := range changes {
+		changes[i].Kind = classes[i].Kind
+	}
+
+	others := make([]int, len(changes))
+	if meaningful {
+		if canCompare {
+			if changes, more, err = change.Meaningful(ctx, s.past(), changes); err != nil {
+				return nil, nil, err
+			}
+			gaps = append(gaps, more...)
 		}
-		_, err = before.Nodes(ctx, []graph.ID{c.Node}, 0, func(view.Node) error {
-			c.Kind = view.ChangeModified
-			return nil
-		})
-		if err := errors.Join(err, before.Close()); err != nil {
-			return err
+		changes, others = change.Together(changes)
+		changes = changes[:min(len(changes), first)]
+	}
+
+	list := make([]*recentChange, len(changes))
+	for i, c := range changes {
+		list[i] = &recentChange{id: c.Node, Time: Time(c.Time), Kind: changeKind(c.Kind), Others: others[i]}
+		switch {
+		case c.Kind != view.ChangeModified, meaningful && canCompare && len(gaps) == 0:
+			list[i].Cosmetic = new(false)
+		case !meaningful && canCompare:
+			list[i].Cosmetic = classes[i].Cosmetic
 		}
 	}
-	return nil
+	return list, gaps, nil
 }
 
 func changeKind(k view.ChangeKind) ChangeKind {

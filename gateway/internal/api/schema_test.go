@@ -62,7 +62,7 @@ const queryOfEveryField = `query($ds: NodeRef!, $col: NodeRef!, $job: NodeRef!, 
 	combinedLineage(of: [$ds, $job]) { complete }
 	overview(by: SCHEMA, open: ["eu"]) { ...graph dataStores { id } complete certain doubts { ...doubt } gaps { region reason } }
 	paths(from: $from, to: $ds, first: 2) { paths nodes { ...all } complete certain doubts { ...doubt } gaps { region reason } }
-	recentChanges(first: 1) { changes { node { id } time kind others } complete certain doubts { ...doubt } gaps { region reason } }
+	recentChanges(first: 1) { changes { node { id } time kind cosmetic others } complete certain doubts { ...doubt } gaps { region reason } }
 	usage(of: $ds) { from logged reads readsOfUnknownColumns users lastRead days { day reads } columns { path reads } traced { kind }
 		complete certain doubts { ...doubt } gaps { region } }
 	reads(of: $ds) { from audited readers { user dataStore { id } tags reads lastRead } next complete certain doubts { ...doubt } gaps { region }

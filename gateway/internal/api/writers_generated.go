@@ -2108,6 +2108,8 @@ func recentChangeField(ctx context.Context, f graphql.CollectedField) fieldWrite
 		return func(w *jsonWriter, v *recentChange) { w.time(v.Time) }
 	case "kind":
 		return func(w *jsonWriter, v *recentChange) { w.changeKind(v.Kind) }
+	case "cosmetic":
+		return func(w *jsonWriter, v *recentChange) { w.optionalBool(v.Cosmetic) }
 	case "others":
 		return func(w *jsonWriter, v *recentChange) { w.int(v.Others) }
 	}

@@ -14,6 +14,7 @@ import (
 // leafMethods has the method of jsonWriter for each Go type that leaves of the schema are bound to.
 var leafMethods = map[string]string{
 	"bool":                                  "bool",
+	"*bool":                                 "optionalBool",
 	"float64":                               "float",
 	"*float64":                              "optionalFloat",
 	"int":                                   "int",

@@ -20,9 +20,7 @@ export function Changes() {
   const [first, grow] = useLength(['changes', every], 40)
   const result = useApi(RecentChangesDocument, {first, meaningful: !every}, {keep: true, refresh: 15_000})
   const found = result.data?.recentChanges.changes ?? []
-  const isSifted = result.data?.recentChanges.gaps.length === 0 // the server needs all regions to tell what is cosmetic
-  const sifted = useApi(RecentChangesDocument, {first, meaningful: true}, {enabled: every, refresh: 15_000}).data?.recentChanges
-  const isCosmetic = (c: Change) => every && c.kind === 'MODIFIED' && sifted?.gaps.length === 0 && !sifted.changes.some(o => o.node.id === c.node.id && o.time >= c.time)
+  const isSifted = found.every(c => c.cosmetic !== null)
   const missing = missingFrom(result)
   // A directory lists the services of all applications. It stays if it heads nodes that were added together.
   const listed = found.filter(c => every || kindOf(c.node) !== 'DIRECTORY' || c.others > 0)
@@ -44,7 +42,7 @@ export function Changes() {
       {[...days].map(([day, changes]) => (
         <section key={day}>
           <h3>{dayName(day)}</h3>
-          <ul>{changes.map(c => <li key={c.node.id}><Row change={c} />{isCosmetic(c) && <small className="cosmetic">{t('cosmeticChange')}</small>}{c.others > 0 && <button className="link together" onClick={() => setEvery(true)}>{t('addedWith', c.others)}</button>}</li>)}</ul>
+          <ul>{changes.map(c => <li key={c.node.id}><Row change={c} />{c.cosmetic && <small className="cosmetic">{t('cosmeticChange')}</small>}{c.others > 0 && <button className="link together" onClick={() => setEvery(true)}>{t('addedWith', c.others)}</button>}</li>)}</ul>
         </section>
       ))}
       {found.length >= first && <p>{t('moreChanges')} <More left={null} length={first} grow={grow} /></p>}

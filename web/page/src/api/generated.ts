@@ -409,7 +409,10 @@ export type IncidentFilter = {
   name?: string | null | undefined;
   /** Only incidents whose cause or a consequence is on this job, or on this data store or a job that writes it. */
   of?: NodeRef | null | undefined;
-  /** Only incidents whose cause or a consequence is on a node with this owner. Case is ignored. */
+  /**
+   * Only incidents whose cause or a consequence is on a node with this owner, or on a data store that a job with this
+   * owner writes. Case is ignored.
+   */
   owner?: string | null | undefined;
   /**
    * Only incidents in one of these states. ACKNOWLEDGED includes those that are muted too. RESOLVED needs the argument
@@ -1523,7 +1526,7 @@ export type RecentChangesQueryVariables = Exact<{
 }>;
 
 
-export type RecentChangesQuery = { recentChanges: { changes: Array<{ time: string, kind: ChangeKind, others: number, node:
+export type RecentChangesQuery = { recentChanges: { changes: Array<{ time: string, kind: ChangeKind, cosmetic: boolean | null, others: number, node:
         | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
         | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
         | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, writes: Array<{ name: string, restricted: boolean, storeKind: string }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
@@ -4933,6 +4936,7 @@ export const RecentChangesDocument = new TypedDocumentString(`
     changes {
       time
       kind
+      cosmetic
       others
       node {
         ...NodeSummary
