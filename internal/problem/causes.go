@@ -5,7 +5,7 @@ var causes = []*causeEntry{
 	missingPackage, missingValue, missingColumns, needsExternalModels, sessionSetting, clientSetting,
 	needsManifest, missingModel, missingFile, columnMismatch, template, templateNeedsRule, runTime, computedInReport,
 	unsupportedFile, unknownTarget, throughRoutines, unknownOrigin, unsupportedCode, needsRule, incompleteRule, syntax,
-	failedJob, duplicate, changedJob, failingSource, needsAuditLog, notConnected, timedOut, fixedLimit,
+	failedJob, duplicate, changedJob, failingSource, needsAuditLog, logLacksDays, notConnected, timedOut, fixedLimit,
 	incompleteAnswer, otherNeedsRule, wrongRule, notReadable, needsJobSQL, other,
 }
 
@@ -287,6 +287,15 @@ var (
 			en:   "Connect the HDFS audit log.",
 			ja:   "HDFS の監査ログを接続してください。",
 			zh:   "请接入 HDFS 审计日志。",
+		},
+	}
+	logLacksDays = &causeEntry{
+		kind: "NOT_CONNECTED",
+		remedy: message{
+			name: "LOAD_MISSING_DAYS",
+			en:   "Load the query log of the missing days, or ask about a period that the log covers.",
+			ja:   "欠けている日のクエリログを読み込むか、ログのある期間を指定して問い合わせてください。",
+			zh:   "请加载缺失日期的查询日志，或查询日志已覆盖的时段。",
 		},
 	}
 	needsJobSQL = &causeEntry{

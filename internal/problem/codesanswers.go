@@ -155,9 +155,13 @@ var (
 		"このタグの読み取りの記録はありません。記録されるのは、接続済みクエリログにあるタグ付きテーブルの読み取りだけです",
 		"没有此标签的读取记录；Headwater 只记录已接入的查询日志中对带标签表的读取")
 	TagUnlogged = define("TAG_UNLOGGED", notConnected,
-		"query logs miss some or all of this period for %s of the tables with this tag, so there may be more reads",
-		"このタグの付いたテーブルのうち {0} 件は、期間の一部または全部でクエリログがないため、他にも読み取りがある可能性があります",
-		"带有此标签的表中，有 {0} 张在部分或全部时段没有查询日志，可能还有其他读取")
+		"no query log covers %s of the tables with this tag in this period, so there may be more reads",
+		"このタグの付いたテーブルのうち {0} 件は、この期間のクエリログがないため、他にも読み取りがある可能性があります",
+		"带有此标签的表中，有 {0} 张在此期间没有查询日志，可能还有其他读取")
+	TagPartlyLogged = define("TAG_PARTLY_LOGGED", logLacksDays,
+		"the query log lacks some days of this period for %s of the tables with this tag, so there may be more reads",
+		"このタグの付いたテーブルのうち {0} 件は、クエリログに欠けている日があるため、他にも読み取りがある可能性があります",
+		"带有此标签的表中，有 {0} 张的查询日志缺少此期间的部分日期，可能还有其他读取")
 	RowsUnlogged = define("ROWS_UNLOGGED", notConnected,
 		"no query log covers %s of the listed items, so people may still be querying them",
 		"{0} 行はクエリログの対象外のため、実際には読まれている可能性があります",

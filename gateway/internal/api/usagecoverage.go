@@ -29,16 +29,17 @@ func (q *query) basisOfReadsOfTag(ctx context.Context, a *usageAnswer, question 
 	// The log of the last day may not have been sent yet.
 	const day = 24 * time.Hour
 	end := slices.MinFunc([]time.Time{question.To, s.now()}, time.Time.Compare)
-	enough, logged := max(1, int(end.Sub(a.From.Truncate(day))/day)), map[string]bool{}
+	enough, loggedDays := max(1, int(end.Sub(a.From.Truncate(day))/day)), map[string]int{}
 	for _, c := range a.Covered {
-		logged[c.Namespace] = logged[c.Namespace] || c.Days >= enough
+		loggedDays[c.Namespace] = max(loggedDays[c.Namespace], c.Days)
 	}
 
+	// Find the tables with the tag, and how many days of the period their logs have.
 	name, value, hasValue := strings.Cut(question.Tag, "=")
 	isAsked := func(m tags.Mark) bool {
 		return strings.EqualFold(m.Name, name) && (!hasValue || strings.EqualFold(m.Value, value))
 	}
-	var tagged, unlogged []graph.ID
+	var tagged, unlogged, partlyLogged []graph.ID
 	for id, marks := range index.All() {
 		if id.Kind() == graph.DataStoreKind && slices.ContainsFunc(marks, isAsked) {
 			tagged = append(tagged, id.Base())
@@ -51,17 +52,26 @@ func (q *query) basisOfReadsOfTag(ctx context.Context, a *usageAnswer, question 
 	ctx, cancel := s.readContext(ctx)
 	defer cancel()
 	gaps, err := v.Nodes(ctx, graph.SortedSet(tagged), view.WantBrief, func(n view.Node) error {
-		isLogged := func(n graph.Name) bool { return logged[n.Namespace] }
-		hasLog := isLogged(n.Name) || slices.ContainsFunc(n.Aliases, isLogged)
-		if n.Deleted == 0 && report.IsStorage(n.Facts.Kind) && !hasLog {
+		days := loggedDays[n.Name.Namespace]
+		for _, alias := range n.Aliases {
+			days = max(days, loggedDays[alias.Namespace])
+		}
+		switch {
+		case n.Deleted != 0 || !report.IsStorage(n.Facts.Kind):
+		case days == 0:
 			unlogged = append(unlogged, n.ID)
+		case days < enough:
+			partlyLogged = append(partlyLogged, n.ID)
 		}
 		return nil
 	})
 	b.gaps = append(b.gaps, gaps...)
-	if count := len(unlogged); count > 0 {
-		named := unlogged[:min(count, maxUnloggedNamed)]
-		b.own = append(b.own, doubt.OfProblem(doubt.NoLog, named, problem.TagUnlogged.New(count)))
+	addDoubt := func(tables []graph.ID, why problem.Value) {
+		if len(tables) > 0 {
+			b.own = append(b.own, doubt.OfProblem(doubt.NoLog, tables[:min(len(tables), maxUnloggedNamed)], why))
+		}
 	}
+	addDoubt(unlogged, problem.TagUnlogged.New(len(unlogged)))
+	addDoubt(partlyLogged, problem.TagPartlyLogged.New(len(partlyLogged)))
 	return b, err
 }
