@@ -100,9 +100,6 @@ func inspectTypes(ctx context.Context, code *script.Script, altered []alteration
 	return f
 }
 
-// orderings are the comparisons for which a text and a number do not go together.
-var orderings = []string{"<", "<=", ">", ">=", "BETWEEN"}
-
 // typedBy returns the places at which a column of some name gives an expression its type.
 func typedBy(e syntax.Expr, column string) (at []syntax.Span) {
 	var results []syntax.Expr
@@ -143,12 +140,28 @@ func misuses(code *script.Script, column string, now family) (at []syntax.Span) 
 			at = append(at, typedBy(e, column)...)
 		}
 	}
+
+	// Either side of a comparison may be the literal.
+	compare := func(operator string, left syntax.Expr, right ...syntax.Expr) {
+		for _, e := range right {
+			if rejectsLiteral(code.Dialect, operator, now, e) {
+				at = append(at, typedBy(left, column)...)
+			} else if rejectsLiteral(code.Dialect, operator, now, left) {
+				at = append(at, typedBy(e, column)...)
+			}
+		}
+	}
 	for _, statement := range code.Script.Statements {
 		syntax.Inspect(statement, func(n syntax.Node) bool {
 			switch x := n.(type) {
 			case *syntax.Op:
-				if check(x.Op, x.Args); now == text && slices.Contains(orderings, x.Op) && slices.ContainsFunc(x.Args, isNumber) {
-					check("*", x.Args)
+				check(x.Op, x.Args)
+				if len(x.Args) > 1 {
+					compare(x.Op, x.Args[0], x.Args[1:]...)
+				}
+			case *syntax.Case:
+				for _, w := range x.Whens {
+					compare("=", x.Operand, w.Cond)
 				}
 			case *syntax.Call:
 				if check(x.Func, x.Args); now == text && x.Func == "COALESCE" && slices.ContainsFunc(x.Args, isNumber) {

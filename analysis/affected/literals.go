@@ -1,0 +1,64 @@
+package affected
+
+// This file says which literals a column can be compared with after its type has changed.
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"headwater/ingest/sql/syntax"
+)
+
+var (
+	equalities = []string{"=", "==", "<>", "!=", "<=>", "IN", "IS DISTINCT FROM"}
+	orderings  = []string{"<", "<=", ">", ">=", "BETWEEN"}
+)
+
+// refusedStrings has the families that a dialect never compares with a string literal. Other dialects read the string
+// as a value of the column's type.
+var refusedStrings = map[string][]family{
+	"trino": {number, date}, "presto": {number, date}, "athena": {number, date}, "bigquery": {number},
+}
+
+// namedDates are the strings without digits that PostgreSQL reads as dates.
+var namedDates = []string{"epoch", "infinity", "-infinity", "now", "today", "tomorrow", "yesterday"}
+
+// rejectsLiteral reports whether an expression is a literal that an operator cannot compare with values of a family,
+// unless the database converts them.
+func rejectsLiteral(dialect, operator string, values family, e syntax.Expr) bool {
+	isEquality := slices.Contains(equalities, operator)
+	if sign, ok := e.(*syntax.Op); ok && sign.Op == "-" && len(sign.Args) == 1 {
+		e = sign.Args[0]
+	}
+	l, ok := e.(*syntax.Literal)
+	if !ok || !isEquality && !slices.Contains(orderings, operator) {
+		return false
+	}
+	switch {
+	case l.Kind == "STRING":
+		return slices.Contains(refusedStrings[dialect], values) || !mayBeValueOf(values, l.Value)
+	case values == text && isEquality && dialect == "duckdb": // it converts the column to the literal's type
+		return false
+	case l.Kind == "NUMBER":
+		return values == text || values == date && dialect != "clickhouse" // whose times are numbers too
+	case l.Kind == "DATE" || l.Kind == "TIMESTAMP":
+		return values != date
+	}
+	return false
+}
+
+// mayBeValueOf reports whether a string may spell a value of a family. One with a placeholder may spell anything.
+func mayBeValueOf(f family, s string) bool {
+	s = strings.ToLower(strings.TrimSpace(s))
+	switch {
+	case strings.ContainsAny(s, "{$%?"):
+		return true
+	case f == number:
+		_, err := strconv.ParseFloat(s, 64)
+		return err == nil
+	case f == date:
+		return strings.ContainsAny(s, "0123456789") || slices.Contains(namedDates, s)
+	}
+	return true
+}
