@@ -230,21 +230,6 @@ func (s *scanner) unreadOf(name string, f *file, a *account) (list []ingest.Unre
 	return list
 }
 
-// dropConstant matches the assignment of a string that does nothing but drop tables or views.
-var dropConstant = regexp.MustCompile(`(?im)^[ \t]*\w+ *= *\(?\s*f?["']+` +
-	`(\s*drop\s+(table|view)\s+(if\s+exists\s+)?[\w.{}]+(\s+(cascade|purge))?\s*;?)+\s*["']+\s*\)?[ \t\r]*(#.*)?$`)
-
-// withoutDropConstants empties such assignments in a Python program, and keeps its lines. They move no data, so they
-// hide no lineage whether or not they run.
-func withoutDropConstants(file, code string) string {
-	if !hasExtension(file, ".py") {
-		return code
-	}
-	return dropConstant.ReplaceAllStringFunc(code, func(assignment string) string {
-		return strings.Repeat("\n", strings.Count(assignment, "\n"))
-	})
-}
-
 // dateCommand matches the output of date within a word of a script.
 var dateCommand = regexp.MustCompile("\\$\\(date\\b[^()\\n]*\\)|`date\\b[^`\\n]*`")
 
