@@ -8,7 +8,7 @@ let browser: Browser, page: Page, server: Server
 
 beforeAll(async () => {
   ;[browser, server] = await Promise.all([launchBrowser(), startServer('demo')])
-  page = await browser.newPage({viewport: {width: 1440, height: 900}, locale: 'en-US'})
+  page = await browser.newPage({viewport: {width: 1440, height: 900}, locale: 'en-US', timezoneId: 'UTC'})
   page.setDefaultTimeout(patience / 4)
 }, 3 * patience)
 
@@ -33,11 +33,12 @@ async function checkBothThemes(state: string): Promise<void> {
 test('a suspected change and a changed job both lead to the difference in the SQL', slow, async () => {
   for (const name of ['internal.report.daily_revenue', 'orders_daily.dws_order_revenue']) {
     await open(`about=${name}`)
-    await page
+    const change = page
       .locator(name.startsWith('internal') ? '.why' : '.facts')
       .getByRole('link', {name: 'Show the change'})
       .first()
-      .click()
+    expect(await change.evaluate(a => getComputedStyle(a).textDecorationLine)).toBe('underline')
+    await change.click()
     await page.locator('.cm-deletedChunk', {hasText: 'gross_amount'}).first().waitFor()
     expect((await page.getByText('What changed in the SQL').boundingBox())!.y).toBeLessThan(400)
   }
@@ -54,6 +55,18 @@ test('a backfill is planned from the actions of a table that is not late', slow,
   await checkBothThemes('backfill')
 })
 
+test('a rule has a preview among the actions of a table', slow, async () => {
+  await open('about=ads.stock_forecast')
+  await button('Actions').click()
+  await page.locator('summary', {hasText: 'Watch'}).click()
+  await page
+    .getByRole('group', {name: 'Preview'})
+    .getByText(/stock_forecast/)
+    .first()
+    .waitFor()
+  await checkBothThemes('watch')
+})
+
 test('a column in the results opens that column, whose impact begins with doubts and owners', slow, async () => {
   await open('find=email&kind=COLUMN&filter=email')
   await link('crm.users.email').click()
@@ -63,6 +76,7 @@ test('a column in the results opens that column, whose impact begins with doubts
     .getByRole('button', {name: /^No owner \d+/})
     .click()
   await see(/^Showing \d+ of \d+ affected/)
+  await page.getByRole('heading', {level: 1, name: /^Impact crm\.users\.email · \w+$/}).waitFor()
   await checkBothThemes('impact')
 })
 
@@ -81,7 +95,11 @@ test('a deadline is added, changed and removed on the page of deadlines', slow, 
   await page.getByLabel('Table or job').fill('daily_revenue')
   await button(/^report\.daily_revenue /).click()
   await page.getByLabel('Deadline', {exact: true}).fill('00:01')
+  await page.getByLabel('Time zone').fill('Asia/Kolkata')
+  await see('Next due at 18:31 in UTC')
   await checkBothThemes('new-deadline')
+  await page.getByLabel('Time zone').fill('UTC')
+  await page.getByText('Next due at').waitFor({state: 'detached'})
   await button('Set deadline').click()
   const rows = page.locator('.states li')
   await expect

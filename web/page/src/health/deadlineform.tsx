@@ -2,12 +2,13 @@
 import {useState, type FormEvent, type ReactNode} from 'react'
 import {request, useApi} from '../api/client'
 import {DeadlineListDocument, RemoveDeadlineDocument, SetDeadlineDocument} from '../api/generated'
-import {t, timeZone} from '../messages'
+import {formatClock, t, timeZone} from '../messages'
 import {missingFrom} from '../missing'
 import {Notes} from '../state'
 import {useChange} from './change'
 import {nameOfDeadline} from './format'
 import {word} from './words'
+import {nextTime} from './zone'
 
 interface Props {
   node: {id: string; name: string}
@@ -41,16 +42,10 @@ export function DeadlineForm({node, name: wanted, done}: Props): ReactNode {
         done?.(null)
       }),
     )
-  const isCron = own?.at?.includes(' ')
   return (
     <>
       <form key={own?.name} onSubmit={submit}>
-        <label>
-          {t('deadline')} <input type={isCron ? 'text' : 'time'} name="at" defaultValue={own?.at ?? ''} />
-        </label>
-        <label>
-          {t('timeZone')} <input name="timeZone" defaultValue={own?.timeZone ?? timeZone} required />
-        </label>
+        <TimeFields at={own?.at ?? ''} zone={own?.timeZone ?? timeZone} />
         <label>
           {t('priority')}{' '}
           <select name="priority" defaultValue={own?.priority ?? 'P2'}>
@@ -77,6 +72,27 @@ export function DeadlineForm({node, name: wanted, done}: Props): ReactNode {
         )}
       </form>
       {change.failure}
+    </>
+  )
+}
+
+/** Asks for a time and its zone. The page shows all times in the reader's zone, so this one is converted too. */
+function TimeFields(saved: {at: string; zone: string}): ReactNode {
+  const [at, setAt] = useState(saved.at)
+  const [zone, setZone] = useState(saved.zone)
+  const [now] = useState(Date.now)
+  const next = zone === timeZone ? null : nextTime(at, zone, now)
+  const isCron = saved.at.includes(' ')
+  return (
+    <>
+      <label>
+        {t('deadline')}{' '}
+        <input type={isCron ? 'text' : 'time'} name="at" value={at} onChange={e => setAt(e.target.value)} />
+      </label>
+      <label>
+        {t('timeZone')} <input name="timeZone" value={zone} onChange={e => setZone(e.target.value)} required />
+      </label>
+      {next !== null && <output className="quiet">{word('nextDue', formatClock(next), timeZone)}</output>}
     </>
   )
 }

@@ -1,7 +1,7 @@
 // Rules that send a message when something happens to a node.
-import {useState, type FormEvent, type ReactNode} from 'react'
+import {lazy, Suspense, useState, type FormEvent, type ReactNode} from 'react'
 import {request, useApi} from '../api/client'
-import {UnwatchDocument, WatchDocument, WatchesDocument, type NotificationRuleInput} from '../api/generated'
+import {UnwatchDocument, WatchDocument, WatchesDocument} from '../api/generated'
 import {serverUrl, shellWord} from '../copy'
 import {Command} from '../firststeps'
 import {t} from '../messages'
@@ -11,14 +11,14 @@ import {useChange} from './change'
 import {describeEvents, eventGroups, groupNames} from './events'
 import {word} from './words'
 
+const Preview = lazy(() => import('../operations/preview').then(m => ({default: m.Preview})))
+
 const receiverSetting = 'notify: [{name: on-call, kind: slack, urlFile: /etc/headwater/slack.url}]'
 
 interface Props {
   node: {id: string; namespace: string; name: string}
   /** Is called once a rule has been saved. */
   done?: () => void
-  /** Shows what a rule would send, before it is saved. */
-  preview?: (rule: NotificationRuleInput) => ReactNode
 }
 
 export function Watch({node}: Props): ReactNode {
@@ -31,8 +31,8 @@ export function Watch({node}: Props): ReactNode {
   )
 }
 
-/** Lists the rules for a node, and adds one. */
-export function WatchForm({node: {id, namespace, name}, done, preview}: Props): ReactNode {
+/** Lists the rules for a node, and adds one, with a preview of what it would have sent. */
+export function WatchForm({node: {id, namespace, name}, done}: Props): ReactNode {
   const [groups, setGroups] = useState(groupNames)
   const [upstream, setUpstream] = useState(true)
   const events = groups.flatMap(group => eventGroups[group])
@@ -97,7 +97,11 @@ export function WatchForm({node: {id, namespace, name}, done, preview}: Props): 
         </form>
       )}
       {change.failure}
-      {receivers?.[0] && events.length > 0 && preview?.({of: {id}, receiver: receivers[0].name, upstream, events})}
+      {receivers?.[0] && events.length > 0 && (
+        <Suspense>
+          <Preview name={name} rule={{of: {id}, receiver: receivers[0].name, upstream, events}} />
+        </Suspense>
+      )}
     </>
   )
 }

@@ -11,6 +11,7 @@ export const word = translator({
   history: ['Incident history', 'インシデントの履歴', '事件历史'],
   addDeadline: ['Add a deadline', '期限を追加', '添加截止时间'],
   editDeadline: ['Change or remove this deadline', 'この期限を変更・削除', '修改或删除此截止时间'],
+  nextDue: ['Next due at {0} in {1}', '次の期限は {1} の {0}', '下次截止时间为 {1} 的 {0}'],
   tableOrJob: ['Table or job', 'テーブルまたはジョブ', '表或作业'],
   events: ['Events', 'イベント', '事件'],
   failures: ['failed runs', '実行の失敗', '运行失败'],

@@ -45,12 +45,14 @@ export function Affected(): ReactNode {
   const shown = impact && filtered(impact, view)
   const hidden = impact && full.data ? full.data.impact.affected.length - impact.affected.length : 0
   const notes = result.error ? [] : missingFrom(result, {error: full.error, refetch: full.refetch})
+  const region = useHasRegions() && impact?.root.region
   if (hidden > 0) notes.push({kind: 'cut', text: t('indirectDown', hidden), action: () => show({selectOnly: false})})
   return (
     <main className="list affected">
       <Toolbar notes={notes} />
       <h1>
-        {t('impact')} {impact && <span className="quiet">{shownName(impact.root)}</span>}
+        {t('impact')}{' '}
+        {impact && <span className="quiet">{[shownName(impact.root), region].filter(Boolean).join(' · ')}</span>}
       </h1>
       <ChangeForm change={change} offered={changesOf(of)} />
       {!scope && (

@@ -1,15 +1,7 @@
-// The receivers of notifications, the messages sent to them, and the messages that a rule would cause.
+// The receivers of notifications, their rules, and the messages sent to them.
 import {useState, type ReactNode} from 'react'
 import {request, useApi} from '../api/client'
-import {
-  AlertPreviewDocument,
-  ReceiversDocument,
-  SentAlertsDocument,
-  UnwatchDocument,
-  type AlertFragment,
-  type NotificationRuleInput,
-  type ReceiversQuery,
-} from '../api/generated'
+import {ReceiversDocument, SentAlertsDocument, UnwatchDocument, type ReceiversQuery} from '../api/generated'
 import {DataTable, Status, Time} from '../datatable'
 import {useChange} from '../health/change'
 import {describeEvents} from '../health/events'
@@ -19,6 +11,7 @@ import {word as healthWord} from '../health/words'
 import {t} from '../messages'
 import {useHasRole} from '../roles'
 import {Answer, refresh} from './answer'
+import {Message, Preview} from './preview'
 import {word} from './words'
 
 const first = 100
@@ -100,18 +93,6 @@ function ReceiverState({receiver}: {receiver: ReceiversQuery['notificationReceiv
   return <Status tone={success ? 'good' : 'neutral'}>{word(success ? 'healthy' : 'unused')}</Status>
 }
 
-function Message({message: {title, lines}}: {message: AlertFragment}): ReactNode {
-  if (lines.length === 0) return title
-  return (
-    <details>
-      <summary>{title}</summary>
-      {lines.map((line, i) => (
-        <small key={i}>{line}</small>
-      ))}
-    </details>
-  )
-}
-
 function Rules({rules}: {rules: ReceiversQuery['notificationRules']}): ReactNode {
   const [previewed, setPreviewed] = useState('')
   const mayEdit = useHasRole('editor') !== false
@@ -155,41 +136,8 @@ function Rules({rules}: {rules: ReceiversQuery['notificationRules']}): ReactNode
       {change.failure}
       {previewed && <Preview name={previewed} />}
       {mayEdit && (
-        <NodePicker label={word('addRule')}>
-          {(node, close) => (
-            <WatchForm node={node} done={close} preview={rule => <Preview name={node.name} rule={rule} />} />
-          )}
-        </NodePicker>
+        <NodePicker label={word('addRule')}>{(node, close) => <WatchForm node={node} done={close} />}</NodePicker>
       )}
     </>
-  )
-}
-
-/** Shows the messages of a rule that is not saved yet, or else of the saved one with the name. */
-function Preview({name, rule}: {name: string; rule?: NotificationRuleInput}): ReactNode {
-  const result = useApi(AlertPreviewDocument, rule ? {rule} : {name})
-  return (
-    <Answer result={result}>
-      {({notificationDryRun: {messages, totalCount}}) => (
-        <>
-          <h2>{word('wouldSend', name, totalCount)}</h2>
-          {messages.length > 0 && (
-            <DataTable label={word('preview')} headings={[word('time'), word('message')]}>
-              {messages.toReversed().map((message, i) => (
-                <tr key={i}>
-                  <td>
-                    <Time at={message.time} />
-                  </td>
-                  <td>
-                    <Message message={message} />
-                  </td>
-                </tr>
-              ))}
-            </DataTable>
-          )}
-          {totalCount > messages.length && <p className="quiet">{word('newest', messages.length)}</p>}
-        </>
-      )}
-    </Answer>
   )
 }
