@@ -216,10 +216,10 @@ func (c *RegionConfig) settings() []setting {
 		{"init", "create the space in NebulaGraph, or update its schema, if necessary", &c.Init},
 		{"take-over", "if the data directory is empty, rebuild it from the NebulaGraph space, and stop the server that was writing to that space", &c.TakeOver},
 		{"store-no-tags",
-			"do not write the tags and edges meant for NebulaGraph's own tools, which account for half of all " +
+			"do not write the tags and edges meant for NebulaGraph's own tools, which account for most of the " +
 				"writes; changing this setting requires init", &c.StoreNoTags},
 		{"store-copies",
-			"maximum disk `size` of the local copies of names, metadata and columns; the rest is read from " +
+			"maximum disk `size` of the local copies of names and metadata; the rest is read from " +
 				"NebulaGraph. 0 means no limit", &c.StoreCopies},
 		{"store-redo",
 			"disk `size` for recent NebulaGraph writes, which are replayed if a storaged without wal_sync loses " +

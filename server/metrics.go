@@ -237,6 +237,12 @@ func newMetrics(s *Region) *metrics {
 		}
 		return 0
 	})
+	gauge("headwater_store_converting", "Whether the graph is being converted from the format of an earlier release.", func() float64 {
+		if s.Store.Converting() {
+			return 1
+		}
+		return 0
+	})
 	gauge("headwater_flows", "Edges in memory.", flows(func(st topology.Stats) float64 { return float64(st.Flows) }))
 	gauge("headwater_flow_memory_bytes", "Memory used by edges and nodes.", flows(func(st topology.Stats) float64 { return float64(st.FlowBytes + st.NodeBytes) }))
 	m.addNebula(s.nebula)

@@ -19,6 +19,7 @@ func (e *engine) Run(ctx context.Context, s *pebble.Store) {
 	var running sync.WaitGroup
 	running.Go(func() { e.repeat(ctx, "checking the space", e.newWatcher()) })
 	running.Go(func() { e.repeat(ctx, "writing a checkpoint of the directory", e.checkpointIfDue) })
+	running.Go(func() { e.repeat(ctx, "dropping the edge types of an earlier layout", e.dropUnpacked) })
 	if !e.opts.Local.Import && !e.opts.NoModel {
 		running.Go(func() {
 			e.repeat(ctx, "updating the tags and edges for users", func(ctx context.Context) error { return e.updateModel(ctx, s) })
@@ -66,7 +67,8 @@ func (e *engine) isUntidy(at *position) bool {
 	j, _ := parseJournal(at.journal) // it has just been encoded
 	recorded := slices.Concat(at.sessions...)
 	unrecorded := func(id int64) bool { return !slices.Contains(recorded, id) }
-	return len(j.Obsolete) > 0 || e.checkpoint.Load() != nil || slices.ContainsFunc(slices.Concat(e.pool.sessionIDs()...), unrecorded) ||
+	return j.Model != e.model.version.Load() || len(j.Obsolete) > 0 ||
+		e.checkpoint.Load() != nil || slices.ContainsFunc(slices.Concat(e.pool.sessionIDs()...), unrecorded) ||
 		e.unsettledUntil().IsZero() && (e.hidden.hasDeletable() || len(e.pinnedRows()) > 0)
 }
 

@@ -103,89 +103,23 @@ func (v *value) append(b []byte) []byte {
 	return appendInt(b, v.n)
 }
 
-// change adds the effects of a change, except those on names and records.
-func (b *batch) change(c *plan.Change, contribution string) {
-	by := contributionID(c.Key)
+// change adds the parts and facts of a change. The store has turned its other rows into parts.
+func (b *batch) change(c *plan.Change) {
 	for h, part := range c.PutParts {
 		b.add(rowKey{table: blobTable, src: partID(c.Key, h)}, part)
 	}
 	for _, h := range c.DropParts {
 		b.remove(rowKey{table: blobTable, src: partID(c.Key, h)})
 	}
-	for i := range c.Flows {
-		b.flows(&c.Flows[i], contribution)
-	}
 	for i := range c.Facts {
-		e := &c.Facts[i]
+		e, by := &c.Facts[i], contributionID(c.Key)
 		if e.OldFacts != nil {
 			k, _, _ := factsKey(e, e.OldFacts, e.OldFrom, by)
 			b.removeWithBlob(k)
 		}
 		if e.Facts != nil {
 			k, facts, digest := factsKey(e, e.Facts, e.From, by)
-			b.addWithBlob(k, facts, text(contribution), number(int64(e.Rank)), number(digest), number(e.From))
-		}
-	}
-	for i := range c.Columns {
-		e := &c.Columns[i]
-		k := rowKey{table: columnsTable, src: e.Column.Base(), dst: e.Column,
-			rank: rankOf([]byte(contribution + "\x00" + e.Display))}
-		if e.Put {
-			b.add(k, nil, text(e.Display))
-		} else {
-			b.remove(k)
-		}
-	}
-	for _, e := range c.Index {
-		k := rowKey{table: contributorsTable, src: e.Node, dst: by}
-		if e.Writes {
-			k.table = writersTable
-		}
-		if e.Put {
-			b.add(k, nil, text(contribution))
-		} else {
-			b.remove(k)
-		}
-	}
-}
-
-// flows adds the difference between the old and the new targets of a row. Both ends of a flow have it in their rows; it
-// is written once, for the downstream direction.
-func (b *batch) flows(e *plan.FlowEdit, contribution string) {
-	if e.Row.Dir != graph.Downstream {
-		return
-	}
-	table := flowTable(e.Row.Layer)
-	room := append(make([]byte, 0, 256), contribution...)
-	key := func(t graph.Target) rowKey {
-		r := append(room, 0, byte(t.Kinds), byte(t.Kinds>>8), 0)
-		if t.Coarse {
-			r[len(r)-1] = 1
-		}
-		return rowKey{table: table, src: e.Row.Node, dst: t.ID, rank: rankOf(r)}
-	}
-	old, current := e.OldTargets, e.Targets
-	for len(old)+len(current) > 0 {
-		order := 0
-		switch {
-		case len(old) == 0:
-			order = 1
-		case len(current) == 0:
-			order = -1
-		default:
-			order = old[0].ID.Compare(current[0].ID)
-		}
-		if order == 0 && old[0] == current[0] {
-			old, current = old[1:], current[1:]
-			continue
-		}
-		if order <= 0 {
-			b.remove(key(old[0]))
-			old = old[1:]
-		}
-		if order >= 0 {
-			b.add(key(current[0]), nil, text(contribution), number(int64(current[0].Kinds)), boolean(current[0].Coarse))
-			current = current[1:]
+			b.addWithBlob(k, facts, text(contributionText(c.Key)), number(int64(e.Rank)), number(digest), number(e.From))
 		}
 	}
 }

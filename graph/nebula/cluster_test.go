@@ -182,20 +182,21 @@ func TestLargeBatchIsSentAtOnceThroughAllGraphds(t *testing.T) {
 		}
 	}
 
-	// Each graphd holds back the first two texts with edges that it gets.
+	// Each graphd holds back the first two texts with names or facts that it gets.
 	var held [2]atomic.Int64
 	var committed atomic.Bool
 	for i, s := range []*nebulatest.Server{a, b} {
 		s.SetFaults(func(_ uint64, text string) nebulatest.Fault {
 			if strings.Contains(text, "INSERT EDGE internal_progress") {
 				committed.Store(true)
-			} else if strings.Contains(text, "INSERT EDGE") && held[i].Add(1) <= 2 {
+			} else if isRows := strings.Contains(text, "INSERT EDGE") || strings.Contains(text, "internal_name"); isRows &&
+				held[i].Add(1) <= 2 {
 				return nebulatest.Fault{Kind: nebulatest.LateExecution}
 			}
 			return nebulatest.Fault{}
 		})
 	}
-	const readers = 5000
+	const readers = 7000
 	batch, state := plan.Batch{Region: "local", Mark: graph.Mark{Position: 1}}, plan.NewState()
 	for _, d := range hubReaders(readers) {
 		planned, err := plan.LoadAndPlan(t.Context(), p.store, state, &d)
@@ -213,14 +214,14 @@ func TestLargeBatchIsSentAtOnceThroughAllGraphds(t *testing.T) {
 
 	// The batch is not committed while any of its rows is missing.
 	a.Release()
-	flows := func() int { return len(a.Rows(o.Space, tables[flowTable(graph.TableLayer)].name)) }
+	facts := func() int { return len(a.Rows(o.Space, tables[factsTable].name)) }
 	waitFor(t, "all other texts", func() bool { return len(p.store.e.pool.slots) == 2 })
 	if committed.Load() {
 		t.Error("the progress was sent before all rows were stored")
 	}
 	b.Release()
 	must(t, <-applied)
-	if n := flows(); n != readers {
-		t.Errorf("%d flows are stored, want %d", n, readers)
+	if n := facts(); n != readers {
+		t.Errorf("%d facts are stored, want %d", n, readers)
 	}
 }

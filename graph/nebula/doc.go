@@ -1,5 +1,5 @@
 // Package nebula is a store engine for graphs that outgrow one machine. It keeps the large rows of a region's graph
-// (names, flows, facts, records) in NebulaGraph 3.x.
+// (names, packed rows of flows, facts, records) in NebulaGraph 3.x.
 //
 // Open returns a Store: a pebble.Store whose directory holds the small rows and an index, and whose remote store, an
 // engine, is in this package. NebulaGraph has no transactions over many rows, so the engine versions them: each batch
@@ -17,7 +17,7 @@
 //	pinned.go      rows that a late deletion may remove
 //	read.go        the rows of one snapshot
 //	scan.go        reading edges and blobs in large portions; truncation.go shows that none are missing
-//	cache.go       cache of flows
+//	cache.go       cache of packed rows
 //	progress.go    the last batch of each writer in each partition
 //	ownership.go   which directory may write: takeover, fencing, intents
 //	journal.go     the directory's rows in the space, and their checkpoints
@@ -25,9 +25,11 @@
 //	model.go       the model's schema and rounds; modelupdate.go compares and writes its rows
 //	modelqueue.go  which nodes of the model are stale
 //	modelstate.go  the model's progress, and its recovery after failures and upgrades
+//	modelinherit.go  continuing the model after a takeover
 //	modeldrop.go   switching the model off
 //	background.go  what runs beside the batches
 //	migrate.go     spaces of layout 1
+//	unpacked.go    spaces of layout 2
 //	statements.go  tags, edge types, and forms of nGQL
 //	rows.go        keys of rows and IDs of vertices
 //	schema.go      creating and checking spaces and schemas

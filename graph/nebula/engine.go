@@ -51,6 +51,7 @@ type engine struct {
 	checkpoint    atomic.Pointer[checkpoint] // one that the next batch adopts or discards
 	checkpointDue atomic.Bool                // set if the journal needs one whatever its size
 	model         model
+	conversion    conversion
 
 	// The following fields are used by the writer only.
 	last    uint64 // ordinal of the last committed batch
@@ -66,8 +67,6 @@ type engine struct {
 	// unfinished is set from when a batch sends statements until it is committed. It stays set after writePlan.late, so
 	// that the next batch has a new writer.
 	unfinished bool
-	// knownIndex caches rows of contributorsTable and writersTable that exist for certain.
-	knownIndex map[rowKey]struct{}
 	// interrupted is set if the former writer had begun a batch.
 	interrupted bool
 	// settledAt is when writes that were sent before this process started can no longer take effect.
@@ -77,8 +76,7 @@ type engine struct {
 var _ pebble.Journal = (*engine)(nil)
 
 func newEngine(p *pool, tables []table) *engine {
-	return &engine{opts: p.opts, pool: p, tables: tables, hidden: newHiddenRows(), pending: map[rowKey]struct{}{},
-		knownIndex: map[rowKey]struct{}{}}
+	return &engine{opts: p.opts, pool: p, tables: tables, hidden: newHiddenRows(), pending: map[rowKey]struct{}{}}
 }
 
 // A writePlan lists what Commit does, and what Committed then records.

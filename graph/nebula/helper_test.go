@@ -12,6 +12,7 @@ import (
 	client "github.com/vesoft-inc/nebula-go/v3"
 	"go.uber.org/goleak"
 
+	"headwater/graph/internal/packed"
 	"headwater/internal/testkit/longtest"
 	"headwater/internal/testkit/nebulatest"
 )
@@ -118,3 +119,6 @@ func resultRows(rs *client.ResultSet) []string {
 	}
 	return out
 }
+
+// The rows of random histories are short. With this limit, about half of them are in the space.
+func init() { packed.MaxLocalRow = 24 }

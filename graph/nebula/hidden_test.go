@@ -3,9 +3,6 @@ package nebula
 import (
 	"fmt"
 	"testing"
-
-	"headwater/graph"
-	"headwater/graph/plan"
 )
 
 func testKey(n byte) rowKey {
@@ -103,96 +100,6 @@ func TestRowKeyRoundTrip(t *testing.T) {
 		append([]byte{byte(len(tables))}, make([]byte, rowKeyLen-1)...)} {
 		if _, err := parseRowKey(bad); err == nil {
 			t.Errorf("% x is accepted as a key", bad)
-		}
-	}
-}
-
-func TestCacheInvalidation(t *testing.T) {
-	c := newCache(1 << 20)
-	a := adjacency{table: flowTables, node: hashID('n', []byte{1})}
-	rows := []flowRow{{to: hashID('n', []byte{2}), opened: 3}}
-	lookup := func() (sequence uint32, ok bool) {
-		t.Helper()
-		got, sequence, ok := c.get(&a)
-		if ok && (len(got) != 1 || got[0].to != rows[0].to) {
-			t.Errorf("got %v", got)
-		}
-		return sequence, ok
-	}
-	before, _ := lookup()
-	c.put(&a, before, rows)
-	if _, ok := lookup(); !ok {
-		t.Error("entry is not cached")
-	}
-	c.beginWrite([]adjacency{a})
-	sequence, ok := lookup()
-	if ok {
-		t.Error("entry is still cached during a write")
-	}
-	c.put(&a, before, rows)
-	c.put(&a, sequence, rows)
-	if _, ok = lookup(); ok {
-		t.Error("rows read during a write are cached")
-	}
-	c.beginWrite([]adjacency{a}) // the batch is retried
-	c.endWrite()
-	c.put(&a, sequence, rows)
-	if sequence, ok = lookup(); ok {
-		t.Error("rows read during a write are cached after it")
-	}
-	c.put(&a, sequence, rows)
-	if _, ok = lookup(); !ok {
-		t.Error("rows read after a write are not cached")
-	}
-	for n := range 20_000 {
-		other := adjacency{table: flowTables, node: hashID('m', fmt.Append(nil, n))}
-		_, sequence, _ := c.get(&other)
-		c.put(&other, sequence, rows)
-	}
-	var bytes int64
-	for i := range c.shards {
-		s := &c.shards[i]
-		bytes += s.bytes
-		if len(s.at) != s.order.Len() {
-			t.Errorf("shard has %d entries in its map, %d in its list", len(s.at), s.order.Len())
-		}
-	}
-	if bytes > 1<<20 || bytes < 1<<19 {
-		t.Errorf("%d bytes are cached, limit %d", bytes, 1<<20)
-	}
-}
-
-func TestBatchFlows(t *testing.T) {
-	a, b := graph.Name{Kind: graph.DataStoreKind, Namespace: "n", Name: "a"}.ID(), graph.Name{Kind: graph.DataStoreKind,
-		Namespace: "n", Name: "b"}.ID()
-	x := newBatch()
-	edits := []plan.FlowEdit{
-		{Row: graph.Row{Layer: graph.TableLayer, Dir: graph.Downstream, Node: a},
-			OldTargets: []graph.Target{{ID: b, Kinds: graph.Identity}}, Targets: []graph.Target{{ID: b, Kinds: graph.Join}}},
-		{Row: graph.Row{Layer: graph.TableLayer, Dir: graph.Upstream, Node: b},
-			OldTargets: []graph.Target{{ID: a, Kinds: graph.Identity}}, Targets: []graph.Target{{ID: a, Kinds: graph.Join}}},
-	}
-	for i := range edits {
-		x.flows(&edits[i], "who")
-	}
-	if len(x.ops) != 2 {
-		t.Fatalf("%d rows changed, want the old and the new flow", len(x.ops))
-	}
-	for i, add := range []bool{false, true} {
-		if o := x.ops[i]; o.key.src != a || o.key.dst != b || o.firstAdd != add || o.lastAdd != add {
-			t.Errorf("row %d is %+v", i, o)
-		}
-	}
-	if x.ops[0].key.rank == x.ops[1].key.rank {
-		t.Error("flows of different kinds have the same key")
-	}
-	// After the opposite edit nothing is left to do.
-	back := edits[0]
-	back.OldTargets, back.Targets = back.Targets, back.OldTargets
-	x.flows(&back, "who")
-	for _, o := range x.ops {
-		if adds, closes := o.net(); adds || closes {
-			t.Errorf("%+v still has an effect", o)
 		}
 	}
 }

@@ -26,6 +26,8 @@ type journal struct {
 	// CheckpointBytes is the size of the checkpoint, and Bytes that of the batches.
 	CheckpointBytes int64 `json:"checkpointBytes,omitempty"`
 	Bytes           int64 `json:"bytes,omitempty"`
+	// Model is the modelVersion that the progress of the model refers to, or 0 if that is not known.
+	Model int64 `json:"model,omitempty"`
 }
 
 // A chunkRun is the chunks with the numbers from From to before To, of a writer or a checkpoint. No number is used twice.
@@ -79,6 +81,7 @@ func (j *journal) needsCheckpoint(least int64) bool {
 func (e *engine) extendJournal(ctx context.Context, w *statementWriter, p *writePlan, chunks [][]byte) error {
 	j := e.journal
 	j.Batch, j.Runs, j.Obsolete = int64(p.ordinal), slices.Clone(j.Runs), slices.Clone(j.Obsolete)
+	j.Model = e.model.version.Load()
 	// Only what the last batch has listed as obsolete is deleted, because a rebuild may have to go back to that batch.
 	for n := 0; n < obsoletePerBatch && len(j.Obsolete) > 0; n++ {
 		r := &j.Obsolete[0]

@@ -15,7 +15,7 @@ import (
 	"headwater/graph/plan"
 )
 
-// Layout 1 has the same rows as today under other names, a claim instead of the progress, and neither journal nor model. Tags and
+// Layout 1 has the rows of layout 2 under other names, a claim instead of the progress, and neither journal nor model. Tags and
 // edge types cannot be renamed, so a migration is a dump and an import within the space:
 //
 //  1. The claim gets another layout, so that earlier versions no longer write.
@@ -157,7 +157,7 @@ func (f *firstEngine) Open(ctx context.Context, storeID string, last uint64, ent
 	switch {
 	case region != f.e.opts.Region:
 		return fmt.Errorf("the space belongs to region %q, not %q", region, f.e.opts.Region)
-	case layout != firstLayout && layout != rowLayout:
+	case layout != firstLayout && layout != unpackedLayout && layout != rowLayout:
 		return fmt.Errorf("the space has layout %d; this headwater reads %d", layout, rowLayout)
 	case folder != storeID:
 		return errors.New("the space belongs to another directory, without which its layout cannot be migrated")
@@ -175,6 +175,9 @@ func (f *firstEngine) lock(ctx context.Context) error {
 }
 
 var errReadOnly = errors.New("a space of layout 1 can only be read")
+
+// ReadOnly keeps the store from converting the rows in place.
+func (f *firstEngine) ReadOnly() {}
 
 // The methods below implement pebble.RemoteStore.
 

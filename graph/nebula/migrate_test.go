@@ -24,6 +24,11 @@ import (
 // of these. Some of the rows are hidden.
 func loadFirstLayout(t *testing.T, o *Options) *graphtest.History {
 	t.Helper()
+	return loadLayout(t, o, 1)
+}
+
+func loadLayout(t *testing.T, o *Options, layout int) *graphtest.History {
+	t.Helper()
 	var recorded struct {
 		Statements []struct {
 			Text   string
@@ -32,7 +37,7 @@ func loadFirstLayout(t *testing.T, o *Options) *graphtest.History {
 		Files   map[string][]byte
 		Batches [][][]byte
 	}
-	f, err := os.Open("testdata/layout1.json.gz")
+	f, err := os.Open(fmt.Sprintf("testdata/layout%d.json.gz", layout))
 	must(t, err)
 	defer func() { must(t, f.Close()) }()
 	unzipped, err := gzip.NewReader(f)
@@ -70,7 +75,9 @@ func loadFirstLayout(t *testing.T, o *Options) *graphtest.History {
 			d, err := graph.DecodeDelta(encoded)
 			must(t, err)
 			graphtest.Feed(t, h.Model, d)
-			h.Model.ForgetScopes()
+			if layout == 1 {
+				h.Model.ForgetScopes()
+			}
 		}
 	}
 	return h

@@ -27,6 +27,8 @@ import (
 //  4. If the first invariant is in doubt, all nodes are queued, and revision is 0 until this rebuild is complete.
 type model struct {
 	revision atomic.Uint64
+	// version is for journal.Model.
+	version atomic.Int64
 	// notBefore is when the next step may begin, unless it is nil; see standBack.
 	notBefore atomic.Pointer[time.Time]
 	// known is set if the last round has succeeded, and failures was pool.failures when it began. These and the rest
@@ -52,7 +54,7 @@ const (
 )
 
 // modelTables are the tags and the edge types of the model; docs/reference/ngql.md explains them. The last one has, at each anchor,
-// the revision up to which the partition has all changes, the last entry of the redo log that it has, and whether a round
+// the modelState.safeRevision that the partition has, the last entry of the redo log that it has, and whether a round
 // has been begun since that revision.
 var modelTables = []table{
 	{"data_store", false, append(texts("namespace", "name", "type", "platform", "owners", "aliases"), column{"deleted", "bool"})},
@@ -87,7 +89,8 @@ func (e *engine) updateModel(ctx context.Context, s *pebble.Store) error {
 		return err
 	}
 	failures := e.pool.failures.Load()
-	if m.known && m.failures == failures && m.revision.Load() == mark.Revision && len(e.settledNodes()) == 0 {
+	if m.known && m.failures == failures && m.revision.Load() == mark.Revision && len(e.settledNodes()) == 0 &&
+		!e.isRecheckDue() {
 		return nil
 	}
 	m.failures = failures
@@ -110,11 +113,17 @@ func (e *engine) settledNodes() []graph.ID {
 // runRound brings the model up to the revision that the graph has when the round begins, or a later one.
 func (e *engine) runRound(ctx context.Context, s *pebble.Store) error {
 	m := &e.model
-	if err := e.recoverModel(ctx); err != nil {
+	if err := e.recoverModel(ctx, s); err != nil {
 		return err
 	}
+	m.version.Store(modelVersion)
 
 	// Undo what late statements may have done.
+	if e.isRecheckDue() {
+		if err := e.recheckInherited(ctx, s); err != nil {
+			return err
+		}
+	}
 	settled := e.settledNodes()
 	for ids := range slices.Chunk(settled, e.opts.stepNodes) {
 		if _, err := e.runStep(ctx, s, true, func() ([]graph.ID, error) { return ids, nil }); err != nil {

@@ -194,7 +194,7 @@ func TestModelEqualsGraphQL(t *testing.T) {
 				for range 1 + h.IntN(3) {
 					r.send(h.next())
 				}
-				switch h.IntN(12) {
+				switch h.IntN(14) {
 				case 0, 1: // the round runs while the graph changes
 					must(t, r.store.e.updateModel(t.Context(), r.store.Store))
 				case 2, 3:
@@ -211,6 +211,14 @@ func TestModelEqualsGraphQL(t *testing.T) {
 						r.modelRows(t)
 						cut(func(partition int) bool { return lost>>partition&1 == 1 })
 						r.Reopen(t, 0)
+					})
+				case 6, 7:
+					r.whileStopped(func() {
+						r.interruptRound(t, h.IntN(40))
+						mustClose(t, r.takeOver(t))
+						if h.IntN(2) == 0 { // the second writing of inherited changes must not be needed
+							r.store.e.settledAt = time.Now().Add(time.Hour)
+						}
 					})
 				default:
 					r.checkModel()

@@ -65,7 +65,7 @@ func (e *engine) enqueueChanges(ctx context.Context, s *pebble.Store, v aliasVie
 		if len(names) < enqueueNames {
 			return nil
 		}
-		err := e.enqueue(ctx, v, names)
+		err := e.enqueue(ctx, v, names, false)
 		names = nil
 		return err
 	}
@@ -94,7 +94,7 @@ func (e *engine) enqueueChanges(ctx context.Context, s *pebble.Store, v aliasVie
 			}
 		}
 	}
-	if err := e.enqueue(ctx, v, names); err != nil {
+	if err := e.enqueue(ctx, v, names, false); err != nil {
 		return err
 	}
 	state.Queued = revision
@@ -102,8 +102,8 @@ func (e *engine) enqueueChanges(ctx context.Context, s *pebble.Store, v aliasVie
 }
 
 // enqueue adds the nodes to the queue whose rows may depend on some changed names, and records new resolutions in the
-// same write. It takes ownership of names.
-func (e *engine) enqueue(ctx context.Context, v aliasView, names []graph.ID) error {
+// same write. It takes ownership of names. With haveMoved, each may have resolved to another node than is recorded.
+func (e *engine) enqueue(ctx context.Context, v aliasView, names []graph.ID, haveMoved bool) error {
 	var (
 		entries        []pebble.LocalEntry
 		moved, writers []graph.ID
@@ -130,7 +130,7 @@ func (e *engine) enqueue(ctx context.Context, v aliasView, names []graph.ID) err
 			return err
 		}
 		names = append(append(names, recorded, node), sources...)
-		if node != recorded {
+		if node != recorded || haveMoved {
 			entries = append(entries, resolutionEntry(name, node))
 			moved = append(moved, node)
 		}

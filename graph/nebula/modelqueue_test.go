@@ -69,6 +69,16 @@ func TestModelFollowsIndirectChanges(t *testing.T) {
 				r.checkModel()
 			}
 		})
+		t.Run(name+" before a takeover", func(t *testing.T) {
+			r := startRegion(t, openOnFakeServer(t, modes["topology"], func(*Options) {}))
+			r.send(copyDelta(0, "one", "p", "copy", "id"))
+			r.checkModel()
+			for _, d := range deltas {
+				r.send(d)
+				r.whileStopped(func() { mustClose(t, r.takeOver(t)) })
+				r.checkModel()
+			}
+		})
 	}
 }
 

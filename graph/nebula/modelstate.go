@@ -31,6 +31,25 @@ type modelState struct {
 	// Unsettled are the nodes of interrupted steps, sorted. A statement of such a step can still arrive and undo a
 	// later one, so they are updated again when that is no longer possible.
 	Unsettled []graph.ID
+	// UnsettledAfter was Complete when the first of these steps was interrupted.
+	UnsettledAfter uint64
+	// Inherited are the changes that a former writer may have been writing; see modelinherit.go.
+	Inherited revisions
+}
+
+// revisions are a range of them. The zero value is empty.
+type revisions struct{ After, Through uint64 }
+
+// safeRevision returns the revision up to which the model has all changes, and no late statement can undo one.
+func (s *modelState) safeRevision() uint64 {
+	safe := s.Complete
+	if len(s.Unsettled) > 0 {
+		safe = min(safe, s.UnsettledAfter)
+	}
+	if s.Inherited.Through > 0 {
+		safe = min(safe, s.Inherited.After)
+	}
+	return safe
 }
 
 // saveModelState durably replaces the state, atomically with other private entries.
@@ -71,7 +90,7 @@ func (e *engine) loadModelState() error {
 
 // recoverModel makes sure that the space has all steps that the directory has logged. If the directory can't account
 // for what the space has, it begins a rebuild.
-func (e *engine) recoverModel(ctx context.Context) error {
+func (e *engine) recoverModel(ctx context.Context, s *pebble.Store) error {
 	m := &e.model
 	if err := e.loadModelState(); err != nil {
 		return err
@@ -79,6 +98,13 @@ func (e *engine) recoverModel(ctx context.Context) error {
 	stored, lastStep, err := e.readModelProgress(ctx)
 	if err != nil {
 		return err
+	}
+	switch inherited, err := e.inheritModel(ctx, s, stored.revision, lastStep); {
+	case err != nil:
+		return err
+	case inherited:
+		m.revision.Store(stored.revision)
+		return e.writeModelProgress(ctx, true)
 	}
 	canReplay := false
 	for _, b := range m.redo.batches {
@@ -98,6 +124,9 @@ func (e *engine) recoverModel(ctx context.Context) error {
 			e.opts.Log.Info("rebuilding the tags and edges for users in the background", "region", e.opts.Region)
 		}
 	case behind:
+		if len(state.Unsettled) == 0 {
+			state.UnsettledAfter = state.Complete
+		}
 		state.Unsettled = graph.SortedSet(slices.Concat(state.Unsettled, state.StepNodes))
 	default:
 		m.revision.Store(state.Complete)
@@ -174,7 +203,7 @@ func (e *engine) writeModelProgress(ctx context.Context, begun bool) error {
 	var w statementWriter
 	for _, anchor := range e.pool.anchors {
 		w.row(modelInsertHeads[modelProgressEdge], edgeText(anchor, anchor, 0),
-			number(int64(m.state.Complete)), number(int64(m.state.Step)), boolean(begun))
+			number(int64(m.state.safeRevision())), number(int64(m.state.Step)), boolean(begun))
 	}
 	return e.pool.sendOnce(ctx, w.statements()...)
 }

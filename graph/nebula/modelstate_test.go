@@ -59,6 +59,7 @@ func withWrongEdges(t *testing.T) *testRegion {
 func TestUpgradeRepairsModel(t *testing.T) {
 	r := withWrongEdges(t)
 	must(t, r.store.e.deletePrivate(privateModelState, privateResolution))
+	r.forgetModelVersion(t)
 	r.opts.Init = false
 
 	// No process lives long enough for the whole repair, so each must continue where the last one was killed.
@@ -98,8 +99,43 @@ func TestModelIsRepairedAfterRollback(t *testing.T) {
 	r.checkModel()
 }
 
-func TestModelIsRepairedAfterTakeover(t *testing.T) {
+// forgetModelVersion makes the journal that of an earlier release.
+func (p *testStore) forgetModelVersion(t *testing.T) {
+	p.store.e.model.version.Store(0)
+	must(t, p.store.e.dir.Tidy(t.Context()))
+}
+
+func TestTakeoverWritesOnlyWhatHasChanged(t *testing.T) {
+	p := openOnFakeServer(t, modes["topology"], func(o *Options) { o.stepNodes = 10 })
+	graphtest.Feed(t, p.store, hubReaders(200)...)
+	p.modelRows(t)
+	safe := p.store.ModelRevision()
+	graphtest.Feed(t, p.store, jobDelta(0, "first"))
+	p.interruptRound(t, 5)
+	steps := p.store.e.model.state.Step
+
+	mustClose(t, p.takeOver(t))
+	e := p.store.e
+	e.settledAt = time.Now().Add(time.Hour)
+	must(t, e.recoverModel(t.Context(), p.store.Store))
+	if got := p.store.ModelRevision(); got != safe {
+		t.Errorf("the model has revision %d, want %d", got, safe)
+	}
+	p.checkAgainstRestore(t)
+
+	// An edge of the former writer arrives late.
+	key := edgeText(modelVID(tableNamed("first").ID()), modelVID(tableNamed("out").ID()), 1)
+	mustRun(t, e.pool, fmt.Sprint(modelInsertHeads[feedsEdge], key, `:("job", "", true)`), nil)
+	e.settledAt = time.Time{}
+	p.checkAgainstRestore(t)
+	if n := e.model.state.Step - steps; n > 3 {
+		t.Errorf("%d steps have followed one change", n)
+	}
+}
+
+func TestModelIsRepairedAfterTakeoverFromAnEarlierRelease(t *testing.T) {
 	r := withWrongEdges(t)
+	r.forgetModelVersion(t)
 	r.stop()
 	mustClose(t, r.takeOver(t))
 	r.checkAgainstRestore(t)

@@ -64,6 +64,7 @@ func (e *engine) attach(ctx context.Context) error {
 			return err
 		}
 	}
+	e.model.version.Store(e.journal.Model)
 	e.committed.Store(&position{batch: e.journal.Batch, journal: e.journal.String()})
 	return e.readIntents(ctx, &s)
 }
@@ -78,7 +79,7 @@ func (e *engine) admit(s *survey) (rebuild bool, err error) {
 		return false, nil
 	case owner.region != e.opts.Region:
 		return false, fmt.Errorf("it belongs to region %q, not %q", owner.region, e.opts.Region)
-	case owner.layout != rowLayout:
+	case owner.layout != rowLayout && owner.layout != unpackedLayout:
 		return false, fmt.Errorf("it has layout %d; this headwater reads %d", owner.layout, rowLayout)
 	case d.Marked || d.Empty && e.opts.TakeOver:
 		rebuild = true

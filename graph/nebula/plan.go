@@ -21,13 +21,13 @@ func (e *engine) Prepare(ctx context.Context, n uint64, b *plan.Batch, info *peb
 			return nil, err
 		}
 	}
+	e.noteConversion(n)
 	x := newBatch()
 	for i := range info.Names {
 		name := &info.Names[i]
 		x.add(rowKey{table: nodeTable, src: info.NameIDs[i]}, nil,
 			number(int64(name.Kind)), text(name.Region), text(name.Namespace), text(name.Name))
 	}
-	newContributions := map[graph.Key]bool{}
 	for i := range info.Records {
 		r := &info.Records[i]
 		if r.OldHash == r.NewHash {
@@ -35,73 +35,20 @@ func (e *engine) Prepare(ctx context.Context, n uint64, b *plan.Batch, info *peb
 		}
 		if r.OldHash != 0 {
 			x.remove(rowKey{table: blobTable, src: recordID(r.Key, r.OldHash)})
-		} else {
-			newContributions[r.Key] = true
 		}
 		if r.NewHash != 0 {
 			x.add(rowKey{table: blobTable, src: recordID(r.Key, r.NewHash)}, r.Record)
 		}
 	}
 	for i := range b.Changes {
-		c := &b.Changes[i]
-		x.change(c, contributionText(c.Key))
+		x.change(&b.Changes[i])
 	}
-	if err := e.skipExisting(ctx, x, b, newContributions); err != nil {
-		return nil, err
-	}
-	if err := e.planObserved(ctx, x, b.Refreshes, info.Observations); err != nil {
+	if err := e.planObserved(ctx, x, b.Refreshes, info); err != nil {
 		return nil, err
 	}
 	x.forget(&b.Expired)
 	e.planWrites(n, x)
 	return e.pendingLocalEntries(), nil
-}
-
-// skipExisting removes rows from the batch that exist already, since contributions report the same nodes again and
-// again. Those of new contributions, cannot exist.
-func (e *engine) skipExisting(ctx context.Context, x *batch, b *plan.Batch, newContributions map[graph.Key]bool) error {
-	keys := map[uint8][]rowKey{}
-	for i := range b.Changes {
-		c := &b.Changes[i]
-		if newContributions[c.Key] {
-			continue
-		}
-		by := contributionID(c.Key)
-		for _, ed := range c.Index {
-			k := rowKey{table: contributorsTable, src: ed.Node, dst: by}
-			if ed.Writes {
-				k.table = writersTable
-			}
-			o := &x.ops[x.at[k]]
-			if !o.firstAdd {
-				continue
-			}
-			if _, ok := e.knownIndex[k]; ok {
-				o.firstAdd = false // no change
-				continue
-			}
-			keys[k.table] = append(keys[k.table], k)
-		}
-	}
-	for t := range keys {
-		if err := e.existing(ctx, &tables[t], keys[t], func(k rowKey) {
-			x.ops[x.at[k]].firstAdd = false
-			e.addKnownIndex(k)
-		}); err != nil {
-			return fmt.Errorf("look up contributors of nodes: %w", err)
-		}
-	}
-	return nil
-}
-
-// maxKnownIndex limits the size of engine.knownIndex.
-const maxKnownIndex = 1 << 18
-
-func (e *engine) addKnownIndex(k rowKey) {
-	if len(e.knownIndex) >= maxKnownIndex {
-		clear(e.knownIndex)
-	}
-	e.knownIndex[k] = struct{}{}
 }
 
 // A facetKey identifies a facet or a partition of a node.
@@ -127,7 +74,7 @@ type observation struct {
 
 // planObserved plans rows for observed facets, of which the newest is kept, and for partitions, which keep the time of
 // their first observation.
-func (e *engine) planObserved(ctx context.Context, x *batch, refreshes []plan.Refresh, imported []pebble.Observation) error {
+func (e *engine) planObserved(ctx context.Context, x *batch, refreshes []plan.Refresh, info *pebble.BatchInfo) error {
 	facets, partitions := map[facetKey]observation{}, map[facetKey]int64{}
 	add := func(o pebble.Observation) {
 		k := facetKey{o.Node, o.Name}
@@ -139,7 +86,7 @@ func (e *engine) planObserved(ctx context.Context, x *batch, refreshes []plan.Re
 			facets[k] = observation{o.Time, o.Facet}
 		}
 	}
-	for _, o := range imported {
+	for _, o := range info.Observations {
 		add(o)
 	}
 	for i := range refreshes {
@@ -157,21 +104,22 @@ func (e *engine) planObserved(ctx context.Context, x *batch, refreshes []plan.Re
 			}
 		}
 	}
-	if err := e.planFacets(ctx, x, facets); err != nil {
+	if err := e.planFacets(ctx, x, facets, info.Unobserved); err != nil {
 		return fmt.Errorf("read observed facets: %w", err)
 	}
-	if err := e.planPartitions(ctx, x, partitions); err != nil {
+	if err := e.planPartitions(ctx, x, partitions, info.Unobserved); err != nil {
 		return fmt.Errorf("read partitions: %w", err)
 	}
 	return nil
 }
 
-func (e *engine) planFacets(ctx context.Context, x *batch, facets map[facetKey]observation) error {
+func (e *engine) planFacets(ctx context.Context, x *batch, facets map[facetKey]observation,
+	unobserved map[graph.ID]bool) error {
 	if len(facets) == 0 {
 		return nil
 	}
 	now := snapshot{e: e, ordinal: e.last}
-	rows, err := now.observedRows(ctx, names(facets))
+	rows, err := now.observedRows(ctx, names(facets, unobserved))
 	if err != nil {
 		return err
 	}
@@ -207,7 +155,8 @@ func (e *engine) planFacets(ctx context.Context, x *batch, facets map[facetKey]o
 	return nil
 }
 
-func (e *engine) planPartitions(ctx context.Context, x *batch, partitions map[facetKey]int64) error {
+func (e *engine) planPartitions(ctx context.Context, x *batch, partitions map[facetKey]int64,
+	unobserved map[graph.ID]bool) error {
 	if len(partitions) == 0 {
 		return nil
 	}
@@ -216,7 +165,7 @@ func (e *engine) planPartitions(ctx context.Context, x *batch, partitions map[fa
 		ends = append(ends, textID(k.text))
 	}
 	now := snapshot{e: e, ordinal: e.last}
-	if err := now.partitions(ctx, names(partitions), ends, func(r partitionRow) error {
+	if err := now.partitions(ctx, names(partitions, unobserved), ends, func(r partitionRow) error {
 		k := facetKey{r.key.src, r.name}
 		at, ok := partitions[k]
 		switch {
@@ -236,11 +185,12 @@ func (e *engine) planPartitions(ctx context.Context, x *batch, partitions map[fa
 	return nil
 }
 
-func names[V any](m map[facetKey]V) []graph.ID {
+// names returns the nodes of some keys, except for those that are known to have no stored rows.
+func names[V any](m map[facetKey]V, unobserved map[graph.ID]bool) []graph.ID {
 	seen := map[graph.ID]bool{}
 	var ids []graph.ID
 	for k := range m {
-		if !seen[k.name] {
+		if !seen[k.name] && !unobserved[k.name] {
 			seen[k.name] = true
 			ids = append(ids, k.name)
 		}

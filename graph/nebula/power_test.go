@@ -9,7 +9,6 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/internal/testkit/graphtest"
 	"headwater/internal/testkit/longtest"
@@ -80,8 +79,8 @@ func TestPowerCutDuringBatch(t *testing.T) {
 	})
 	const readers = 2500 // more than one statement
 	graphtest.Feed(t, p.store, hubReaders(readers)...)
-	if n := len(p.server.Rows(p.opts.Space, tables[flowTable(graph.TableLayer)].name)); n != readers+1 {
-		t.Errorf("%d flows are stored, want %d", n, readers+1)
+	if n := len(p.server.Rows(p.opts.Space, tables[factsTable].name)); n != readers {
+		t.Errorf("%d facts are stored, want %d", n, readers)
 	}
 }
 

@@ -13,7 +13,7 @@ import (
 )
 
 // rowLayout is the version of the rows' format.
-const rowLayout = graph.FormatVersion<<8 | 2
+const rowLayout = graph.FormatVersion<<8 | 3
 
 // verticesByPartition returns a vertex in each partition, in order. near has eight bytes, and their IDs resemble it. NebulaGraph
 // takes an ID of eight bytes for a little-endian number, and the remainder of that for the partition.

@@ -68,9 +68,9 @@ func ensureSchema(ctx context.Context, p *pool) error {
 // tables returns all tags and edge types that the space needs.
 func (o *Options) tables() []table {
 	if o.NoModel {
-		return tables
+		return currentTables
 	}
-	return slices.Concat(modelTables, tables)
+	return slices.Concat(modelTables, currentTables)
 }
 
 // untilReady returns a context for waiting until a schema is usable.

@@ -18,8 +18,8 @@ func TestEnsureSchemaCreates(t *testing.T) {
 			t.Fatal(err)
 		}
 		// All of it must be usable at once.
-		for i := range tables {
-			mustRun(t, p, tables[i].probe([]string{"x"}), nil)
+		for i := range currentTables {
+			mustRun(t, p, currentTables[i].probe([]string{"x"}), nil)
 		}
 		o.Init = false
 		if err := ensureSchema(t.Context(), dialForTest(t, o)); err != nil {
@@ -49,8 +49,8 @@ func TestEnsureSchemaWaitsForHeartbeats(t *testing.T) {
 	}
 	o.Tries = 1
 	one := dialForTest(t, o)
-	for i := range tables {
-		mustRun(t, one, tables[i].probe([]string{"x"}), nil)
+	for i := range currentTables {
+		mustRun(t, one, currentTables[i].probe([]string{"x"}), nil)
 		mustRun(t, one, probeStatements(o.tables(), 10)[3*i], nil)
 	}
 }

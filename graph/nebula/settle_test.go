@@ -120,7 +120,7 @@ func TestLateDeletionNeitherStopsBatchesNorLosesRows(t *testing.T) {
 			run(1, "two")
 			ctx, cancel := context.WithCancel(t.Context())
 			p.server.SetFaults(func(_ uint64, text string) nebulatest.Fault {
-				if !strings.Contains(text, "DELETE EDGE") {
+				if !strings.Contains(text, "DELETE") {
 					return nebulatest.Fault{}
 				}
 				cancel()
@@ -132,7 +132,7 @@ func TestLateDeletionNeitherStopsBatchesNorLosesRows(t *testing.T) {
 			p.server.SetFaults(nil)
 
 			run(2, "one")
-			flows := tables[flowTable(graph.UseLayer)].name
+			flows := tables[blobTable].name
 			before := len(p.server.Rows(p.opts.Space, flows))
 			p.server.Release()
 			if len(p.server.Rows(p.opts.Space, flows)) == before {

@@ -25,14 +25,17 @@ type table struct {
 //
 //	progress     anchor → anchor: a writer, and the last batch that the anchor's partition has (see progress)
 //	name         the name of a node
-//	blob         long contents: a record, part, facts or facet; a chunk of the journal; an intent
-//	…_flow       node → node: one flow, as reported by one contribution
+//	blob         long contents: a record, part, packed row, facts or facet; a chunk of the journal; an intent
 //	facts        node → contribution: reported facts, which are in a blob
+//	facet        node → hash of a facet's name: an observed facet, which is in a blob
+//	partition    node → hash of a partition's name
+//
+// Only layout 2 has these:
+//
+//	…_flow       node → node: one flow, as reported by one contribution
 //	column       data store → column, as reported by one contribution
 //	mention      node → contribution that reports or reported it
 //	write        node → contribution that wrote it
-//	facet        node → hash of a facet's name: an observed facet, which is in a blob
-//	partition    node → hash of a partition's name
 //
 // The last column, batch, has the ordinal of the batch that wrote the row. The column contribution has the 32 characters of a
 // subject, followed by an origin.
@@ -156,13 +159,4 @@ func (t *table) deleteHead() string {
 		return "DELETE EDGE " + t.name + " "
 	}
 	return "DELETE VERTEX "
-}
-
-// fetchEdgesHead returns the beginning of FETCH PROP ON type, to be followed by "from"->"to"@rank, … and
-// fetchEdgesTail. Edges that do not exist give no row.
-func (t *table) fetchEdgesHead() string { return "FETCH PROP ON " + t.name + " " }
-
-// fetchEdgesTail returns the end of a statement that fetchEdgesHead began.
-func (t *table) fetchEdgesTail() string {
-	return " YIELD src(edge) AS s, dst(edge) AS d, rank(edge) AS r, " + t.name + "." + batchColumn.name + " AS o"
 }

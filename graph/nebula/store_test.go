@@ -171,7 +171,7 @@ func TestHiddenRowsAreDeleted(t *testing.T) {
 	}
 	e := p.store.e
 	ids := h.IDs()
-	for table := flowTables; table < len(tables); table++ {
+	for _, table := range []int{factsTable, observedTable, partitionsTable} {
 		all, seen := 0, 0
 		now := snapshot{e: e, ordinal: e.last}
 		err := e.readEdges(t.Context(), uint8(table), false, ids, nil, func(_ []graph.ID, rows edgeRows) error {
@@ -250,7 +250,7 @@ func TestDirectoryAndSpaceMustMatch(t *testing.T) {
 	}
 }
 
-// hubReaders returns deltas of n processes that read the same table.
+// hubReaders returns deltas of n processes that read the same table, and each describe it differently.
 func hubReaders(n int) []graph.Delta {
 	name := func(kind graph.Kind, s string) graph.Name {
 		return graph.Name{Kind: kind, Region: "local", Namespace: "ns", Name: s}
@@ -259,11 +259,20 @@ func hubReaders(n int) []graph.Delta {
 	for i := range n {
 		d := graph.Delta{Subject: name(graph.ProcessKind, fmt.Sprint("job", i)), Origin: "openlineage", Run: "r",
 			State: graph.Completed, Time: int64(i + 1)}
-		d.Content.Reads = []graph.Dataset{{Name: name(graph.DataStoreKind, "hub")}}
+		d.Content.Reads = []graph.Dataset{{Name: name(graph.DataStoreKind, "hub"), Facts: graph.Facts{Description: fmt.Sprint(i)}}}
 		d.Content.Writes = []graph.Dataset{{Name: name(graph.DataStoreKind, fmt.Sprint("out", i))}}
 		all = append(all, d)
 	}
 	return all
+}
+
+func countFactsOfHub(t *testing.T, s *Store) (n int, _ error) {
+	now := snapshot{e: s.e, ordinal: s.e.last}
+	err := now.Facts(t.Context(), []graph.ID{tableNamed("hub").ID()}, func(graph.ID, view.ReportedFacts) error {
+		n++
+		return nil
+	})
+	return n, err
 }
 
 // storaged silently truncates the edges of a vertex, at a limit that is not lower than HubRows.
@@ -283,25 +292,12 @@ func TestTruncatedRowsAreReadCompletely(t *testing.T) {
 	for _, readers := range []int{30, 50, 51, 237} {
 		graphtest.Feed(t, s, hubReaders(readers)...)
 		before := server.Statements()
-		hub := graph.Name{Kind: graph.DataStoreKind, Region: "local", Namespace: "ns", Name: "hub"}.ID()
-		v, err := s.View(t.Context(), view.At{})
-		if err != nil {
-			t.Fatal(err)
+		if n, err := countFactsOfHub(t, s); err != nil || n != readers {
+			t.Errorf("%v: got %d of %d facts", err, n, readers)
 		}
-		n := 0
-		if _, err := v.Flows(t.Context(), []graph.ID{hub}, view.FlowQuery{Layer: graph.UseLayer, Dir: graph.Downstream},
-			func(fs []view.Flow) error {
-				n += len(fs)
-				return nil
-			}); err != nil || n != readers {
-			t.Errorf("%v: got %d of %d flows", err, n, readers)
-		}
-		if err := v.Close(); err != nil {
-			t.Error(err)
-		}
-		// One more page for each 50 rows, including the last, empty one; or else one probe.
-		if got, want := server.Statements()-before, uint64(1+(readers+49)/50); got > want {
-			t.Errorf("%d statements for %d flows, want %d at most", got, readers, want)
+		// One more page for each 50 rows, including the last, empty one; or else one probe. Another reads the facts.
+		if got, want := server.Statements()-before, uint64(2+(readers+49)/50); got > want {
+			t.Errorf("%d statements for %d facts, want %d at most", got, readers, want)
 		}
 	}
 	o.HubRows, o.Local.FS, o.Space = 51, vfs.NewMem(), "other"
@@ -317,17 +313,7 @@ func TestLimitOfNewLeaderGivesNoShortAnswer(t *testing.T) {
 	p := openOnFakeServer(t, modes["neither"], func(o *Options) { o.HubRows, o.Partitions = 0, 3 })
 	graphtest.Feed(t, p.store, hubReaders(readers)...)
 	p.store.e.opts.heartbeat = time.Nanosecond // so that the smallest probe is never valid
-	hub := graph.Name{Kind: graph.DataStoreKind, Region: "local", Namespace: "ns", Name: "hub"}.ID()
-	count := func() (n int, err error) {
-		v, err := p.store.View(t.Context(), view.At{})
-		must(t, err)
-		_, err = v.Flows(t.Context(), []graph.ID{hub}, view.FlowQuery{Layer: graph.UseLayer, Dir: graph.Downstream},
-			func(fs []view.Flow) error {
-				n += len(fs)
-				return nil
-			})
-		return n, errors.Join(err, v.Close())
-	}
+	count := func() (int, error) { return countFactsOfHub(t, p.store) }
 	for _, limit := range []int{1, 15, 16, 64, 100, readers - 1} {
 		refused := 0
 		for part := range 3 {
@@ -336,7 +322,7 @@ func TestLimitOfNewLeaderGivesNoShortAnswer(t *testing.T) {
 			if errors.Is(err, graph.ErrUnavailable) && strings.Contains(err.Error(), "max_edge_returned_per_vertex") {
 				refused++
 			} else if err != nil || n != readers {
-				t.Errorf("limit %d in partition %d: %d of %d flows: %v", limit, part, n, readers, err)
+				t.Errorf("limit %d in partition %d: %d of %d facts: %v", limit, part, n, readers, err)
 			}
 			p.server.SetMaxEdges(part, 0)
 		}
@@ -345,6 +331,6 @@ func TestLimitOfNewLeaderGivesNoShortAnswer(t *testing.T) {
 		}
 	}
 	if n, err := count(); err != nil || n != readers {
-		t.Errorf("without a limit: %d of %d flows: %v", n, readers, err)
+		t.Errorf("without a limit: %d of %d facts: %v", n, readers, err)
 	}
 }

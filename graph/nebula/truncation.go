@@ -91,7 +91,7 @@ func (e *engine) readWhole(ctx context.Context, t *table, reverse bool, text str
 // checkEdgeLimit returns an error unless the leader of each partition returns so many rows of one vertex. It writes these rows if
 // they are missing.
 func (e *engine) checkEdgeLimit(ctx context.Context, size int) error {
-	began, t := time.Now(), &tables[contributorsTable]
+	began, t := time.Now(), &tables[partitionsTable]
 	vids := verticesByPartition(fmt.Sprintf("%08d", size), len(e.pool.anchors))
 	isWhole := func() (bool, error) {
 		rs, err := e.pool.run(ctx, countEdges(t, vids), nil)
@@ -102,7 +102,7 @@ func (e *engine) checkEdgeLimit(ctx context.Context, size int) error {
 		var w statementWriter
 		for _, v := range vids {
 			for i := range size {
-				w.row(insertHeads[contributorsTable], edgeText(v, v, int64(i)), text(""), number(0))
+				w.row(insertHeads[partitionsTable], edgeText(v, v, int64(i)), text(""), number(0), number(0))
 			}
 		}
 		if err = e.pool.send(ctx, w.statements()...); err == nil {

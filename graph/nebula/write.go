@@ -3,9 +3,13 @@ package nebula
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
+
+	"golang.org/x/sync/errgroup"
 
 	"headwater/graph/pebble"
 )
@@ -26,22 +30,28 @@ func (e *engine) Commit(ctx context.Context, chunks [][]byte) (private []pebble.
 	for _, id := range e.intents {
 		w.delete(rowKey{table: blobTable, src: id})
 	}
+	// The intent is on its way while the rows are encoded. None is sent before it has arrived.
+	var announcing errgroup.Group
 	if len(e.pending)+len(p.deletes)+len(p.restores) > 0 {
-		if p.intent, err = e.writeIntent(ctx, intentKey{e.writer.Load(), int64(p.ordinal), false}); err != nil {
-			return nil, fmt.Errorf("begin batch %d: %w", p.ordinal, err)
-		}
+		announcing.Go(func() (err error) {
+			if p.intent, err = e.writeIntent(ctx, intentKey{e.writer.Load(), int64(p.ordinal), false}); err != nil {
+				return fmt.Errorf("begin batch %d: %w", p.ordinal, err)
+			}
+			return nil
+		})
 	}
-	if err := e.extendJournal(ctx, &w, p, chunks); err != nil {
+	var statements []statement
+	if err = e.extendJournal(ctx, &w, p, chunks); err == nil {
+		p.writeRows(&w, e.isDropped)
+		statements = w.statements()
+	}
+	if err = cmp.Or(announcing.Wait(), err); err != nil {
 		return nil, err
 	}
-	p.writeRows(&w)
-	statements := w.statements()
-	if p.redo, private, err = e.redo.with(p.ordinal, statements, time.Now(), e.opts); err != nil {
-		return nil, err
-	}
+
 	// The progress must follow all rows. graphd runs the statements of one text in order, which saves a small batch a request.
 	p.position = position{batch: int64(p.ordinal), journal: p.journal.String(), sessions: e.pool.sessionIDs()}
-	last := statement{Text: e.progressStatement(&p.position)}
+	last, all := statement{Text: e.progressStatement(&p.position)}, statements
 	if len(statements) == 1 {
 		last, statements = statement{statements[0].Text + "; " + last.Text, statements[0].Params}, nil
 	}
@@ -49,9 +59,14 @@ func (e *engine) Commit(ctx context.Context, chunks [][]byte) (private []pebble.
 	if len(p.inserts) >= largeBatchRows {
 		defer e.model.standBack()()
 	}
-	e.cache.beginWrite(p.changedLists())
 	e.hidden.markDeleting(p.deletes)
-	if err := e.sendBatch(ctx, statements, last, len(p.deletes) > 0); err != nil {
+	var logging errgroup.Group
+	logging.Go(func() (err error) {
+		p.redo, private, err = e.redo.with(p.ordinal, all, time.Now(), e.opts)
+		return err
+	})
+	err = e.sendBatch(ctx, statements, last, len(p.deletes) > 0)
+	if err := errors.Join(logging.Wait(), err); err != nil {
 		return nil, fmt.Errorf("write rows of batch %d: %w", p.ordinal, err)
 	}
 	return append(private, pebble.LocalEntry{Key: []byte(privateJournal), Value: []byte(p.position.journal)}), nil
@@ -77,12 +92,15 @@ func (e *engine) sendBatch(ctx context.Context, rows []statement, last statement
 	})
 }
 
-// writeRows adds the statements that delete and insert the planned rows.
-func (p *writePlan) writeRows(w *statementWriter) {
+// writeRows adds the statements that delete and insert the planned rows, except for those of dropped tables.
+func (p *writePlan) writeRows(w *statementWriter, isDropped func(rowKey) bool) {
 	slices.SortFunc(p.deletes, func(a, b rowKey) int { return int(a.table) - int(b.table) })
 	for _, k := range p.deletes {
-		w.delete(k)
+		if !isDropped(k) {
+			w.delete(k)
+		}
 	}
+	maps.DeleteFunc(p.restores, func(k rowKey, _ []byte) bool { return isDropped(k) })
 	p.restores.write(w)
 	b := p.batch
 	slices.SortFunc(p.inserts, func(i, j int) int { return cmp.Or(int(b.ops[i].key.table)-int(b.ops[j].key.table), i-j) })
@@ -122,15 +140,6 @@ func (e *engine) Committed() {
 	p := &e.plan
 	e.hidden.commit(p)
 	e.commitPins(p)
-	for _, i := range p.inserts {
-		if k := p.batch.ops[i].key; k.table == contributorsTable || k.table == writersTable {
-			e.addKnownIndex(k)
-		}
-	}
-	for _, k := range p.hides {
-		delete(e.knownIndex, k)
-	}
-	e.cache.endWrite()
 	e.rowsWritten.Add(uint64(len(p.inserts)))
 	e.last, e.journal, e.redo, e.intents, e.unfinished = p.ordinal, p.journal, p.redo, p.intent, p.late
 	e.committed.Store(new(p.position))

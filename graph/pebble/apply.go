@@ -3,6 +3,7 @@ package pebble
 import (
 	"context"
 	"fmt"
+	"maps"
 
 	"github.com/cockroachdb/pebble/v2"
 
@@ -42,11 +43,15 @@ func (s *Store) apply(ctx context.Context, b plan.Batch, extra func(*applier) er
 	done := false
 	defer func() {
 		_ = updated() // publishBatch reports the error
-		a.reset()
 		if !done {
 			a.forgetKnown()
+			s.exists.doubt(maps.Keys(a.newNames))
 		}
+		a.reset()
 	}()
+	if err := s.prepareRows(ctx, &b); err != nil {
+		return fmt.Errorf("read the rows of the batch up to %d: %w", b.Mark.Position, err)
+	}
 	revision := s.mark.Revision
 	for i := range b.Changes {
 		c := &b.Changes[i]
@@ -87,9 +92,15 @@ func (s *Store) apply(ctx context.Context, b plan.Batch, extra func(*applier) er
 	if a.remote != nil {
 		a.writeCopies()
 	}
-	a.set(append(a.newKey(spaceMeta), metaMark[1:]...), key(nil).u64(b.Mark.Position).u64(b.Mark.Revision)...)
-	w := a.batch()
+	if !s.hasPackedFormat || s.unpacked != nil {
+		a.writeFormat()
+	}
+	a.set(a.copyKey(metaMark), key(nil).u64(b.Mark.Position).u64(b.Mark.Revision)...)
+	w, err := a.batch()
 	defer func() { _ = w.Close() }() // this only releases memory
+	if err != nil {
+		return err
+	}
 	editLogCopy(w, b.LogEdits)
 	// Remove old entries of the change log, a thousand at a time.
 	if keep := s.opts.KeepChanges; revision > keep && revision/1000 != s.mark.Revision/1000 {
@@ -99,7 +110,7 @@ func (s *Store) apply(ctx context.Context, b plan.Batch, extra func(*applier) er
 	if err := s.commit(ctx, &b, w); err != nil {
 		return fmt.Errorf("apply batch up to %d: %w", b.Mark.Position, err)
 	}
-	s.mark = b.Mark
+	s.mark, s.hasPackedFormat, s.unpacked = b.Mark, true, a.packer.unpacked
 	a.trimKnown()
 	done = true
 	if s.opts.Remote != nil {
@@ -118,20 +129,22 @@ func (s *Store) apply(ctx context.Context, b plan.Batch, extra func(*applier) er
 // An applier turns planned changes into writes of one batch.
 type applier struct {
 	writer
+	packer packer
 	// These are known to be in the store, or in the current batch, so that they need not be read or written again:
-	// column paths, columns, names of other nodes, and words. They are caches, not complete.
+	// column paths, columns by their columnPrint, and words. They are caches, not complete.
 	paths   map[string]struct{}
-	columns map[graph.ID]struct{}
-	names   map[graph.ID]graph.Name
+	columns map[uint64]struct{}
 	words   map[string]struct{}
 	exists  *existenceFilter
-	// newNames and newDeletions are what the batch adds to the existence filter.
-	newNames, newDeletions []graph.ID
-	remote                 *remoteBatch // nil if the large rows are stored locally
+	// newNames, with their hashes, and newDeletions are what the batch adds to the existence filter.
+	newNames     map[graph.ID]uint64
+	newDeletions []graph.ID
+	remote       *remoteBatch // nil if the large rows are stored locally
+	encoded      []byte       // a buffer for one value
 }
 
 func newApplier(db *pebble.DB, t *existenceFilter) applier {
-	a := applier{writer: writer{db: db, readable: map[string][]byte{}}, exists: t}
+	a := applier{writer: writer{db: db, readable: map[string][]byte{}}, exists: t, newNames: map[graph.ID]uint64{}}
 	a.forgetKnown()
 	return a
 }
@@ -139,20 +152,18 @@ func newApplier(db *pebble.DB, t *existenceFilter) applier {
 // reset prepares the applier for the next batch.
 func (a *applier) reset() {
 	a.writer.reset()
-	a.newNames, a.newDeletions = a.newNames[:0], a.newDeletions[:0]
+	clear(a.newNames)
+	a.newDeletions = a.newDeletions[:0]
 }
 
 // forgetKnown clears what is known to be in the store, after a batch was not written.
 func (a *applier) forgetKnown() {
-	a.paths, a.columns = map[string]struct{}{}, map[graph.ID]struct{}{}
-	a.names, a.words = map[graph.ID]graph.Name{}, map[string]struct{}{}
-	if a.remote != nil {
-		a.remote.lists = map[graph.ID]uint16{}
-	}
+	a.paths, a.columns, a.words = map[string]struct{}{}, map[uint64]struct{}{}, map[string]struct{}{}
 }
 
-// knownEntryBytes is roughly the memory for one entry in each of these caches.
-const knownEntryBytes = 256
+// knownEntryBytes is roughly the memory for one entry in each of these caches. A column takes far less than the others,
+// so their cache has columnsPerEntry times as many.
+const knownEntryBytes, columnsPerEntry = 256, 6
 
 // trimKnown clears the caches that have grown too large.
 func (a *applier) trimKnown() {
@@ -160,26 +171,23 @@ func (a *applier) trimKnown() {
 	if len(a.paths) > maxKnown {
 		clear(a.paths)
 	}
-	if len(a.columns) > maxKnown {
+	if len(a.columns) > columnsPerEntry*maxKnown {
 		clear(a.columns)
-	}
-	if len(a.names) > maxKnown {
-		clear(a.names)
 	}
 	if len(a.words) > maxKnown {
 		clear(a.words)
-	}
-	if a.remote != nil && len(a.remote.lists) > maxKnown {
-		clear(a.remote.lists)
 	}
 }
 
 // change writes the rows of a change.
 func (a *applier) change(c *plan.Change) error {
 	if a.remote != nil {
-		a.recordLists(c)
+		a.remote.add(*c)
 	} else {
 		a.largeRows(c)
+	}
+	if err := a.packRows(c); err != nil {
+		return err
 	}
 	for _, e := range c.Aliases {
 		a.setIf(e.Put, a.newKey(spaceAlias).id(e.From).id(e.To).contribution(c.Key))
@@ -209,36 +217,16 @@ func (a *applier) largeRows(c *plan.Change) {
 	for _, h := range c.DropParts {
 		a.delete(a.newKey(spacePart).id(c.Key.Subject).text(c.Key.Origin).u64(h))
 	}
-	for i := range c.Flows {
-		e := &c.Flows[i]
-		k := a.newKey(spaceFlow).byte(byte(e.Row.Layer)).byte(byte(e.Row.Dir)).id(e.Row.Node).contribution(c.Key)
-		if e.Targets == nil {
-			a.delete(k)
-			continue
-		}
-		a.beginValue(k)
-		a.buf = graph.AppendTargets(a.buf, e.Targets)
-		a.endValue()
-	}
 	for i := range c.Facts {
 		e := &c.Facts[i]
 		if e.OldFacts != nil {
-			a.delete(a.factsKey(e, graph.AppendFacts(nil, e.OldFacts), e.OldFrom, c.Key))
+			a.encoded = graph.AppendFacts(a.encoded[:0], e.OldFacts)
+			a.delete(a.factsKey(e, a.encoded, e.OldFrom, c.Key))
 		}
 		if e.Facts != nil {
-			facts := graph.AppendFacts(nil, e.Facts)
-			a.set(a.factsKey(e, facts, e.From, c.Key), facts...)
+			a.encoded = graph.AppendFacts(a.encoded[:0], e.Facts)
+			a.set(a.factsKey(e, a.encoded, e.From, c.Key), a.encoded...)
 		}
-	}
-	for _, e := range c.Columns {
-		a.setIf(e.Put, a.newKey(spaceColumnName).id(e.Column).text(e.Display).contribution(c.Key))
-	}
-	for _, e := range c.Index {
-		space := byte(spaceIndex)
-		if e.Writes {
-			space = spaceWriters
-		}
-		a.setIf(e.Put, a.newKey(space).id(e.Node).contribution(c.Key))
 	}
 }
 

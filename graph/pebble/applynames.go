@@ -14,44 +14,49 @@ func (a *applier) name(n *graph.Name, id graph.ID) error {
 	if id.IsColumn() {
 		return a.column(n.Column, id)
 	}
-	if a.remote != nil {
-		return a.remoteName(n, id)
-	}
-	have, ok := a.names[id]
-	if !ok && a.exists.hasName(id) {
-		b, err := a.get(a.newKey(spaceName).id(id))
-		if err != nil {
-			return err
-		}
-		if ok = b != nil; ok {
-			if have, err = graph.DecodeName(b); err != nil {
-				return err
-			}
-		}
-	}
+	a.encoded = graph.AppendName(a.encoded[:0], n)
+	sum := hash(a.encoded)
+	have, known, err := a.nameHash(id, sum)
 	switch {
-	case !ok:
-		a.setReadable(a.newKey(spaceName).id(id), graph.AppendName(nil, n))
-		a.indexText(view.SearchText(*n), id)
-		a.newNames = append(a.newNames, id)
-	case have != *n:
-		return fmt.Errorf("names %s and %s share the id %s", have, n, id)
-	}
-	if _, kept := a.names[id]; kept {
+	case err != nil:
+		return err
+	case known && have != sum:
+		return fmt.Errorf("name %s and another name share the id %s", n, id)
+	case known:
 		return nil
+	case a.remote != nil:
+		a.set(a.newKey(spaceName).id(id), key(nil).u64(sum)...)
+		a.remoteName(n, id)
+	default:
+		a.set(a.newKey(spaceName).id(id), a.encoded...)
 	}
-	// Copies, since the strings of a delta share the memory of the whole event.
-	a.names[id] = graph.Name{Kind: n.Kind, Region: strings.Clone(n.Region), Namespace: strings.Clone(n.Namespace),
-		Name: strings.Clone(n.Name)}
+	a.indexText(view.SearchText(*n), id)
+	a.newNames[id] = sum
 	return nil
 }
+
+// nameHash returns the hash of the name that the store or the batch has under an ID. It only reads the store if the
+// existence filter has another hash than the expected one.
+func (a *applier) nameHash(id graph.ID, expected uint64) (sum uint64, known bool, _ error) {
+	if sum, known = a.newNames[id]; known {
+		return sum, true, nil
+	}
+	if sum, known = a.exists.nameHash(id); !known || sum == expected {
+		return sum, known, nil
+	}
+	row, err := get(a.db, inSpace(spaceName).id(id))
+	return a.exists.hashOf(row), row != nil, err
+}
+
+// columnPrint returns a hash of the ID of a column.
+func columnPrint(id graph.ID) uint64 { return id.Prefix() ^ id.ColumnHash() }
 
 // column writes a column. All columns with the same path share one name row and its search entries, so that a column
 // with a known path costs one write. If two paths have the same hash, the one that sorts first is kept.
 func (a *applier) column(path string, id graph.ID) error {
-	if _, ok := a.columns[id]; !ok {
+	if _, ok := a.columns[columnPrint(id)]; !ok {
 		a.set(append(a.newKey(spaceColumn), id[16:]...).id(id))
-		a.columns[id] = struct{}{}
+		a.columns[columnPrint(id)] = struct{}{}
 	}
 	if _, ok := a.paths[path]; ok {
 		return nil

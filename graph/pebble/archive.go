@@ -2,17 +2,12 @@ package pebble
 
 import (
 	"errors"
-	"strconv"
 
 	"github.com/cockroachdb/pebble/v2"
 
 	"headwater/graph"
 	"headwater/graph/plan"
 )
-
-// archiveFormat is the format of a store in which a record has had an archive. Releases that know none refuse to open
-// such a store, instead of taking its long records for damaged ones.
-var archiveFormat = strconv.Itoa(graph.FormatVersion) + ".1"
 
 // archiveReader implements plan.ArchiveReader.
 type archiveReader struct{ db pebble.Reader }
@@ -68,8 +63,5 @@ func (a *applier) archives(edits []plan.ArchiveEdit) {
 		} else {
 			a.set(k, e.Value...)
 		}
-	}
-	if len(edits) > 0 {
-		a.set(append(a.newKey(spaceMeta), metaFormat[1:]...), []byte(archiveFormat)...)
 	}
 }

@@ -39,7 +39,7 @@ func hourlyRun(hour, variant, literal int) graph.Delta {
 	}
 }
 
-func succeed(t *testing.T, err error) {
+func succeed(t testing.TB, err error) {
 	t.Helper()
 	if err != nil {
 		t.Fatal(err)
@@ -195,7 +195,7 @@ func TestArchivesChangeNoRow(t *testing.T) {
 							hour, s, len(got.Runs), len(want.Runs))
 					}
 				}
-				spaces := []byte{spacePart, spaceFlow, spaceFacts, spaceIndex, spaceWriters, spaceDeletions, spaceName}
+				spaces := []byte{spacePart, spacePacked, spaceColumnCounts, spaceFacts, spaceDeletions, spaceName}
 				for _, space := range spaces {
 					if !slices.Equal(rowsIn(t, cut, space), rowsIn(t, whole, space)) {
 						t.Fatalf("hour %d: the rows of space %c differ", hour, space)

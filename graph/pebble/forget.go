@@ -32,17 +32,12 @@ func (a *applier) forget(x *plan.Expired) error {
 	for _, name := range x.Names {
 		id := name.ID()
 		gone[id] = name
-		if a.remote == nil {
-			continue
-		}
-		a.dropCopy(id)
-		if err := scan(a.db, inSpace(spaceLists).base(id), func(rest, _ []byte) (bool, error) {
-			a.delete(append(a.newKey(spaceLists).base(id), rest...))
-			return true, nil
-		}); err != nil {
-			return err
+		a.delete(a.newKey(spaceColumnCounts).base(id))
+		if a.remote != nil {
+			a.dropCopy(id)
 		}
 	}
+	a.exists.doubt(maps.Keys(gone))
 	if err := a.forgetColumns(gone); err != nil {
 		return err
 	}

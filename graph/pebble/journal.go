@@ -149,6 +149,9 @@ func (d Directory) Rebuild(chunks iter.Seq2[[]byte, error], private ...LocalEntr
 	return syncDir(s.opts.FS, s.dir)
 }
 
+// Converting reports whether the store may still read flows, columns or contributors from the remote store.
+func (d Directory) Converting() bool { return d.s.Converting() }
+
 // Tidy commits a batch without changes, in which the journal can do what it has postponed.
 func (d Directory) Tidy(ctx context.Context) error {
 	return d.s.rewrite(ctx, plan.Batch{}, func(*applier) error { return nil })
@@ -237,13 +240,4 @@ func (s *Store) attachRemote(ctx context.Context) error {
 	}
 	s.mark, err = readMark(s.db)
 	return err
-}
-
-// startJournal starts the background work of a journal, which Close ends.
-func (s *Store) startJournal() {
-	if j, ok := s.opts.Remote.(Journal); ok {
-		ctx, stop := context.WithCancel(context.Background())
-		s.stopJournal = stop
-		s.background.Go(func() { j.Run(ctx, s) })
-	}
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"headwater/graph"
+	"headwater/graph/internal/packed"
 )
 
 // Every key begins with the byte of its space. IDs are 24 bytes and numbers big-endian, so that keys sort like them.
@@ -14,12 +15,11 @@ import (
 //	c subject origin                        → record of a contribution
 //	C subject origin 00 row                 → row of the archive of a long record
 //	b subject origin 00 hash                → content of a part
-//	f layer dir node subject origin         → targets
+//	F name side subject origin              → flows, columns and mentions (package packed); the name has 16 bytes
+//	K name                                  → how many contributions refer to each of its columns
 //	p name rank facts-hash ^from subject origin → facts
 //	n id                                    → name; for columns, by their path only
-//	k column display 00 subject origin        columns and how their names are written
 //	a from to subject origin                  aliases; A is the reverse
-//	x name subject origin                     contributions that report or reported the name; W: wrote it
 //	l name                                  → deletions
 //	s name facet                            → time, JSON: observed facets
 //	g name partition                        → time when the partition was created
@@ -31,20 +31,19 @@ import (
 //	y sequence                              → entry of the region's change stream
 //	d sequence                              → edits of that entry
 //
+// Format 3 has the spaces f, k, x and W instead of F and K: see convert.go.
 // With a remote store the spaces n, c, e, h, j, q, r and u have other contents: see RemoteStore.
 const (
 	spaceMeta         = 'M'
 	spaceRecord       = 'c'
 	spaceArchive      = 'C'
 	spacePart         = 'b'
-	spaceFlow         = 'f'
+	spacePacked       = 'F'
+	spaceColumnCounts = 'K'
 	spaceFacts        = 'p'
 	spaceName         = 'n'
-	spaceColumnName   = 'k'
 	spaceAlias        = 'a'
 	spaceAliasReverse = 'A'
-	spaceIndex        = 'x'
-	spaceWriters      = 'W'
 	spaceDeletions    = 'l'
 	spaceObserved     = 's'
 	spacePartition    = 'g'
@@ -63,7 +62,8 @@ const (
 	spaceLogCopy      = 'u'
 )
 
-const idLen = len(graph.ID{})
+// An ID begins with the base that a data store shares with its columns.
+const idLen, baseLen = len(graph.ID{}), 16
 
 // A key is built by appending to it.
 type key []byte
@@ -89,14 +89,15 @@ func (k key) text(s string) key {
 }
 
 // base appends the part of an ID that a data store shares with its columns.
-func (k key) base(id graph.ID) key { return append(k, id[:16]...) }
+func (k key) base(id graph.ID) key { return append(k, id[:baseLen]...) }
 
 func recordKey(k graph.Key) key { return inSpace(spaceRecord).contribution(k) }
 
 func partPrefix(k graph.Key) key { return inSpace(spacePart).id(k.Subject).text(k.Origin) }
 
-func flowPrefix(layer graph.Layer, dir graph.Direction) key {
-	return inSpace(spaceFlow).byte(byte(layer)).byte(byte(dir))
+// packedKey appends the rest of the key of a packed row to its space.
+func packedKey(space key, node graph.ID, side packed.Side, by graph.Key) key {
+	return space.base(node).byte(byte(side)).contribution(by)
 }
 
 // renameKey is the contribution of the reverse alias that a rename leaves.
@@ -106,6 +107,12 @@ var renameKey = graph.Key{Origin: "rename"}
 func cutID(b []byte) (graph.ID, []byte) {
 	var id graph.ID
 	n := copy(id[:], b)
+	return id, b[n:]
+}
+
+// cutBase splits the base of an ID off the beginning of b.
+func cutBase(b []byte) (id graph.ID, rest []byte) {
+	n := copy(id[:baseLen], b)
 	return id, b[n:]
 }
 

@@ -1,8 +1,10 @@
 package pebble
 
 import (
+	"cmp"
 	"context"
 	"encoding/binary"
+	"errors"
 	"fmt"
 
 	"github.com/cockroachdb/pebble/v2"
@@ -54,18 +56,30 @@ func (s *Store) Load(ctx context.Context, n plan.Need, st *plan.State) error {
 	if err := s.loadDeletions(n.Deletions, st); err != nil {
 		return err
 	}
-	for _, id := range n.Writers {
-		var keys []graph.Key
-		err := scan(s.db, inSpace(spaceWriters).id(id), func(rest, _ []byte) (bool, error) {
-			keys = append(keys, cutContribution(rest))
-			return true, ctx.Err()
-		})
-		if err != nil {
-			return fmt.Errorf("load writers of %s: %w", id, err)
-		}
-		st.PutWriters(id, keys)
+	return cmp.Or(s.loadWriters(ctx, n.Writers, st), ctx.Err())
+}
+
+// loadWriters reads the newest published state; the effects of a batch that is being written are in st already.
+func (s *Store) loadWriters(ctx context.Context, ids []graph.ID, st *plan.State) (err error) {
+	if len(ids) == 0 {
+		return nil
 	}
-	return ctx.Err()
+	now, err := s.acquire()
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, now.release()) }()
+	writers := make(map[graph.ID][]graph.Key, len(ids))
+	if err := now.writers(ctx, ids, func(id graph.ID, k graph.Key) error {
+		writers[id] = append(writers[id], k)
+		return nil
+	}); err != nil {
+		return fmt.Errorf("load writers: %w", err)
+	}
+	for _, id := range ids {
+		st.PutWriters(id, writers[id])
+	}
+	return nil
 }
 
 func (s *Store) loadDeletions(ids []graph.ID, st *plan.State) error {

@@ -9,14 +9,18 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 
 	"headwater/graph"
+	"headwater/graph/internal/packed"
 )
 
 // merger combines the observations of a facet, of which the newest is kept, and of a partition, whose creation time is
-// the earliest. So they are written without being read.
+// the earliest. It adds up the counts of columns. So all these are written without being read.
 var merger = &pebble.Merger{
 	Merge: func(key, value []byte) (pebble.ValueMerger, error) {
-		if key[0] == spaceLists {
+		switch key[0] {
+		case spaceLists:
 			return newListsMerger(value)
+		case spaceColumnCounts:
+			return &countsMerger{counts: bytes.Clone(value)}, nil
 		}
 		m := &observedMerger{keepFirst: key[0] == spacePartition}
 		return m, m.add(value)
@@ -58,3 +62,27 @@ func (s *observedMerger) MergeOlder(value []byte) error { return s.add(value) }
 
 // Finish implements pebble.ValueMerger.
 func (s *observedMerger) Finish(bool) ([]byte, io.Closer, error) { return s.value, nil, nil }
+
+// A countsMerger adds up packed.Counts. An empty sum stays until its name is forgotten: in Pebble 2.1, a compaction
+// panics if a DeletableValueMerger deletes a value that has been set.
+type countsMerger struct {
+	counts     packed.Counts
+	hasSeveral bool
+}
+
+// MergeNewer implements pebble.ValueMerger.
+func (m *countsMerger) MergeNewer(value []byte) error {
+	m.counts, m.hasSeveral = append(m.counts, value...), true
+	return nil
+}
+
+// MergeOlder implements pebble.ValueMerger.
+func (m *countsMerger) MergeOlder(value []byte) error { return m.MergeNewer(value) }
+
+// Finish implements pebble.ValueMerger.
+func (m *countsMerger) Finish(bool) (sum []byte, _ io.Closer, err error) {
+	if sum = m.counts; m.hasSeveral {
+		sum, err = m.counts.Sum()
+	}
+	return sum, nil, err
+}

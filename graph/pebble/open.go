@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"log/slog"
 	"math/rand/v2"
-	"strconv"
 
 	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/bloom"
@@ -15,7 +14,6 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/dgraph-io/ristretto/v2"
 
-	"headwater/graph"
 	"headwater/graph/pebble/disk"
 	"headwater/internal/memory"
 )
@@ -40,13 +38,18 @@ type Options struct {
 	// Remote keeps the large rows if it is not nil. The directory then has a write-ahead log, and a batch is durable
 	// when it has been applied.
 	Remote RemoteStore
-	// CopyBytes limits the local copies of remote names, facts and columns. With a limit, only names that are read get one. Default:
+	// CopyBytes limits the local copies of remote names and facts. With a limit, only names that are read get one. Default:
 	// no limit.
 	CopyBytes int64
 	// TopologyBytes limits the memory of the topology; a larger graph is read from its rows. Default: no limit.
 	TopologyBytes int64
 	// Import opens the store for Store.Import, which may have been interrupted before. It implies OnDisk.
 	Import bool
+
+	// stepNames is how many names a step of a conversion packs. Default: 2,000, which takes as long as a large batch.
+	stepNames int
+	// holdsConversion leaves the steps to a test.
+	holdsConversion bool
 }
 
 func (o *Options) defaults() {
@@ -62,6 +65,7 @@ func (o *Options) defaults() {
 	if o.KeepChanges == 0 {
 		o.KeepChanges = 1_000_000
 	}
+	o.stepNames = cmp.Or(o.stepNames, 2000)
 	o.OnDisk = o.OnDisk || o.Import
 	if o.FS == nil {
 		o.FS = vfs.Default
@@ -95,6 +99,7 @@ func OpenContext(ctx context.Context, dir string, o Options) (s *Store, err erro
 		return nil, fmt.Errorf("open graph store in %s: %w", dir, err)
 	}
 	s = &Store{db: db, dir: dir, opts: o, rebuilds: rand.Uint64()}
+	s.exists.isRemote = o.Remote != nil
 	s.applier = newApplier(db, &s.exists)
 	if err := s.claimDir(dir); err != nil {
 		return nil, errors.Join(err, db.Close())
@@ -102,7 +107,7 @@ func OpenContext(ctx context.Context, dir string, o Options) (s *Store, err erro
 	if o.Remote != nil {
 		err = s.attachRemote(ctx)
 	}
-	if err = cmp.Or(err, s.checkImport()); err != nil {
+	if err = cmp.Or(err, s.checkImport(), s.loadFormat()); err != nil {
 		return nil, errors.Join(fmt.Errorf("open graph store in %s: %w", dir, err), db.Close())
 	}
 	filterLoaded := make(chan error, 1)
@@ -119,8 +124,21 @@ func OpenContext(ctx context.Context, dir string, o Options) (s *Store, err erro
 	if err := s.publish(); err != nil {
 		return nil, errors.Join(err, db.Close())
 	}
-	s.startJournal()
+	s.startBackground()
 	return s, nil
+}
+
+// startBackground starts the work that Close ends.
+func (s *Store) startBackground() {
+	ctx, stop := context.WithCancel(context.Background())
+	s.stop = stop
+	if j, ok := s.opts.Remote.(Journal); ok {
+		s.background.Go(func() { j.Run(ctx, s) })
+	}
+	_, isReadOnly := s.opts.Remote.(interface{ ReadOnly() })
+	if s.unpacked != nil && !isReadOnly && !s.opts.holdsConversion {
+		s.background.Go(func() { s.convert(ctx) })
+	}
 }
 
 // openFlows opens the remote store, if there is one, and loads the topology.
@@ -146,13 +164,11 @@ func pebbleOptions(o *Options) *pebble.Options {
 	}
 	for i := range p.Levels {
 		p.Levels[i].FilterPolicy = bloom.FilterPolicy(10)
-		p.Levels[i].Compression = func() *block.CompressionProfile { return block.SnappyCompression }
+		p.Levels[i].Compression = func() *block.CompressionProfile { return block.FastestCompression }
 	}
-	// Many small rows are written. New data is merged into the rest in large pieces, so that it is rewritten seldom,
-	// and is only compressed then.
-	p.Levels[0].Compression = func() *block.CompressionProfile { return block.NoCompression }
+	// Many small rows are written. New data is merged into the rest in large pieces, so that it is rewritten seldom.
 	p.MemTableStopWritesThreshold = 4
-	p.L0CompactionThreshold, p.L0StopWritesThreshold = 6, 24
+	p.L0CompactionThreshold, p.L0StopWritesThreshold = 12, 24
 	p.LBaseMaxBytes = 8 * int64(o.MemTableBytes)
 	// Otherwise a large compaction, which can take minutes, keeps new data from being merged until writes stall.
 	p.CompactionConcurrencyRange = func() (lower, upper int) { return 1, 3 }
@@ -179,9 +195,8 @@ func (s *Store) claimDir(dir string) error {
 		}
 		return s.flush()
 	}
-	if v := string(format); v != strconv.Itoa(graph.FormatVersion) && v != archiveFormat {
-		return fmt.Errorf("graph store in %s has format version %s; this headwater reads version %d", dir, v,
-			graph.FormatVersion)
+	if v := string(format); v != packedFormat && v != unpackedFormat && v != archiveFormat {
+		return fmt.Errorf("graph store in %s has format version %s; this headwater reads version %s", dir, v, packedFormat)
 	}
 	region, err := s.get(metaRegion)
 	if err != nil {
@@ -194,8 +209,8 @@ func (s *Store) claimDir(dir string) error {
 	return err
 }
 
-// setIdentity writes the format and the region.
+// setIdentity writes the format of a directory without any batch, and the region.
 func (s *Store) setIdentity(b *pebble.Batch) {
-	set(b, metaFormat, []byte(strconv.Itoa(graph.FormatVersion)))
+	set(b, metaFormat, []byte(unpackedFormat))
 	set(b, metaRegion, []byte(s.opts.Region))
 }

@@ -31,6 +31,8 @@ type testStore struct {
 	store *Store
 	fs    *vfs.MemFS
 	old   []byte // an earlier checkpoint
+	// holdsConversion leaves the steps of a conversion, which are small, to the test.
+	holdsConversion bool
 }
 
 const testDir = "data"
@@ -46,6 +48,7 @@ func openTestStore(t testing.TB, memory bool) graphtest.TestStore {
 func (p *testStore) open(t testing.TB, o Options) {
 	t.Helper()
 	o.Region, o.CacheBytes, o.FactsBytes, o.MemTableBytes, o.FS = "local", 8<<20, 1<<20, 256<<10, p.fs
+	o.holdsConversion, o.stepNames = p.holdsConversion, 2
 	s, err := Open(testDir, o)
 	if err != nil {
 		t.Fatal(err)

@@ -53,7 +53,10 @@ func (a *prefetched) readNames(ctx context.Context, v *stateView, r *view.Prefet
 	}
 	names := r.Names
 	if !r.Historical {
-		var err error
+		err := a.readColumns(ctx, &v.rows, names)
+		if err != nil {
+			return err
+		}
 		if names, err = a.readCopies(v, names); err != nil || len(names) == 0 {
 			return err
 		}
@@ -65,7 +68,7 @@ func (a *prefetched) readNames(ctx context.Context, v *stateView, r *view.Prefet
 		return err
 	}
 	if !r.Historical {
-		if err := a.readFacts(ctx, v.remote, names); err != nil {
+		if err := a.readFacts(ctx, &v.rows, names); err != nil {
 			return err
 		}
 	}
@@ -107,29 +110,30 @@ func (a *prefetched) readRecords(ctx context.Context, v *stateView, names []grap
 	})
 }
 
-// readFacts reads the current facts and columns of names, and the contributors of names without facts.
-func (a *prefetched) readFacts(ctx context.Context, snapshot RemoteSnapshot, names []graph.ID) error {
+// readColumns reads the columns of the data stores among names. They are remote until the store is converted.
+func (a *prefetched) readColumns(ctx context.Context, r *rows, names []graph.ID) error {
 	var bases []graph.ID
 	for _, id := range names {
-		a.facts[id] = nil
-		if id.Kind() == graph.DataStoreKind {
-			a.columns[id] = nil
-			bases = append(bases, id)
+		if id.Kind() == graph.DataStoreKind && r.unpacked != nil {
+			a.columns[id], bases = nil, append(bases, id)
 		}
 	}
-	if err := snapshot.Facts(ctx, names, func(id graph.ID, p view.ReportedFacts) error {
+	return r.columns(ctx, bases, func(id graph.ID, row plan.ColumnRow) error {
+		a.columns[id] = append(a.columns[id], row)
+		return nil
+	})
+}
+
+// readFacts reads the current facts of names, and the contributors of names without facts.
+func (a *prefetched) readFacts(ctx context.Context, r *rows, names []graph.ID) error {
+	for _, id := range names {
+		a.facts[id] = nil
+	}
+	if err := r.Facts(ctx, names, func(id graph.ID, p view.ReportedFacts) error {
 		a.facts[id] = append(a.facts[id], p)
 		return nil
 	}); err != nil {
 		return err
-	}
-	if len(bases) > 0 {
-		if err := snapshot.Columns(ctx, bases, func(id graph.ID, row plan.ColumnRow) error {
-			a.columns[id] = append(a.columns[id], row)
-			return nil
-		}); err != nil {
-			return err
-		}
 	}
 	var unreported []graph.ID
 	for _, id := range names {
@@ -141,7 +145,7 @@ func (a *prefetched) readFacts(ctx context.Context, snapshot RemoteSnapshot, nam
 	if len(unreported) == 0 {
 		return nil
 	}
-	return snapshot.Contributors(ctx, unreported, false, func(id graph.ID, k graph.Key) error {
+	return r.Contributors(ctx, unreported, func(id graph.ID, k graph.Key) error {
 		a.contributors[id] = append(a.contributors[id], k)
 		return nil
 	})

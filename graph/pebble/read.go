@@ -18,10 +18,11 @@ func (s *Store) Reads() uint64 { return s.reads.Load() }
 
 // rows are the rows of one snapshot.
 type rows struct {
-	store  *Store
-	snap   *pebble.Snapshot
-	remote RemoteSnapshot // nil if all rows are local
-	mark   graph.Mark
+	store    *Store
+	snap     *pebble.Snapshot
+	remote   RemoteSnapshot // nil if all rows are local
+	mark     graph.Mark
+	unpacked unpackedNodes
 	// cursors has the iterators of a sweep, by space. It is nil for other readers.
 	cursors map[byte]*cursor
 	brief   bool // see sweep.Brief
@@ -143,40 +144,6 @@ func (r *rows) Deletions(id graph.ID) (plan.Deletions, error) {
 	return plan.DecodeDeletions(b)
 }
 
-// Flows implements view.RowReader.
-func (r *rows) Flows(ctx context.Context, f view.FlowQuery, names []graph.ID,
-	emit func(graph.ID, graph.Key, []graph.Target) error) error {
-	if r.remote != nil {
-		return r.remoteFlows(ctx, f, names, emit)
-	}
-	space := flowPrefix(f.Layer, f.Dir)
-	for _, name := range names {
-		prefix := space.id(name)
-		if f.IncludeColumns {
-			prefix = space.base(name)
-		}
-		err := r.scan(prefix, func(rest, v []byte) (bool, error) {
-			node := name
-			if f.IncludeColumns {
-				copy(node[16:], rest)
-				rest = rest[8:]
-			}
-			targets, err := graph.DecodeTargets(v)
-			if err != nil {
-				return false, err
-			}
-			return true, emit(node, cutContribution(rest), targets)
-		})
-		if err != nil {
-			return err
-		}
-		if err := ctx.Err(); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
 // Facts implements view.RowReader. It emits equal facts once, however many contributions report them.
 func (r *rows) Facts(ctx context.Context, names []graph.ID, emit func(graph.ID, view.ReportedFacts) error) error {
 	if r.remote != nil {
@@ -219,22 +186,6 @@ func (r *rows) Facts(ctx context.Context, names []graph.ID, emit func(graph.ID, 
 	return nil
 }
 
-// Columns implements view.RowReader. It emits one row for each column.
-func (r *rows) Columns(ctx context.Context, base graph.ID, emit func(plan.ColumnRow) error) error {
-	if r.remote != nil {
-		return r.remote.Columns(ctx, []graph.ID{base}, func(_ graph.ID, row plan.ColumnRow) error { return emit(row) })
-	}
-	prefix := inSpace(spaceColumnName).base(base)
-	return r.seek(prefix, nil, func(it *pebble.Iterator) (bool, error) {
-		column, rest := cutID(it.Key()[1:])
-		display, _ := cutText(rest)
-		if err := emit(plan.ColumnRow{Column: column, Display: display}); err != nil {
-			return false, err
-		}
-		return skipTo(it, prefixEnd(it.Key()[:1+idLen])), ctx.Err()
-	})
-}
-
 // Observed implements view.RowReader.
 func (r *rows) Observed(ctx context.Context, name graph.ID) (map[string][]byte, error) {
 	observed := map[string][]byte{}
@@ -265,22 +216,6 @@ func (r *rows) Partitions(ctx context.Context, name graph.ID, emit func(view.Par
 		return true, errors.Join(ctx.Err(), emit(view.Partition{Name: string(rest),
 			Created: int64(binary.BigEndian.Uint64(v))}))
 	})
-}
-
-// Contributors implements view.RowReader.
-func (r *rows) Contributors(ctx context.Context, names []graph.ID, emit func(graph.ID, graph.Key) error) error {
-	if r.remote != nil {
-		return r.remote.Contributors(ctx, names, false, emit)
-	}
-	for _, name := range names {
-		err := r.scan(inSpace(spaceIndex).id(name), func(rest, _ []byte) (bool, error) {
-			return true, emit(name, cutContribution(rest))
-		})
-		if err != nil {
-			return err
-		}
-	}
-	return nil
 }
 
 // AliasedNames implements view.RowReader.

@@ -9,18 +9,20 @@ import (
 	"headwater/graph/view"
 )
 
-// A RemoteStore keeps the large rows of a store outside of its directory: names, flows, facts, columns, the index of
-// contributions by node, records, parts, observed facets and partitions. All other rows stay local, together with an
-// index of the remote ones:
+// A RemoteStore keeps the large rows of a store outside of its directory: names, facts, records, parts, observed facets
+// and partitions. All other rows stay local, together with an index of the remote ones:
 //
+//	F name side …       → a short packed row, or the hash of the part that has a long one
 //	n id                → hash of the name
 //	c subject origin    → hash of the record
-//	e node              → which lists of flows the node has ever had (see listBit)
 //	h key               → the remote store's own entries (LocalEntry)
-//	q name              → copy of the name, its facts and columns (nameCopy)
+//	q name              → copy of the name and its facts (nameCopy)
 //	j node                nodes that had no name when something was observed of them
 //	r key               → private entries of a Journal
 //	u key               → copy of a key of the region's log, if there is a Journal
+//
+// Flows, columns and contributors reach it as parts, so the changes that it gets have none of these. It is only asked
+// for them while the rows of an earlier format are being converted, which a store with a method ReadOnly prevents.
 //
 // Batches have consecutive ordinals. For each batch the store calls Prepare, Write and, after the local commit,
 // Committed, never concurrently. Rows that a batch writes are invisible until Committed; rows that it removes stay
@@ -53,6 +55,8 @@ type BatchInfo struct {
 	Records []RecordEdit
 	// Observations are imported, and count like those of the batch.
 	Observations []Observation
+	// Unobserved has nodes with observations in the batch that are known to have had none before.
+	Unobserved map[graph.ID]bool
 }
 
 // A RecordEdit replaces the record of a contribution. OldHash and NewHash are hashes of its encoding, 0 for none.
@@ -75,7 +79,7 @@ type PartRef struct {
 }
 
 // A RemoteSnapshot reads the remote rows of one state. It is safe for concurrent use. Methods that view.RowReader also
-// has mean the same there.
+// has mean the same there. If it has a method CachedParts, queries read packed rows with that instead of Parts.
 type RemoteSnapshot interface {
 	// Names emits the names of ids, which must not be columns.
 	Names(ctx context.Context, ids []graph.ID, emit func(graph.ID, graph.Name) error) error

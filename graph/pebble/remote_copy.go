@@ -20,9 +20,8 @@ import (
 // remote rows. A batch updates or deletes the copies of all names whose remote rows it changes, in the same write as
 // its mark. So a copy that a snapshot has is always that of the snapshot's state.
 type nameCopy struct {
-	name    graph.Name
-	facts   []view.ReportedFacts // of equal facts with the same rank, the newest
-	columns []plan.ColumnRow     // one for each column, sorted
+	name  graph.Name
+	facts []view.ReportedFacts // of equal facts with the same rank, the newest
 }
 
 // maxCopiedFacts limits the facts of a copy, since a batch that changes one of them writes them all. A name with more
@@ -41,7 +40,8 @@ func codeNameCopy(c *codec.Coder, n *nameCopy) {
 		c.String(&f.Contribution.Origin)
 		graph.CodeFacts(c, &f.Facts)
 	})
-	codec.List(c, &n.columns, 1+idLen, func(c *codec.Coder, r *plan.ColumnRow) {
+	var columns []plan.ColumnRow // the copies of format 3 have them
+	codec.List(c, &columns, 1+idLen, func(c *codec.Coder, r *plan.ColumnRow) {
 		graph.CodeID(c, &r.Column)
 		c.String(&r.Display)
 	})
@@ -86,23 +86,6 @@ func (n *nameCopy) findFacts(rank uint8, facts *graph.Facts) int {
 	return slices.IndexFunc(n.facts, func(f view.ReportedFacts) bool { return f.Rank == rank && f.Facts.Equal(facts) })
 }
 
-// editColumn applies an edit of the columns that flows refer to. It returns false if the result is not known, because
-// other contributions may refer to a column that is withdrawn.
-func (n *nameCopy) editColumn(e *plan.ColumnEdit) bool {
-	if !e.Put {
-		return false
-	}
-	i, ok := slices.BinarySearchFunc(n.columns, e.Column, func(r plan.ColumnRow, id graph.ID) int {
-		return r.Column.Compare(id)
-	})
-	if !ok {
-		n.columns = slices.Insert(n.columns, i, e.ColumnRow)
-	} else if e.Display < n.columns[i].Display {
-		n.columns[i] = e.ColumnRow
-	}
-	return true
-}
-
 // editCopy applies an edit to the copy of a name, if there is one. If edit returns false, the copy will be deleted.
 func (a *applier) editCopy(id graph.ID, edit func(*nameCopy) bool) error {
 	n, ok := a.remote.copies[id]
@@ -126,12 +109,6 @@ func (a *applier) editCopies(c *plan.Change) error {
 	for i := range c.Facts {
 		e := &c.Facts[i]
 		if err := a.editCopy(e.Node, func(n *nameCopy) bool { return n.editFacts(e, c.Key) }); err != nil {
-			return err
-		}
-	}
-	for i := range c.Columns {
-		e := &c.Columns[i]
-		if err := a.editCopy(e.Column.Base(), func(n *nameCopy) bool { return n.editColumn(e) }); err != nil {
 			return err
 		}
 	}
@@ -228,7 +205,7 @@ func (a *prefetched) readCopies(v *stateView, names []graph.ID) (others []graph.
 			others = append(others, id)
 			continue
 		}
-		a.names[id], a.facts[id], a.columns[id] = &n.name, n.facts, n.columns
+		a.names[id], a.facts[id] = &n.name, n.facts
 		// View.Nodes only needs to know that there is a contributor, and that no record has prevented the copy.
 		a.contributors[id], a.records[id] = []graph.Key{{}}, nil
 	}
@@ -244,10 +221,7 @@ func (a *prefetched) newCopies(names []graph.ID) map[graph.ID]*nameCopy {
 			slices.ContainsFunc(a.records[id], preventsCopy) {
 			continue
 		}
-		columns := slices.SortedFunc(slices.Values(a.columns[id]), func(a, b plan.ColumnRow) int {
-			return a.Column.Compare(b.Column)
-		})
-		copies[id] = &nameCopy{*name, facts, columns}
+		copies[id] = &nameCopy{*name, facts}
 	}
 	return copies
 }

@@ -12,7 +12,6 @@ import (
 
 	"headwater/graph"
 	"headwater/graph/plan"
-	"headwater/graph/view"
 )
 
 // newStoreID returns a random ID for a directory, 32 characters long.
@@ -20,86 +19,6 @@ func newStoreID() string {
 	var b [24]byte
 	_, _ = rand.Read(b[:]) // it never fails
 	return base64.RawURLEncoding.EncodeToString(b[:])
-}
-
-// remoteFlows implements Flows. It requests only nodes that have, or once had, flows of this kind.
-func (r *rows) remoteFlows(ctx context.Context, f view.FlowQuery, names []graph.ID,
-	emit func(graph.ID, graph.Key, []graph.Target) error) error {
-	bit := listBit(f.Layer, f.Dir, f.CoarseOnly)
-	var nodes []graph.ID
-	for _, name := range names {
-		if !f.IncludeColumns {
-			b, err := get(r.snap, inSpace(spaceLists).id(name))
-			if err != nil {
-				return err
-			}
-			if b != nil && binary.BigEndian.Uint16(b)&bit != 0 {
-				nodes = append(nodes, name)
-			}
-			continue
-		}
-		err := r.scan(inSpace(spaceLists).base(name), func(rest, v []byte) (bool, error) {
-			if binary.BigEndian.Uint16(v)&bit != 0 {
-				node := name
-				copy(node[16:], rest)
-				nodes = append(nodes, node)
-			}
-			return true, nil
-		})
-		if err != nil {
-			return err
-		}
-	}
-	if len(nodes) == 0 {
-		return ctx.Err()
-	}
-	return r.remote.Flows(ctx, f.Layer, f.Dir, nodes, emit)
-}
-
-// allRemoteFlows implements AllFlows, reading rowsPerRead nodes at a time in the order of their IDs. It retries
-// temporary errors, so that a long scan does not have to start again.
-func (r *rows) allRemoteFlows(ctx context.Context, layer graph.Layer, dir graph.Direction,
-	emit func(graph.ID, graph.Key, []graph.Target) error) error {
-	bit := listBit(layer, dir, false)
-	var nodes []graph.ID
-	read, logged := 0, time.Now()
-	fetch := func() error {
-		emitted := false
-		for tries := 1; ; tries++ {
-			err := r.remote.Flows(ctx, layer, dir, nodes, func(node graph.ID, by graph.Key, to []graph.Target) error {
-				emitted = true
-				return emit(node, by, to)
-			})
-			if err == nil {
-				break
-			}
-			if emitted || tries == scanTries || ctx.Err() != nil || !errors.Is(err, graph.ErrUnavailable) {
-				return err
-			}
-			r.store.opts.Log.Warn("reading all flows failed; trying again",
-				"region", r.store.opts.Region, "nodes", read, "err", err)
-		}
-		read, nodes = read+len(nodes), nodes[:0]
-		if time.Since(logged) > scanLogInterval {
-			logged = time.Now()
-			r.store.opts.Log.Info("reading all flows", "region", r.store.opts.Region, "layer", layer, "nodes", read)
-		}
-		return nil
-	}
-	err := r.scan(inSpace(spaceLists), func(rest, v []byte) (bool, error) {
-		if binary.BigEndian.Uint16(v)&bit == 0 {
-			return true, nil
-		}
-		id, _ := cutID(rest)
-		if nodes = append(nodes, id); len(nodes) < rowsPerRead {
-			return true, nil
-		}
-		return true, fetch()
-	})
-	if err != nil || len(nodes) == 0 {
-		return err
-	}
-	return fetch()
 }
 
 // scanTries is the number of attempts at each part of a scan, in addition to the remote store's own retries. Progress
@@ -296,18 +215,8 @@ func (s *Store) loadRemote(ctx context.Context, n plan.Need, st *plan.State) (er
 	for i, k := range n.Parts {
 		st.PutParts(k, parts[len(n.NewestParts)+i])
 	}
-	if err := s.loadDeletions(n.Deletions, st); err != nil || len(n.Writers) == 0 {
+	if err := s.loadDeletions(n.Deletions, st); err != nil {
 		return err
 	}
-	writers := map[graph.ID][]graph.Key{}
-	if err := r.remote.Contributors(ctx, n.Writers, true, func(id graph.ID, k graph.Key) error {
-		writers[id] = append(writers[id], k)
-		return nil
-	}); err != nil {
-		return fmt.Errorf("load writers: %w", err)
-	}
-	for _, id := range n.Writers {
-		st.PutWriters(id, writers[id])
-	}
-	return ctx.Err()
+	return s.loadWriters(ctx, n.Writers, st)
 }

@@ -32,6 +32,11 @@ func (s *Snapshot) Mark() graph.Mark { return s.rows.mark }
 // Aliases returns the aliases and renames of the state.
 func (s *Snapshot) Aliases() view.AliasReader { return s.rows }
 
+// LinkedNames calls emit with the names that have aliases, or have ever been dropped or renamed.
+func (s *Snapshot) LinkedNames(ctx context.Context, emit func(graph.ID) error) error {
+	return s.rows.LinkedNames(ctx, emit)
+}
+
 // LastStreamEntry returns the newest entry of the change stream that the state includes, or nil if there is none.
 func (s *Snapshot) LastStreamEntry() (value []byte, err error) {
 	err = s.rows.iterate(inSpace(spaceStream), (*pebble.Iterator).Last, func(it *pebble.Iterator) (bool, error) {

@@ -28,6 +28,7 @@ type state struct {
 func (s *Store) publish() error {
 	st := &state{mu: &s.views, refs: 1, rebuilds: s.rebuilds}
 	st.rows.store, st.rows.snap, st.rows.remote, st.rows.mark = s, s.db.NewSnapshot(), s.remoteSnapshot(), s.mark
+	st.rows.unpacked = s.unpacked
 	if s.topology != nil {
 		st.flows = s.topology.View()
 	}

@@ -9,8 +9,10 @@
 //	open.go         options, opening
 //	keys.go         the key spaces
 //	apply.go        turning a batch into one atomic write; applynames.go for names and their search entries
+//	applypacked.go  writing flows, columns and mentions as packed rows; readpacked.go reads them
+//	convert.go      converting a store of format 3 while it serves; unpacked.go reads its rows
 //	writer.go       collecting and sorting the writes of a batch
-//	merge.go        merge operator for observed facets and partitions
+//	merge.go        merge operator for observed facets, partitions and the counts of columns
 //	existence.go    in-memory filter for lookups of new names
 //	load.go         what planning reads
 //	archive.go      the older runs of long records
@@ -74,21 +76,25 @@ type Store struct {
 	db   *pebble.DB
 	dir  string
 	opts Options
-	// id identifies the directory if there is a remote store. stopJournal is nil unless that is a Journal.
-	id          string
-	stopJournal context.CancelFunc
+	// id identifies the directory if there is a remote store.
+	id string
+	// stop ends the background work.
+	stop context.CancelFunc
 	// factsCache has the merged facts of nodes, for view.RowCache.
 	factsCache *ristretto.Cache[uint64, cachedValue]
 	reads      atomic.Uint64
 	exists     existenceFilter
 	flowStats  atomic.Pointer[topology.Stats] // last result of FlowStats, nil if there is no topology
 
-	mu       sync.Mutex // guards the fields below; held while a batch is applied
-	mark     graph.Mark
-	ordinal  uint64 // ordinal of the last batch, if there is a remote store
-	applier  applier
-	topology *topology.Topology // nil if flows are not kept in memory
-	rebuilds uint64             // counts the replacements of the topology, from a random start
+	mu      sync.Mutex // guards the fields below; held while a batch is applied
+	mark    graph.Mark
+	ordinal uint64 // ordinal of the last batch, if there is a remote store
+	// hasPackedFormat is set once the directory has it. unpacked says how far it has been converted.
+	hasPackedFormat bool
+	unpacked        unpackedNodes
+	applier         applier
+	topology        *topology.Topology // nil if flows are not kept in memory
+	rebuilds        uint64             // counts the replacements of the topology, from a random start
 	// checkpointed is the mark of the topology's last checkpoint, checkpointedAt the time when it was written, and
 	// checkpointTook how long that took.
 	checkpointed   graph.Mark
@@ -323,9 +329,7 @@ func (s *Store) DiskBytes() uint64 { return s.db.Metrics().DiskSpaceUsage() }
 // Close makes everything durable, writes a checkpoint of the topology, and closes the store. All views must be closed
 // before.
 func (s *Store) Close() error {
-	if s.stopJournal != nil {
-		s.stopJournal()
-	}
+	s.stop()
 	s.background.Wait()
 	s.mu.Lock()
 	defer s.mu.Unlock()

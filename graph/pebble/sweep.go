@@ -24,7 +24,7 @@ type cursor struct {
 
 // Sweep returns a reader of the same state for a scan in the order of IDs. The caller must close it before v.
 func (v *stateView) Sweep() view.RowReader {
-	return &sweep{rows{store: v.store, snap: v.snap, mark: v.mark, cursors: map[byte]*cursor{}}}
+	return &sweep{rows{store: v.store, snap: v.snap, mark: v.mark, unpacked: v.unpacked, cursors: map[byte]*cursor{}}}
 }
 
 // Close implements view.RowReader. It leaves the state open.

@@ -192,26 +192,6 @@ func (s *Store) writeCheckpoint(st *state) (err error) {
 	return syncDir(fs, s.dir)
 }
 
-// AllFlows implements topology.Rows.
-func (r *rows) AllFlows(ctx context.Context, layer graph.Layer, dir graph.Direction,
-	emit func(graph.ID, graph.Key, []graph.Target) error) error {
-	if r.remote != nil {
-		return r.allRemoteFlows(ctx, layer, dir, emit)
-	}
-	n := 0
-	return r.scan(flowPrefix(layer, dir), func(rest, v []byte) (bool, error) {
-		node, rest := cutID(rest)
-		targets, err := graph.DecodeTargets(v)
-		if err != nil {
-			return false, err
-		}
-		if n++; n&0xffff == 0 && ctx.Err() != nil {
-			return false, ctx.Err()
-		}
-		return true, emit(node, cutContribution(rest), targets)
-	})
-}
-
 // LinkedNames implements topology.Rows.
 func (r *rows) LinkedNames(ctx context.Context, emit func(graph.ID) error) error {
 	if err := r.AliasedNames(ctx, graph.ID{}, func(id graph.ID) (bool, error) { return true, emit(id) }); err != nil {

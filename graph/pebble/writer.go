@@ -2,10 +2,13 @@ package pebble
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/binary"
 	"slices"
 
 	"github.com/cockroachdb/pebble/v2"
+
+	"headwater/graph/internal/packed"
 )
 
 // A writer collects the writes of one batch and commits them in the order of their keys, which a memtable takes several
@@ -18,6 +21,8 @@ type writer struct {
 	ops   []op
 	order []sortEntry
 	spare []sortEntry // buffer for sort
+	// prefixes are those of the keys that the batch deletes after all other writes.
+	prefixes []key
 	// readable holds the batch's writes of keys that get can read.
 	readable map[string][]byte
 }
@@ -40,6 +45,8 @@ const (
 	opSet opKind = iota
 	opDelete
 	opMerge
+	// opCounts is a merge of packed.Counts. Those of one key are added up before they are written.
+	opCounts
 )
 
 // maxKeptBytes limits the memory that a writer keeps for the next batch.
@@ -51,11 +58,15 @@ func (w *writer) reset() {
 		w.buf, w.ops, w.order, w.spare = nil, nil, nil, nil
 	}
 	clear(w.readable)
+	w.prefixes = nil
 }
 
 // newKey begins a key at the end of buf. The complete key must be passed to one of the methods below before another is
 // begun.
 func (w *writer) newKey(space byte) key { return append(w.buf, space) }
+
+// copyKey is newKey for a key that begins with other bytes.
+func (w *writer) copyKey(k []byte) key { return append(w.buf, k...) }
 
 // beginValue ends a key. The caller appends its value to buf and then calls endValue or endMerge.
 func (w *writer) beginValue(k key) {
@@ -81,10 +92,18 @@ func (w *writer) set(k key, value ...byte) {
 	w.endValue()
 }
 
+// addCounts adds counts to those that are stored.
+func (w *writer) addCounts(k key, counts packed.Counts) {
+	w.set(k, counts...)
+	w.ops[len(w.ops)-1].kind = opCounts
+}
+
 func (w *writer) delete(k key) {
 	w.set(k)
 	w.ops[len(w.ops)-1].kind = opDelete
 }
+
+func (w *writer) deletePrefixes(prefixes ...key) { w.prefixes = append(w.prefixes, prefixes...) }
 
 // setIf writes an empty value if present is set, and deletes the key otherwise.
 func (w *writer) setIf(present bool, k key) {
@@ -149,34 +168,46 @@ func (w *writer) sort() {
 			j++
 		}
 		if j-i > 1 {
-			slices.SortStableFunc(from[i:j], func(a, b sortEntry) int { return bytes.Compare(w.keyOf(a), w.keyOf(b)) })
+			slices.SortFunc(from[i:j], func(a, b sortEntry) int {
+				return cmp.Or(bytes.Compare(w.keyOf(a), w.keyOf(b)), a.op-b.op)
+			})
 		}
 		i = j
 	}
 }
 
-// batch returns the collected writes as a Pebble batch.
-func (w *writer) batch() *pebble.Batch {
+// batch returns the collected writes as a Pebble batch, which the caller must close even after an error.
+func (w *writer) batch() (*pebble.Batch, error) {
 	w.sort()
-	b := w.db.NewBatchWithSize(len(w.buf) + 16*len(w.ops) + 64)
+	b := w.db.NewBatchWithSize(len(w.buf)+16*len(w.ops)+64, pebble.WithMaxRetainedSizeBytes(maxKeptBytes))
+	var counts packed.Counts // of the writes before this one with the same key
 	for i, at := range w.order {
 		o := &w.ops[at.op]
-		if i+1 < len(w.order) && o.kind != opMerge && at.prefix == w.order[i+1].prefix &&
-			bytes.Equal(w.keyOf(at), w.keyOf(w.order[i+1])) {
-			continue
+		k, v := w.keyOf(at), []byte(w.buf[o.value:o.end])
+		isRepeated := i+1 < len(w.order) && at.prefix == w.order[i+1].prefix && bytes.Equal(k, w.keyOf(w.order[i+1]))
+		if o.kind != opCounts {
+			counts = counts[:0]
+		} else if isRepeated || len(counts) > 0 {
+			if counts = append(counts, v...); !isRepeated {
+				sum, err := counts.Sum()
+				if err != nil {
+					return b, err
+				}
+				v, counts = sum, counts[:0]
+			}
 		}
-		var d *pebble.DeferredBatchOp
-		switch k, v := o.value-o.key, o.end-o.value; o.kind {
-		case opDelete:
-			d = b.DeleteDeferred(k)
-		case opMerge:
-			d = b.MergeDeferred(k, v)
+		switch { // Commit reports all errors
+		case isRepeated && o.kind != opMerge:
+		case o.kind == opDelete:
+			_ = b.Delete(k, nil)
+		case o.kind == opSet:
+			_ = b.Set(k, v, nil)
 		default:
-			d = b.SetDeferred(k, v)
+			_ = b.Merge(k, v, nil)
 		}
-		copy(d.Key, w.keyOf(at))
-		copy(d.Value, w.buf[o.value:o.end])
-		_ = d.Finish()
 	}
-	return b
+	for _, prefix := range w.prefixes {
+		_ = b.DeleteRange(prefix, prefixEnd(prefix), nil)
+	}
+	return b, nil
 }

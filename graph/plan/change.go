@@ -99,22 +99,25 @@ type (
 
 // Nodes returns the data stores and processes whose query results the change may affect, sorted.
 func (c *Change) Nodes() []graph.ID {
-	ids := make([]graph.ID, 0, 1+len(c.Flows)+len(c.Facts)+2*len(c.Aliases)+len(c.Deletions))
-	ids = append(ids, c.Key.Subject)
-	for i := range c.Flows {
-		// The rows of a data store's columns are adjacent.
-		if id := c.Flows[i].Row.Node.Base(); id != ids[len(ids)-1] {
-			ids = append(ids, id)
+	// The same few nodes recur in each list, and the rows of a data store's columns are adjacent.
+	const recent = 8
+	ids := append(make([]graph.ID, 0, recent), c.Key.Subject)
+	add := func(id graph.ID) {
+		for i := len(ids) - 1; i >= max(len(ids)-recent, 0); i-- {
+			if ids[i].Prefix() == id.Prefix() && ids[i] == id {
+				return
+			}
 		}
+		ids = append(ids, id)
+	}
+	for i := range c.Flows {
+		add(c.Flows[i].Row.Node.Base())
 	}
 	for i := range c.Facts {
-		ids = append(ids, c.Facts[i].Node)
+		add(c.Facts[i].Node)
 	}
 	for i := range c.Columns {
-		// A column can change without a flow, if a person has removed that.
-		if id := c.Columns[i].Column.Base(); id != ids[len(ids)-1] {
-			ids = append(ids, id)
-		}
+		add(c.Columns[i].Column.Base()) // a column can change without a flow, if a person has removed that
 	}
 	for i := range c.Aliases {
 		ids = append(ids, c.Aliases[i].From, c.Aliases[i].To)

@@ -13,6 +13,8 @@ type nameSet struct {
 	cache *graph.IDCache
 	seen  map[graph.ID]bool // names and columns
 	nodes map[graph.ID]bool // data stores and processes, and whether they are written
+	names []graph.Name
+	ids   []graph.ID
 }
 
 // nameSet returns an empty set that reuses memory. Only one may be in use.
@@ -36,6 +38,13 @@ func (m *nameSet) add(con *Contribution, version []uint64, c *Change) error {
 	content, err := con.fold(version)
 	if err != nil {
 		return err
+	}
+	if c != nil && c.Names == nil { // they are collected in memory that is reused, and then get exactly what they need
+		c.Names, c.NameIDs = m.names[:0], m.ids[:0]
+		defer func() {
+			m.names, m.ids = c.Names, c.NameIDs
+			c.Names, c.NameIDs = append([]graph.Name(nil), m.names...), append([]graph.ID(nil), m.ids...)
+		}()
 	}
 	var last graph.ID
 	addName := func(n graph.Name, writes bool) {

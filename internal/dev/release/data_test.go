@@ -65,7 +65,10 @@ func lostRows(t *testing.T, c *cluster, release string) (spaces []string) {
 	check(t, err)
 	for space, want := range readJSON[map[string]int](t, release, "rows.json") {
 		// The change stream and its edits expire after a day, so a region removes those of a release if it runs for long enough.
-		if expires := space == "y" || space == "d"; got[space] < want && !expires {
+		expires := space == "y" || space == "d"
+		// The conversion to packed rows ends by deleting these. TestConversion in graph/pebble compares their contents.
+		isPacked := strings.Contains("fkxW", space) && got[space] == 0 && got["F"] > 0
+		if got[space] < want && !expires && !isPacked {
 			spaces = append(spaces, space)
 		}
 	}
