@@ -12,6 +12,7 @@ import (
 	"headwater/graph/plan"
 	"headwater/internal/cluster/touched"
 	"headwater/internal/retry"
+	"headwater/internal/service/fresh"
 	"headwater/region/bus"
 	"headwater/region/internal/derivation"
 	"headwater/region/internal/fault"
@@ -201,13 +202,14 @@ func (n *Node) write(ctx context.Context, before graph.Mark, b *plannedBatch) er
 			return fmt.Errorf("record the removal of names at %d: %w", b.Mark.Position, err)
 		}
 	}
+	names := fresh.NamesOf(&b.Batch, n.store)
 	if err := n.store.Apply(ctx, b.Batch); err != nil {
 		return fmt.Errorf("apply from %d: %w", before.Position+1, err)
 	}
 	n.indexes.Apply(&b.Batch)
 	n.touched.Add(&b.Batch, touched.Contributions)
 	n.refreshed.Add(&b.Batch, touched.Refreshes)
-	n.reconciler.Applied(&b.Batch, b.spans)
+	n.reconciler.Applied(&b.Batch, b.spans, names)
 	n.Stats.Batches.Add(1)
 	n.Stats.Changes.Add(b.Mark.Revision - before.Revision)
 	n.Stats.Refreshes.Add(uint64(b.unchanged))
@@ -215,6 +217,9 @@ func (n *Node) write(ctx context.Context, before graph.Mark, b *plannedBatch) er
 	defer n.mu.Unlock()
 	if n.applyErr != nil {
 		n.options.Log.Info("applying the log works again", "region", n.options.Region)
+	}
+	if n.options.Steps != nil && b.cursor != n.cursor { // together with the cursor, so that no step is ahead of Head
+		n.options.Steps.Add(fresh.Step{From: n.cursor, To: b.cursor, Batch: &b.Batch, Names: names})
 	}
 	n.applied, n.cursor, n.applyErr = b.Mark, b.cursor, nil
 	if removesNames {
@@ -270,7 +275,8 @@ func flowsIn(changes []plan.Change) (n int) {
 // planBatch plans entries as one batch, or the first of them if they have many flows.
 func (n *Node) planBatch(ctx context.Context, w *pendingWrite, entries []log.Entry) (b plannedBatch, err error) {
 	b.Batch, b.cursor = plan.Batch{Region: n.options.Region, Mark: w.mark}, w.cursor
-	var all []*graph.Delta
+	b.Changes, b.Refreshes = make([]plan.Change, 0, len(entries)), make([]plan.Refresh, 0, len(entries))
+	all := make([]*graph.Delta, 0, len(entries))
 	for i := range entries {
 		for j := range entries[i].Deltas {
 			d := &entries[i].Deltas[j]

@@ -12,6 +12,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/internal/memory"
+	"headwater/internal/service/fresh"
 )
 
 // Options configure a node. Region is required; everything else has a default.
@@ -70,6 +71,8 @@ type Options struct {
 	// Standbys, unless nil, copy the log. If Replicated is set, Append waits until one of them has the events.
 	Standbys   Standbys
 	Replicated bool
+	// Steps, unless nil, gets each batch that has added to the change stream.
+	Steps *fresh.Queue
 	// Refuse, unless nil, returns a further reason not to accept events, or nil.
 	Refuse func() error
 	// Plan is plan.Plan, except in tests that inject faults.

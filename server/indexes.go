@@ -38,6 +38,7 @@ func (s *Region) openIndexes() {
 		names:     inventory.ForRegion(&feed.Feed{Graph: s.feedGraph}),
 		outlines:  &feed.Feed{Graph: own},
 	}
+	x.words.Follow(s.steps)
 	x.words.SaveTo(filepath.Join(dir, wordsFile))
 	s.metrics.counter("headwater_index_scans_total", "Scans of all nodes to build the search index or the index of directly assigned tags.", func() float64 {
 		return float64(x.words.Scans() + x.firstTags.Scans())

@@ -35,6 +35,7 @@ import (
 	"headwater/ingest/temporary"
 	"headwater/ingest/trace"
 	"headwater/internal/doubt"
+	"headwater/internal/service/fresh"
 	"headwater/member"
 	"headwater/region"
 	"headwater/region/log"
@@ -83,6 +84,8 @@ type Region struct {
 	// sources knows what scans and pulls have reported. Each of pulls reads a source until its context ends.
 	sources *pull.Tracker
 	pulls   []func(context.Context)
+	// steps passes the batches of the node to the search index.
+	steps *fresh.Queue
 	// senders publish and forward changes until their contexts end.
 	senders []func(context.Context)
 	// topics have events.
@@ -173,6 +176,8 @@ func openRegion(ctx context.Context, c RegionConfig, shared *front, logger *slog
 	s.history = c.RunsConfig.newStore()
 	o.Splicer, o.History = s.splicer, s.history
 	o.Interval, o.RetireAfter = scheduledInterval, time.Duration(c.RetireAfter)
+	s.steps = fresh.NewQueue()
+	o.Steps = s.steps
 	o.BatchBytes = int(c.buffer(192))
 	if c.ServeGateways {
 		if s.standbys, err = standby.NewSource(c.Region, c.Data, s.Log, graphWithIndexes{s.graphForStandbys(), filepath.Join(c.Data, "graph")}, logger); err != nil {

@@ -32,11 +32,12 @@ var layout = map[string][]string{
 	"internal/problem": {"internal/phrase"},
 
 	// Store engines.
-	"graph/topology": {"internal/fieldpath", "graph", "graph/plan", "graph/view"},
-	"graph/pebble":   {"internal/fieldpath", "graph", "graph/codec", "graph/pebble/disk", "graph/plan", "graph/topology", "graph/view"},
+	"graph/topology":        {"internal/fieldpath", "graph", "graph/plan", "graph/view"},
+	"graph/pebble":          {"graph/internal/packed", "internal/retry", "internal/fieldpath", "graph", "graph/codec", "graph/pebble/disk", "graph/plan", "graph/topology", "graph/view"},
+	"graph/internal/packed": {"graph"},
 	// Databases on disk, for the graph and for the log.
 	"graph/pebble/disk": {},
-	"graph/nebula":      {"graph", "graph/pebble", "graph/plan", "graph/view", "internal/retry"},
+	"graph/nebula":      {"internal/identity/linked", "graph", "graph/pebble", "graph/plan", "graph/view", "internal/retry"},
 	// A module of its own, which Pebble gets instead of zstd in C.
 	"internal/purezstd": {},
 
@@ -168,6 +169,7 @@ var layout = map[string][]string{
 	// The names of a node, those in a text, and those that a token may change.
 	"internal/bounds":            {"graph"},
 	"internal/identity/nametext": {"internal/identity/dated"},
+	"internal/identity/linked":   {"graph", "graph/view"},
 	"internal/identity/earlier":  {"graph"},
 	"internal/identity/reported": {"internal/jobs/jobstate", "ingest/naming", "graph/view", "graph"},
 	// Patterns with *.
@@ -199,6 +201,7 @@ var layout = map[string][]string{
 	"region/internal/journal":   {"graph", "graph/codec", "ingest", "internal/cluster/undo"},
 
 	// It removes secrets from the folders of earlier releases.
+	"internal/service/fresh": {"graph", "graph/plan", "graph/view", "region/bus"},
 	"internal/service/scrub": {"graph", "graph/pebble", "graph/plan", "ingest/redact", "region/bus", "region/log"},
 
 	// Tags that follow the data.
@@ -206,9 +209,9 @@ var layout = map[string][]string{
 	"gateway/tagging": {"internal/identity/dated", "ingest/naming", "internal/cachefile", "analysis/tags", "gateway/catalog", "gateway/feed", "graph", "graph/view", "gateway/internal/pattern", "gateway/border", "gateway/internal/derived", "internal/cluster/call", "internal/retry"},
 
 	// Searches by words.
-	"gateway/search": {"internal/mention", "internal/cachefile", "gateway/border", "gateway/feed", "gateway/internal/derived", "graph", "graph/view", "internal/cluster/call"},
+	"gateway/search": {"internal/service/fresh", "graph/plan", "internal/mention", "internal/cachefile", "gateway/border", "gateway/feed", "gateway/internal/derived", "graph", "graph/view", "internal/cluster/call"},
 
-	"gateway/internal/derived": {"internal/cachefile", "gateway/feed", "graph", "graph/view", "internal/cluster/call"},
+	"gateway/internal/derived": {"internal/identity/linked", "internal/service/fresh", "graph/plan", "region/bus", "region/cdc", "internal/cachefile", "gateway/feed", "graph", "graph/view", "internal/cluster/call"},
 
 	// Tools for agents. They are clients of GraphQL.
 	"gateway/mcp": {"internal/actiontext", "internal/apiclient", "internal/usertime"},
@@ -225,8 +228,8 @@ var layout = map[string][]string{
 	"internal/identity/environment": {"graph"},
 
 	// A region.
-	"region":                    {"internal/cluster/readindex", "graph", "graph/plan", "graph/view", "ingest", "ingest/declared", "ingest/naming", "ingest/redact", "internal/arrival", "internal/bounds", "internal/cluster/call", "internal/cluster/shared", "internal/cluster/touched", "internal/cluster/undo", "internal/doubt", "internal/identity/dated", "internal/retry", "internal/service/scrub", "region/bus", "region/internal/derivation", "region/internal/fault", "region/internal/forget", "region/internal/index", "region/internal/journal", "region/internal/kepttags", "region/internal/leads", "region/internal/learning", "region/internal/namer", "region/internal/reconcile", "region/internal/retract", "region/log"},
-	"region/internal/reconcile": {"graph", "graph/plan", "graph/view", "ingest/declared", "internal/cluster/shared", "internal/doubt", "internal/identity/dated", "internal/identity/reported", "internal/jobs", "internal/jobs/calendar", "internal/jobs/skipped", "internal/jobs/variation", "internal/retry", "region/internal/activity", "region/internal/fault", "region/internal/index", "region/internal/variants", "region/internal/lifetime", "region/log"},
+	"region":                    {"internal/service/fresh", "internal/cluster/readindex", "graph", "graph/plan", "graph/view", "ingest", "ingest/declared", "ingest/naming", "ingest/redact", "internal/arrival", "internal/bounds", "internal/cluster/call", "internal/cluster/shared", "internal/cluster/touched", "internal/cluster/undo", "internal/doubt", "internal/identity/dated", "internal/retry", "internal/service/scrub", "region/bus", "region/internal/derivation", "region/internal/fault", "region/internal/forget", "region/internal/index", "region/internal/journal", "region/internal/kepttags", "region/internal/leads", "region/internal/learning", "region/internal/namer", "region/internal/reconcile", "region/internal/retract", "region/log"},
+	"region/internal/reconcile": {"internal/service/fresh", "graph", "graph/plan", "graph/view", "ingest/declared", "internal/cluster/shared", "internal/doubt", "internal/identity/dated", "internal/identity/reported", "internal/jobs", "internal/jobs/calendar", "internal/jobs/skipped", "internal/jobs/variation", "internal/retry", "region/internal/activity", "region/internal/fault", "region/internal/index", "region/internal/variants", "region/internal/lifetime", "region/log"},
 	"region/internal/lifetime":  {"internal/jobs", "internal/identity/earlier", "ingest/sql", "graph", "graph/plan", "graph/view"},
 	"region/lifetime":           {"graph", "graph/view", "region/internal/lifetime"},
 	"internal/jobs":             {"internal/bounds", "internal/mention", "ingest/application", "internal/jobs/skipped", "graph", "graph/plan", "ingest/derive", "ingest/querylog", "internal/jobs/calendar", "internal/sqlshape"},

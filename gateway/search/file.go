@@ -9,7 +9,7 @@ import (
 )
 
 // indexVersion changes with the saved form of an index, and with how texts are split into words.
-const indexVersion = 3
+const indexVersion = 4
 
 // The saved forms of the parts of an index. Arrays are strings here, which gob encodes faster.
 type (
@@ -76,7 +76,7 @@ func (x trackedIndex) Load(in *gob.Decoder) error {
 	}
 	if err := cachefile.LoadList(in, func(int) {}, func(c savedColumn) {
 		x.columnNumbers[[2]string{c.Path, c.Description}] = uint32(len(x.columns))
-		x.columns = append(x.columns, column{length: c.Length})
+		x.columns = append(x.columns, column{length: c.Length, path: c.Path})
 		copy(x.columns[len(x.columns)-1].hash[:], c.Hash)
 	}); err != nil {
 		return err

@@ -13,6 +13,7 @@ import (
 	"github.com/cespare/xxhash/v2"
 
 	"headwater/graph"
+	"headwater/graph/plan"
 	"headwater/graph/view"
 )
 
@@ -57,6 +58,8 @@ const (
 type column struct {
 	hash   [8]byte // the end of its IDs
 	length uint16  // of its path, in words
+	// path shares its memory with the key in Index.columnNumbers.
+	path string
 }
 
 // An entry is a data store or process.
@@ -131,6 +134,26 @@ func (x *Index) Remove(id graph.ID) {
 	}
 }
 
+// covers reports whether the index has a node with some columns, in these spellings.
+func (x *Index) covers(id graph.ID, columns []plan.ColumnEdit) bool {
+	x.mu.RLock()
+	defer x.mu.RUnlock()
+	at, ok := x.positions[[16]byte(id[:16])]
+	if !ok {
+		return false
+	}
+	have := x.columnsOf(int(at))
+	if len(have)*len(columns) > maxComparisons {
+		return false
+	}
+	return !slices.ContainsFunc(columns, func(c plan.ColumnEdit) bool {
+		return !slices.ContainsFunc(have, func(n uint32) bool { return x.columns[n].path == c.Display })
+	})
+}
+
+// maxComparisons is about how many paths can be compared in the time that it takes to read a wide table again.
+const maxComparisons = 100_000
+
 // columnsOf returns the numbers of the columns of the entry at a position.
 func (x *Index) columnsOf(at int) []uint32 {
 	if at == 0 {
@@ -176,8 +199,10 @@ func (x *Index) columnNumber(dataStore graph.ID, f *graph.Field) uint32 {
 	if !ok {
 		id := dataStore.Column(f.Path)
 		number = uint32(len(x.columns))
-		x.columnNumbers[[2]string{strings.Clone(f.Path), strings.Clone(description)}] = number
-		x.columns = append(x.columns, column{[8]byte(id[16:]), x.post(posting(number<<postingBits)|inColumn, f.Path, description)})
+		path := strings.Clone(f.Path)
+		x.columnNumbers[[2]string{path, strings.Clone(description)}] = number
+		length := x.post(posting(number<<postingBits)|inColumn, path, description)
+		x.columns = append(x.columns, column{[8]byte(id[16:]), length, path})
 	}
 	return number
 }

@@ -6,7 +6,10 @@ import (
 
 	"headwater/gateway/feed"
 	"headwater/gateway/internal/derived"
+	"headwater/graph"
+	"headwater/graph/plan"
 	"headwater/graph/view"
+	"headwater/internal/service/fresh"
 )
 
 // largeIndex is the number of nodes from which a search waits only briefly for the index.
@@ -30,6 +33,9 @@ func (x trackedIndex) Set(n *view.Node) {
 	}
 }
 
+// Covers implements derived.Coverer.
+func (x trackedIndex) Covers(id graph.ID, columns []plan.ColumnEdit) bool { return x.covers(id, columns) }
+
 func (x trackedIndex) Outdated() bool { return x.garbage() > max(x.Len(), largeIndex) }
 
 // NewTracker returns a tracker, which works while Run does.
@@ -42,7 +48,10 @@ func NewTracker(f *feed.Feed, log *slog.Logger) *Tracker {
 // SaveTo makes the tracker keep its index in a file, and resume from there. It must be called before Run.
 func (t *Tracker) SaveTo(file string) { t.runner.File = file }
 
-// Run keeps the index up to date, once it has been needed, until ctx ends.
+// Follow makes the tracker of a region keep its index from the start, with the region's batches. It must be called before Run.
+func (t *Tracker) Follow(steps *fresh.Queue) { t.runner.Steps = steps }
+
+// Run keeps the index up to date until ctx ends. Without Follow, it begins once the index has been needed.
 func (t *Tracker) Run(ctx context.Context) { t.runner.Run(ctx) }
 
 // Len returns the number of data stores and processes in the index.

@@ -19,6 +19,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/internal/cachefile"
+	"headwater/internal/service/fresh"
 )
 
 // An Index is derived from data stores, with their columns, and processes. Only one goroutine at a time changes or saves it, while
@@ -58,11 +59,14 @@ const (
 	rescanPause, quickScan = 10, time.Second
 )
 
-// A Runner keeps an index up to date. It reads nothing until somebody has asked for the index, now or before it was saved. It is
-// safe for concurrent use.
+// A Runner keeps an index up to date. Without Steps, it reads nothing until somebody has asked for the index, now or
+// before it was saved. It is safe for concurrent use.
 type Runner[T Index] struct {
 	// File, unless empty, is where the index is saved. It must be set before Run.
 	File string
+	// Steps, unless nil, has the batches of the only region, and makes the runner keep the index from the start. It must
+	// be set before Run.
+	Steps *fresh.Queue
 	// Scans counts how often all nodes were read.
 	Scans atomic.Uint64
 
@@ -76,6 +80,7 @@ type Runner[T Index] struct {
 	// The rest belongs to Run. cursor is empty until a scan has read all regions.
 	cursor, savedCursor string
 	rescanAt, savedAt   time.Time
+	region              *regionSource // nil without Steps
 }
 
 // An update can be waited for. current is set before done is closed.
@@ -125,43 +130,64 @@ func (r *Runner[T]) Await(ctx context.Context, patient func() bool) (current boo
 func (r *Runner[T]) Run(ctx context.Context) {
 	r.load()
 	defer r.save()
-	var took time.Duration
-	for failed := false; ; {
-		var due <-chan time.Time
-		if r.cursor != "" {
-			due = time.After(max(followInterval, followShare*took))
-		}
-		select {
-		case <-r.wake:
-		case <-due:
-		case <-ctx.Done():
-			return
-		}
+	var from source = feedSource{r.options.Feed}
+	if r.Steps != nil {
+		r.region = &regionSource{feed: r.options.Feed, steps: r.Steps}
+		from = r.region
+	}
+	// A region's index is built or resumed at once.
+	for failed, pause := false, time.Duration(0); r.awaitTurn(ctx, pause); {
 		r.mu.Lock()
 		u := r.next
 		r.next = &update{done: make(chan struct{})}
 		r.mu.Unlock()
 		began := time.Now()
 		var err error
-		u.current, err = r.update(ctx)
+		u.current, err = r.update(ctx, from)
 		close(u.done)
 		if err != nil && !failed && ctx.Err() == nil {
 			r.options.Log.Warn("updating an index failed; trying again when it is needed", "index", r.options.Name, "err", err)
 		}
-		took, failed = min(time.Since(began), time.Minute), err != nil
+		pause, failed = max(followInterval, followShare*min(time.Since(began), time.Minute)), err != nil
 		if time.Since(r.savedAt) > saveInterval {
 			r.save()
 		}
 	}
 }
 
+// awaitTurn waits until somebody needs the index, or an update is due after a pause. Meanwhile it takes the steps of
+// the region. It returns false if ctx ends.
+func (r *Runner[T]) awaitTurn(ctx context.Context, pause time.Duration) bool {
+	var due <-chan time.Time
+	var stepped <-chan struct{}
+	switch {
+	case r.region != nil:
+		due, stepped = time.After(pause), r.Steps.Added()
+	case r.cursor != "":
+		due = time.After(max(pause, followInterval))
+	}
+	for {
+		select {
+		case <-r.wake:
+			return true
+		case <-due:
+			return true
+		case <-stepped:
+			r.region.takeSteps(ctx, r.region.cursor)
+		case <-ctx.Done():
+			return false
+		}
+	}
+}
+
 // update reads the changes up to now, or scans the graph. It reports whether all regions were read.
-func (r *Runner[T]) update(ctx context.Context) (complete bool, err error) {
+func (r *Runner[T]) update(ctx context.Context, from source) (complete bool, err error) {
+	if r.region != nil && !r.region.isReady(ctx) {
+		return false, nil
+	}
 	if r.cursor != "" && !r.Index().Outdated() {
-		complete = true
-		err := r.options.Feed.StateSince(ctx, r.cursor, r.applyTo(r.Index(), &complete))
-		if _, reset := errors.AsType[*feed.ResetError](err); !reset && !errors.Is(err, feed.ErrCursor) {
-			return complete && err == nil, err
+		if r.cursor, complete, err = from.follow(ctx, r.Index(), r.cursor); !errors.Is(err, feed.ErrCursor) {
+			return complete, err
 		}
 	}
 	if time.Now().Before(r.rescanAt) {
@@ -172,35 +198,15 @@ func (r *Runner[T]) update(ctx context.Context) (complete bool, err error) {
 	began, next := time.Now(), r.options.New()
 	r.index.CompareAndSwap(nil, &next)
 	r.Scans.Add(1)
-	r.cursor, r.savedAt, complete = "", time.Time{}, true
-	err = r.options.Feed.Scan(ctx, feed.Selection{Columns: true}, r.applyTo(next, &complete))
+	r.savedCursor, r.savedAt = "", time.Time{}
+	r.cursor, complete, err = from.scan(ctx, next)
 	if err == nil {
 		r.index.Store(&next)
 	}
 	if took := time.Since(began); r.cursor == "" && took > quickScan {
 		r.rescanAt = time.Now().Add(min(rescanPause*took, 10*time.Minute))
 	}
-	r.savedCursor = ""
-	return complete && err == nil, err
-}
-
-// applyTo returns a function that applies events to an index. It clears complete if a region is missing.
-func (r *Runner[T]) applyTo(index T, complete *bool) func([]feed.Event) error {
-	return func(events []feed.Event) error {
-		for i := range events {
-			switch e := &events[i]; e.Type {
-			case feed.Gap:
-				*complete = false
-			case feed.Checkpoint, feed.End:
-				r.cursor = e.Cursor
-			case feed.NodeSet:
-				index.Set(e.Node.View())
-			case feed.NodeRemoved:
-				index.Remove(graph.ID(e.Node.ID))
-			}
-		}
-		return nil
-	}
+	return complete, err
 }
 
 // load resumes from the saved index, if there is one.

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"path/filepath"
 	"runtime"
 	"slices"
 	"strings"
@@ -21,7 +22,7 @@ func (r *suite) ingest(ctx context.Context) error {
 	var answers []any
 	for n := range r.Runs {
 		p := r.intakePlatform(n)
-		err := r.serveEmpty(ctx, func(s *process) error {
+		err := created.serve(ctx, r, func(s *process) error {
 			if err := created.measure(ctx, r, s, r.Tasks, bodies(p, 0, eventsPerBody, &sizes)); err != nil {
 				return err
 			}
@@ -30,7 +31,7 @@ func (r *suite) ingest(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		err = r.serveEmpty(ctx, func(s *process) error {
+		err = withSQL.serve(ctx, r, func(s *process) error {
 			err := withSQL.measure(ctx, r, s, r.Tasks, sqlBodies(p, 0))
 			for i := 0; i < r.Tasks && err == nil; i += r.Tasks / 100 {
 				var answer any
@@ -70,9 +71,10 @@ func (r *suite) intakePlatform(run int) *synthetic.Platform {
 
 // serveEmpty calls f with a server whose data is deleted afterwards.
 func (r *suite) serveEmpty(ctx context.Context, f func(*process) error) error {
-	dir := r.path(fmt.Sprint("empty-", os.Getpid()))
-	return errors.Join(r.serve(ctx, dir, f), os.RemoveAll(dir))
+	return errors.Join(r.serve(ctx, r.emptyDir(), f), os.RemoveAll(r.emptyDir()))
 }
+
+func (r *suite) emptyDir() string { return r.path(fmt.Sprint("empty-", os.Getpid())) }
 
 // An intake collects the results of sending one kind of events.
 type intake struct {
@@ -82,6 +84,17 @@ type intake struct {
 	// used is what the server consumed for all events until it had settled.
 	used   usage
 	events int
+	// disk is the size of the stopped server's data per job, and graphDisk the part of the graph, one for each run.
+	disk, graphDisk []float64
+}
+
+// serve is serveEmpty, and measures what the server leaves on disk.
+func (in *intake) serve(ctx context.Context, r *suite, f func(*process) error) error {
+	dir := r.emptyDir()
+	err := r.serve(ctx, dir, f)
+	in.disk = append(in.disk, float64(folderSize(dir))/float64(r.Tasks))
+	in.graphDisk = append(in.graphDisk, float64(folderSize(filepath.Join(dir, "graph")))/float64(r.Tasks))
+	return errors.Join(err, os.RemoveAll(dir))
 }
 
 // measure sends bodies with a number of events, and waits until the server has settled.
@@ -113,6 +126,10 @@ func (in *intake) measure(ctx context.Context, r *suite, p *process, events int,
 func (in *intake) report(r *suite) {
 	r.report("%s settled: %s/s", in.name, spread(in.settled, "%.0f"))
 	r.reportUsage(in.name, in.used, in.events)
+	if len(in.disk) > 0 {
+		r.report("%s, disk per job: %s bytes", in.name, spread(in.disk, "%.0f"))
+		r.report("%s, disk of the graph per job: %s bytes", in.name, spread(in.graphDisk, "%.0f"))
+	}
 }
 
 // awaitApplied waits until the server has applied everything in its log.

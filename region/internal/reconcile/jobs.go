@@ -220,11 +220,15 @@ func (g *jobGraph) isHarmless(process graph.ID, why reason) bool {
 // hasHistory reports whether a process has done something else before, or an editor has decided about it.
 func (g *jobGraph) hasHistory(process graph.ID, why reason) (has bool) {
 	g.fail(view.StoredHeads(g.ctx, g.view, process, func(r *plan.Record) error {
-		has = has || graph.IsDeclaration(r.Origin) || r.RetiredAt() != 0 || len(r.Explanations) > 0 ||
-			why != samePast && hasSeveralContents(r)
+		has = has || hasHistory(r, why)
 		return nil
 	}))
 	return has
+}
+
+func hasHistory(r *plan.Record, why reason) bool {
+	return graph.IsDeclaration(r.Origin) || r.RetiredAt() != 0 || len(r.Explanations) > 0 ||
+		why != samePast && hasSeveralContents(r)
 }
 
 func hasSeveralContents(r *plan.Record) bool {

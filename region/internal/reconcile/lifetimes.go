@@ -52,6 +52,7 @@ func addLifetimes(r *Reconciler) (err error) {
 	l := &lifetimes{Reconciler: r, contested: map[graph.ID]bool{}}
 	l.stage = r.addStage(&stage{
 		doing: "examining reused names", dirty: l.dirty, examine: l.examine, matters: l.matters,
+		voidIfIsolated: newWriter,
 	})
 	r.lifetimes = l
 	state := r.options.Log.BeginReading()
@@ -307,8 +308,7 @@ func (l *lifetimes) namesOf(ctx context.Context, v view.View, it item) (names []
 			reasons[binding.Name.ID().Base()] = reused
 		}
 		hasChanged = hasChanged || hasSeveralContents(r)
-		mayRedefine := graph.System(r.Origin) == "querylog" // its own table, or one that no job has written
-		if mayRedefine || slices.ContainsFunc(r.Bindings, graph.Binding.MarksReplacement) {
+		if mayRedefineTables(r) || slices.ContainsFunc(r.Bindings, graph.Binding.MarksReplacement) {
 			onWrite = reused
 		}
 		return nil
@@ -352,6 +352,9 @@ func (l *lifetimes) namesOf(ctx context.Context, v view.View, it item) (names []
 	}
 	return names, nil
 }
+
+// mayRedefineTables reports whether the job of a record may redefine its own table, or one that no job has written.
+func mayRedefineTables(r *plan.Record) bool { return graph.System(r.Origin) == "querylog" }
 
 // hasSeveralWriters reports whether several jobs write a name.
 func hasSeveralWriters(ctx context.Context, v view.View, name graph.ID) (several bool, err error) {

@@ -45,6 +45,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
+	"headwater/internal/service/fresh"
 	"headwater/region/internal/index"
 	"headwater/region/internal/lifetime"
 	"headwater/region/log"
@@ -124,6 +125,8 @@ type stage struct {
 	examine func(ctx context.Context, b *batch) error
 	// matters, unless nil, returns false if a quick look shows that nothing will follow from a pending node.
 	matters func(ctx context.Context, v view.View, it item) (bool, error)
+	// voidIfIsolated is the highest reason for which matters would return false for all isolatedNames.
+	voidIfIsolated reason
 
 	// Reconciler.mu guards these. examining has the nodes that have been taken out of pending, and are not done yet.
 	pending, examining map[graph.ID]work
@@ -202,6 +205,7 @@ func New(o Options) (*Reconciler, error) {
 		}
 		r.jobs = r.addStage(&stage{
 			doing: "joining jobs", dirty: r.Delegation.dirty, examine: r.examineJobs, matters: r.jobMatters,
+			voidIfIsolated: reportsOther,
 		})
 	}
 	if o.Replaces != nil {
@@ -285,14 +289,15 @@ type Span struct {
 }
 
 // Applied registers a batch that has been written, and the work that follows from it.
-func (r *Reconciler) Applied(b *plan.Batch, spans []Span) {
+func (r *Reconciler) Applied(b *plan.Batch, spans []Span, names *fresh.Names) {
 	var marks []mark
+	isolated := isolatedNames(b, names)
 	var from Span
 	for _, to := range spans {
 		changes, refreshes := b.Changes[from.Changes:to.Changes], b.Refreshes[from.Refreshes:to.Refreshes]
 		for _, s := range r.stages {
 			if s.dirty != nil {
-				s.dirty(changes, refreshes, s.marker(&marks, to.Cause))
+				s.dirty(changes, refreshes, s.marker(&marks, to.Cause, isolated))
 			}
 		}
 		r.noteReports(refreshes, to.Cause)
@@ -325,9 +330,9 @@ type mark struct {
 }
 
 // marker returns a function that appends the marks of the stage to a list.
-func (s *stage) marker(marks *[]mark, cause uint64) func(graph.ID, reason) {
+func (s *stage) marker(marks *[]mark, cause uint64, isolated map[graph.ID]bool) func(graph.ID, reason) {
 	return func(id graph.ID, why reason) {
-		if !id.IsZero() {
+		if isVoid := why > 0 && why <= s.voidIfIsolated && isolated[id]; !id.IsZero() && !isVoid {
 			*marks = append(*marks, mark{s, item{id, why}, cause})
 		}
 	}

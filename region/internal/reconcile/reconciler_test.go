@@ -17,6 +17,7 @@ import (
 	"headwater/graph"
 	"headwater/graph/plan"
 	"headwater/graph/view"
+	"headwater/internal/service/fresh"
 	"headwater/region/internal/index"
 	"headwater/region/log"
 )
@@ -129,7 +130,7 @@ func (r *rig) apply() {
 		}
 		b.Mark.Position, spans = entries[i].Offset, append(spans, Span{Cause: cause, Changes: len(b.Changes)})
 	}
-	r.Applied(&b, spans)
+	r.Applied(&b, spans, &fresh.Names{})
 	synctest.Wait()
 }
 

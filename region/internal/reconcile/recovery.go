@@ -35,9 +35,9 @@ func (r *Reconciler) recover(ctx context.Context, b *batch) error {
 				}
 				for _, s := range r.stages {
 					if s.recovered != nil {
-						s.recovered(changes, refreshes, s.marker(&marks, b.cause))
+						s.recovered(changes, refreshes, s.marker(&marks, b.cause, nil))
 					} else if s.dirty != nil {
-						s.dirty(changes, refreshes, s.marker(&marks, b.cause))
+						s.dirty(changes, refreshes, s.marker(&marks, b.cause, nil))
 					}
 				}
 				yield(ctx)
