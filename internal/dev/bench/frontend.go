@@ -22,68 +22,89 @@ const frontendClients, zipfExponent = 8, 1.1
 
 var frontendReaders = [...]string{"unrestricted", "restricted"}
 
+// frontendGains is how many times the rate of the baseline each of frontendReaders requires.
+var frontendGains = [...]float64{3, 6}
+
 // A frontendRate is the result for one of frontendReaders.
 type frontendRate struct {
 	// perProcessorSecond counts all that the servers have used, also for intake. hits is a percentage.
 	perSecond, perProcessorSecond, hits float64
 }
 
-// frontend measures what the web UI and services ask a gateway while events arrive, and the same with Options.Baseline.
+// frontend measures what the web UI and services ask a gateway while events arrive. Options.Baseline may lack some of
+// the fields, so the two are compared with the queries that it can answer.
 func (r *suite) frontend(ctx context.Context) error {
 	program, err := r.program(ctx)
 	if err != nil {
 		return err
 	}
-	ours, err := r.frontendRates(ctx, program, "")
-	if err != nil {
-		return err
-	}
-	for i, who := range frontendReaders {
-		r.check(ours[i].hits >= 90, "at least 90%", "%s: %.1f%% of repeated requests hit", who, ours[i].hits)
-	}
-	if r.Baseline == "" {
-		return nil
+	var theirs []frontendRate
+	var theirFields map[string]bool
+	if r.Baseline != "" {
+		if err := r.withSite(ctx, r.Baseline, func(s *site) (err error) {
+			if theirFields, err = s.schemaFields(ctx); err == nil {
+				theirs, err = s.frontendRates(ctx, theirFields, "baseline, ")
+			}
+			return err
+		}); err != nil {
+			return err
+		}
 	}
 
-	theirs, err := r.frontendRates(ctx, r.Baseline, "baseline, ")
-	if err != nil {
-		return err
-	}
-	for i, who := range frontendReaders {
-		ratio := ours[i].perSecond / theirs[i].perSecond
-		r.check(ratio >= 5, "at least 5 times", "%s: %.1f times the rate of the baseline, %.1f times by processor time",
-			who, ratio, ours[i].perProcessorSecond/theirs[i].perProcessorSecond)
-	}
-	return nil
-}
-
-func (r *suite) frontendRates(ctx context.Context, program, label string) (rates []frontendRate, err error) {
-	err = r.withSite(ctx, program, func(s *site) error {
-		mix, hasBatches, err := s.requestMix(ctx)
-		if err == nil && hasBatches {
+	return r.withSite(ctx, program, func(s *site) error {
+		fields, err := s.schemaFields(ctx)
+		if err == nil && theirs != nil {
+			err = s.compareFrontend(ctx, theirFields, theirs)
+		}
+		if err == nil && fields["Query.nodes"] {
 			err = s.measureBatch(ctx)
 		}
 		if err != nil {
 			return err
 		}
-		for i, c := range []client{*s.admin, *s.reader} {
-			c.gzip = true
-			s.log("%s: asking each of %d requests once", label+frontendReaders[i], len(mix)*s.Roots)
-			if err := errors.Join(s.awaitIdle(ctx), s.warmUp(ctx, &c, mix)); err != nil {
-				return err
-			}
-			measure := func() error {
-				rate, err := s.measureMix(ctx, &c, mix, label+frontendReaders[i])
-				rates = append(rates, rate)
-				return err
-			}
-			if _, err := s.usageOf(ctx, label+frontendReaders[i], measure, s.processes...); err != nil {
-				return err
-			}
+		ours, err := s.frontendRates(ctx, fields, "")
+		for i, rate := range ours {
+			r.check(rate.hits >= 90, "at least 90%", "%s: %.1f%% of repeated requests hit", frontendReaders[i], rate.hits)
 		}
-		return nil
+		return err
 	})
-	return rates, err
+}
+
+// compareFrontend sends the queries for the baseline's fields, and checks the rates against the baseline's.
+func (s *site) compareFrontend(ctx context.Context, fields map[string]bool, theirs []frontendRate) error {
+	ours, err := s.frontendRates(ctx, fields, "the baseline's queries, ")
+	for i, rate := range ours {
+		ratio := rate.perSecond / theirs[i].perSecond
+		s.check(ratio >= frontendGains[i], fmt.Sprintf("at least %.0f times", frontendGains[i]),
+			"%s: %.1f times the rate of the baseline, %.1f times by processor time",
+			frontendReaders[i], ratio, rate.perProcessorSecond/theirs[i].perProcessorSecond)
+	}
+	return err
+}
+
+// frontendRates measures the queries, as far as they have some fields, for each of frontendReaders.
+func (s *site) frontendRates(ctx context.Context, fields map[string]bool, prefix string) ([]frontendRate, error) {
+	mix, err := s.requestMix(fields)
+	if err != nil {
+		return nil, err
+	}
+	rates := make([]frontendRate, len(frontendReaders))
+	for i, c := range []client{*s.admin, *s.reader} {
+		c.gzip = true
+		label := prefix + frontendReaders[i]
+		s.log("%s: asking each of %d requests once", label, len(mix)*s.Roots)
+		if err := errors.Join(s.awaitIdle(ctx), s.warmUp(ctx, &c, mix)); err != nil {
+			return nil, err
+		}
+		measure := func() (err error) {
+			rates[i], err = s.measureMix(ctx, &c, mix, label)
+			return err
+		}
+		if _, err := s.usageOf(ctx, label, measure, s.processes...); err != nil {
+			return nil, err
+		}
+	}
+	return rates, nil
 }
 
 // warmUp sends each request once, so that all later ones are repeated. It fails if more than a few get errors.

@@ -21,15 +21,12 @@ type requestKind struct {
 	bodies [][]byte
 }
 
-// requestMix returns what the web UI asks when somebody finds and opens a table, and the look-ups of services.
-func (s *site) requestMix(ctx context.Context) (mix []requestKind, hasBatches bool, _ error) {
-	has, err := s.schemaFields(ctx)
-	if err != nil {
-		return nil, false, err
-	}
+// requestMix returns what the web UI asks when somebody finds and opens a table, and the look-ups of services. has
+// lists the fields that they may use.
+func (s *site) requestMix(has map[string]bool) (mix []requestKind, _ error) {
 	ui, err := queriesOfUI(has)
 	if err != nil {
-		return nil, false, err
+		return nil, err
 	}
 
 	type variables = map[string]any
@@ -63,7 +60,7 @@ func (s *site) requestMix(ctx context.Context) (mix []requestKind, hasBatches bo
 		add("combinedLineage", rootsQuery(s.refs(task, 3), has["Query.combinedLineage"]), nil)
 		add("reaches", s.pairsQuery(task, has["Query.reaches"]), nil)
 	}
-	return mix, has["Query.nodes"], err
+	return mix, err
 }
 
 // refs returns the NodeRefs of the tables of n tasks, from one on.
