@@ -74,6 +74,7 @@ func (r *Replica) Latest(ctx context.Context) (*State, error) {
 
 // catchUp waits until the State has all that was committed before this replica started.
 func (r *Replica) catchUp() {
+	r.electIfAlone()
 	for !r.closed() {
 		_, err := r.Latest(r.lifetime)
 

@@ -5,6 +5,7 @@ import (
 
 	"headwater/graph"
 	"headwater/ingest/naming"
+	"headwater/ingest/redact"
 )
 
 // A Resolver applies the rules of a State to names in any spelling. The State itself keeps rules as they were written,
@@ -45,7 +46,7 @@ func (r *Resolver) Resolve(n graph.Name) graph.Name {
 	if n.Kind != graph.DataStoreKind || len(r.rules.aliases)+len(r.rules.naming)+len(r.rules.namespaces) == 0 {
 		return n
 	}
-	path := append(make([]graph.Name, 0, 4), naming.Candidates(n.DataStore())[0])
+	path := append(make([]graph.Name, 0, 4), naming.Respell(redact.Name(n.DataStore())))
 	for range maxResolveSteps {
 		at := nameOf(path[len(path)-1])
 		to, ok := r.rules.resolveOnce(at)
