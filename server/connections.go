@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 )
 
@@ -50,6 +51,8 @@ type connection struct {
 	waiting time.Time
 	idle    bool  // between two requests
 	unread  int64 // part of connections.unread
+	// limited is set once it has the sendBuffer.
+	limited atomic.Bool
 }
 
 // newConnections returns the connections of a server, whose handler and hooks it replaces.
@@ -216,7 +219,7 @@ func (e *exchange) Write(b []byte) (written int, err error) {
 		e.started = true
 		if size, _ := strconv.ParseInt(e.Header().Get("Content-Length"), 10, 64); size > writeChunk {
 			e.hold(size)
-			if conn, ok := tcpConn(e.connection.Conn).(*net.TCPConn); ok && size > sendBuffer {
+			if conn, ok := tcpConn(e.connection.Conn).(*net.TCPConn); ok && size > sendBuffer && !e.connection.limited.Swap(true) {
 				_ = conn.SetWriteBuffer(sendBuffer)
 			}
 		}

@@ -30,13 +30,14 @@ const (
 	// Queries.
 	Answers        Share = 64 << 20
 	GatewayAnswers Share = 256 << 20
-	Summaries      Share = 64 << 20 // what impact analysis needs to know about each job
+	Summaries      Share = 56 << 20 // what impact analysis needs to know about each job
 	Expressions    Share = 32 << 20 // the expressions of edges
 	Operators      Share = 32 << 20 // the operators of edges
+	Contributors   Share = 8 << 20  // where these two have the details of each contribution
 
 	// Total is the budget of a region, which has more caches than a gateway.
 	Total = Blocks + Facts + Known + Log + LogState + Histories + RunSums + Statements + LogTables + Sessions +
-		Coverage + Timelines + Answers + Summaries + Expressions + Operators
+		Coverage + Timelines + Answers + Summaries + Expressions + Operators + Contributors
 )
 
 const (

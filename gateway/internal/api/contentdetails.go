@@ -2,6 +2,7 @@ package api
 
 import (
 	"slices"
+	"sync/atomic"
 	"weak"
 
 	"headwater/graph"
@@ -110,6 +111,9 @@ type detailsCache struct {
 	contents memory.Cache[weak.Pointer[graph.Content], *contentDetails]
 	// The key of operators is contributor.scriptKey.
 	operators memory.Cache[uint64, tracedFlows]
+	// lastSchemasID is the last tracedFlows.schemasID that was given out.
+	lastSchemasID atomic.Uint64
+	contributors  memory.Cache[graph.Key, *knownContributor]
 }
 
 // get returns the details in a content, or nil if it has none.

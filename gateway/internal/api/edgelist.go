@@ -88,17 +88,26 @@ func (f *flowSource) Since() Time { return f.contributor.since }
 
 // A contributor is a contribution that reports edges of an answer.
 type contributor struct {
-	origin      string
-	process     *process // nil if the contribution is a data store's, or the process is not selected
+	origin  string
+	process *process // nil if the contribution is a data store's, or the process is not selected
+	contribution
+	// flows are the sources whose details have to be loaded.
+	flows []*flowSource
+
+	// The rest is set only if the contribution has been read. script is the one that the flows were derived from, if
+	// they were. traced and schemas are those of its tracedFlows.
+	script  script
+	content *graph.Content
+	traced  tracedKey
+	schemas map[graph.Name][]string
+}
+
+// A contribution has what all sources of a contributor show of it.
+type contribution struct {
 	provisional bool
 	declaration *declaration
 	authority   Authority
 	since       Time
-	// flows are the sources whose details have to be loaded.
-	flows []*flowSource
-	// script is the one that the flows were derived from, if they were.
-	script  script
-	content *graph.Content
 }
 
 // An edgeList has the edges of an answer with the selected details.
@@ -168,12 +177,18 @@ func (e *edgeList) load(ctx context.Context, nodes *nodeTable) ([]view.Gap, erro
 
 // loadSources loads the selected details of the edges' sources.
 func (e *edgeList) loadSources(ctx context.Context) ([]view.Gap, error) {
-	subjects := e.addSources()
+	needsDetails := e.addSources()
 	gaps, err := e.loadProcesses(ctx)
-	if err != nil || len(subjects) == 0 {
+	if err != nil || !needsDetails {
 		return gaps, err
 	}
 	e.collectAliases()
+	validator := e.view.validator()
+	subjects := e.unknownSubjects(ctx, validator)
+	if len(subjects) == 0 {
+		return gaps, nil
+	}
+
 	more, err := e.view.Contributions(ctx, subjects, func(v plan.Version) error {
 		key := v.Record.Key()
 		if c := e.contributors[key]; c != nil && v.Content != nil {
@@ -189,15 +204,19 @@ func (e *edgeList) loadSources(ctx context.Context) ([]view.Gap, error) {
 		}
 		return nil
 	})
-	if gaps = append(gaps, more...); err != nil || !e.operators {
-		return gaps, err
+	gaps = append(gaps, more...)
+	if err == nil && e.operators {
+		more, err = e.loadOperators(ctx)
+		gaps = append(gaps, more...)
 	}
-	more, err = e.loadOperators(ctx)
-	return append(gaps, more...), err
+	if err == nil && len(gaps) == 0 && validator != nil {
+		e.rememberContributors(validator)
+	}
+	return gaps, err
 }
 
-// addSources sets e.sources and e.contributors. It returns the subjects of the contributions that have to be read.
-func (e *edgeList) addSources() (subjects []graph.ID) {
+// addSources sets e.sources and e.contributors. It reports whether any source has details to load.
+func (e *edgeList) addSources() (needsDetails bool) {
 	n := 0
 	for i := range e.edges {
 		n += len(e.edges[i].Sources)
@@ -222,15 +241,11 @@ func (e *edgeList) addSources() (subjects []graph.ID) {
 			_, derived := graph.SourceOrigin(src.Contribution.Origin)
 			declared := e.declarations && graph.IsDeclaration(src.Contribution.Origin)
 			if all || declared || e.customKinds && src.Kinds&graph.Other != 0 || e.operators && derived {
-				if c.flows == nil {
-					subjects = append(subjects, src.Contribution.Subject)
-				}
-				c.flows = append(c.flows, &e.sources[len(e.sources)-1])
+				c.flows, needsDetails = append(c.flows, &e.sources[len(e.sources)-1]), true
 			}
 		}
 	}
-	slices.SortFunc(subjects, graph.ID.Compare)
-	return slices.Compact(subjects)
+	return needsDetails
 }
 
 // loadProcesses loads the processes that make the edges, if they are selected.

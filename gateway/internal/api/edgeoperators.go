@@ -18,10 +18,15 @@ import (
 type tracedFlows struct {
 	// schemas are those that the analysis has read. The operators are valid for as long as these stay the same.
 	schemas map[graph.Name][]string
+	// schemasID changes when the flows are traced with other schemas.
+	schemasID uint64
 	// operators is nil for a flow that the script does not have.
 	operators map[flowEnds][]*Operator
 	size      int
 }
+
+// A tracedKey identifies tracedFlows, apart from how many flows they have so far.
+type tracedKey struct{ script, schemasID uint64 }
 
 var scriptSeed = maphash.MakeSeed()
 
@@ -56,15 +61,16 @@ func (e *edgeList) loadOperators(ctx context.Context) ([]view.Gap, error) {
 		key := c.scriptKey(&buffer)
 		known, ok := e.session.details.operators.Get(key)
 		if ok = ok && known.holdsWith(schemaOf); !ok {
-			known = tracedFlows{}
-		} else if e.setOperators(c, &known, nil) {
-			continue
+			known = tracedFlows{schemasID: e.session.details.lastSchemasID.Add(1)}
 		}
-		known, err := e.traceFlows(ctx, c, known, schemaOf)
-		if err != nil {
-			return nil, err
+		if !ok || !e.setOperators(c, &known, nil) {
+			var err error
+			if known, err = e.traceFlows(ctx, c, known, schemaOf); err != nil {
+				return nil, err
+			}
+			e.session.details.operators.Put(memory.Operators, key, known, known.size)
 		}
-		e.session.details.operators.Put(memory.Operators, key, known, known.size)
+		c.traced, c.schemas = tracedKey{key, known.schemasID}, known.schemas
 	}
 	return reader.gaps, reader.err
 }
@@ -83,6 +89,7 @@ func (e *edgeList) traceFlows(
 	ctx context.Context, c *contributor, known tracedFlows, schemaOf func(graph.Name) []string,
 ) (tracedFlows, error) {
 	all := tracedFlows{schemas: map[graph.Name][]string{}, operators: map[flowEnds][]*Operator{}, size: known.size}
+	all.schemasID = known.schemasID
 	maps.Copy(all.operators, known.operators)
 	trace, err := e.session.trace(ctx, c.script, c.content, func(table graph.Name) ([]string, bool) {
 		all.schemas[table] = schemaOf(table)
