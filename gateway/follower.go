@@ -84,7 +84,7 @@ type follower struct {
 	restart context.CancelFunc
 
 	changes   changeTracker
-	readIndex readIndex
+	readIndex *readIndex
 }
 
 func newFollower(g *Gateway, r catalog.Region, l Link) *follower {
@@ -92,7 +92,7 @@ func newFollower(g *Gateway, r catalog.Region, l Link) *follower {
 		g: g, region: r, link: l, progress: make(chan struct{}), retry: make(chan struct{}, 1),
 		changes: changeTracker{lease: g.o.Lease}, made: time.Now(), namespaces: map[string]bool{},
 		pruning:   make(chan struct{}, 1),
-		readIndex: readIndex{refreshed: changeTracker{lease: g.o.Lease, limit: maxRefreshed}},
+		readIndex: newReadIndex(&g.refreshClock),
 	}
 }
 

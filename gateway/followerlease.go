@@ -39,8 +39,7 @@ func (f *follower) Silence() time.Duration {
 
 // Wait implements federation.Names. It gives up after a lease.
 func (f *follower) Wait(ctx context.Context, revision uint64) error {
-	ctx, cancel := context.WithTimeout(ctx, f.g.o.Lease)
-	defer cancel()
+	var expired <-chan time.Time // most calls need not wait
 	for {
 		f.mu.Lock()
 		reached := f.complete && f.connected && f.indexedRevision >= revision
@@ -52,14 +51,19 @@ func (f *follower) Wait(ctx context.Context, revision uint64) error {
 		if reached {
 			return nil
 		}
+		if expired == nil {
+			expired = time.After(f.g.o.Lease)
+		}
 		select {
 		case <-progress:
+			continue
+		case <-expired:
 		case <-ctx.Done():
-			if err == nil {
-				err = errors.New("it is late")
-			}
-			return fmt.Errorf("its change stream: %w", err)
 		}
+		if err == nil {
+			err = errors.New("it is late")
+		}
+		return fmt.Errorf("its change stream: %w", err)
 	}
 }
 

@@ -11,7 +11,7 @@
 //	grantor        grants a term to a standby that takes over   grantor.go
 //	follower       reads the change stream of one region       follower.go, checkpoint.go
 //	changeTracker  decides when cached answers are invalid     changetracker.go
-//	readIndex      proves that cached answers are current      readindex.go
+//	readIndex      proves that cached answers are current      readindex.go, indexcheck.go
 //	sharer         lets regions learn from each other            sharing.go
 //	WaitSettled    waits for regions, and for the sharer         settle.go
 //	reader         the federation, once the catalog is known   reader.go
@@ -117,6 +117,8 @@ type Gateway struct {
 	lastUnruled      atomic.Pointer[unruledNamespaces]
 	alike            alikeSchemas
 	accepted         doubt.AcceptedByEditors
+	// refreshClock is the clock of each readIndex.
+	refreshClock atomic.Uint64
 
 	// applying is held while a version of the catalog is applied.
 	applying sync.Mutex
@@ -285,6 +287,7 @@ func (g *Gateway) applyCatalog(ctx context.Context, following *sync.WaitGroup) {
 		own, stop := context.WithCancel(ctx)
 		f.stop = stop
 		following.Go(func() { g.restrictRegion(own, f) })
+		following.Go(func() { f.readIndex.run(own, f.link.Calls, g.o.Lease) })
 		following.Go(func() {
 			f.run(own)
 			if err := f.link.Close(); err != nil {

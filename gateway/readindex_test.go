@@ -1,12 +1,18 @@
 package gateway
 
 import (
+	"context"
+	"errors"
 	"math/rand/v2"
+	"net/http/httptest"
+	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
 	"headwater/graph"
 	"headwater/graph/plan"
+	"headwater/internal/cluster/call"
 	"headwater/internal/cluster/readindex"
 	"headwater/internal/cluster/touched"
 )
@@ -23,9 +29,10 @@ func TestReadIndexMissesNoRefresh(t *testing.T) {
 	spared := 0
 	for seed := range uint64(200) {
 		random, log := rand.New(rand.NewPCG(seed, 0)), new(touched.Log)
-		x := &readIndex{refreshed: changeTracker{lease: time.Hour}}
+		clock := new(atomic.Uint64)
+		x := newReadIndex(clock)
 		var inFlight []exchange
-		refreshes, cached, since := 0, 0, x.position("eu")
+		refreshes, cached, since := 0, 0, readindex.Position(0)
 		refresh := func(id graph.ID) {
 			log.Add(&plan.Batch{Refreshes: []plan.Refresh{{Key: graph.Key{Subject: id}}}}, touched.Refreshes)
 		}
@@ -50,11 +57,11 @@ func TestReadIndexMissesNoRefresh(t *testing.T) {
 				e := inFlight[i]
 				inFlight = append(inFlight[:i], inFlight[i+1:]...)
 				x.learn(e.after, &e.state)
-				holds := x.refreshed.UnchangedSince(since.Generation, since.Revision, []uint64{node.Prefix()})
+				holds := x.unrefreshedSince(since, []uint64{node.Prefix()})
 				if holds && cached < e.refreshes {
 					t.Fatalf("seed %d: the answer has %d of %d refreshes", seed, cached, e.refreshes)
 				}
-				since = x.position("eu")
+				since = readindex.Position(clock.Add(random.Uint64N(2))) // other regions advance it too
 				if holds {
 					spared++
 				} else {
@@ -65,5 +72,57 @@ func TestReadIndexMissesNoRefresh(t *testing.T) {
 	}
 	if spared < 1000 {
 		t.Errorf("only %d hits needed no read", spared)
+	}
+}
+
+// TestRoundsAreNeverOlderThanTheirQueries asks concurrently, while the region fails or hangs now and then.
+func TestRoundsAreNeverOlderThanTheirQueries(t *testing.T) {
+	ctx, stop := context.WithCancel(t.Context())
+	var revision, questions atomic.Uint64
+	calls := &call.Server{Region: "eu"}
+	readindex.Method.Handle(ctx, calls, func(ctx context.Context, _ touched.Cursor) (readindex.State, error) {
+		switch questions.Add(1) {
+		case 10, 11:
+			return readindex.State{}, errors.New("broken")
+		case 20:
+			<-ctx.Done()
+		}
+		return readindex.State{Revision: revision.Load()}, nil
+	})
+	server := httptest.NewServer(calls)
+	defer server.Close()
+	defer time.AfterFunc(time.Minute, stop).Stop()
+	x := newReadIndex(new(atomic.Uint64))
+	var running, queries sync.WaitGroup
+	running.Go(func() {
+		x.run(ctx, &call.Client{Region: "eu", HTTP: server.Client(), URLs: []string{server.URL}}, 200*time.Millisecond)
+	})
+
+	for range 8 {
+		queries.Go(func() {
+			for answered := 0; answered < 50 && ctx.Err() == nil; {
+				began, r := revision.Add(1), x.join()
+				if r == nil {
+					time.Sleep(time.Millisecond)
+					continue
+				}
+				if <-r.done; !r.answered {
+					continue
+				}
+				answered++
+				if r.state.Revision < began {
+					t.Errorf("a query that began at revision %d got %d", began, r.state.Revision)
+				}
+			}
+		})
+	}
+	queries.Wait()
+	if ctx.Err() != nil {
+		t.Error("the rounds have not resumed")
+	}
+	stop()
+	running.Wait()
+	if x.join() != nil {
+		t.Error("a query can join a round that nobody will send")
 	}
 }

@@ -57,7 +57,7 @@ func cacheableQueries(table, other, job string) []string {
 	of := "of: " + dbRef(table)
 	return []string{
 		`{ lineage(` + of + `, depth: 2) { nodes { node ` + node + ` } ` + doubts + `
-			edges { from to activity lastRunAt sources { process { name } } } } }`,
+			edges { from to activity lastRunAt sources { process { name } since authority expression } } } }`,
 		`{ lineage(` + of + `) { nodes { node { id } } } }`,
 		`{ lineage(of: {name: "` + short + `"}, granularity: COLUMN, depth: 1) { nodes { node { id name } } } }`,
 		`{ x: node(` + of + `) { ...F } ... on Query { y: node(of: ` + dbRef(other) + `) { ...F } } }
@@ -67,6 +67,7 @@ func cacheableQueries(table, other, job string) []string {
 			variants { lastSeen } } } }`,
 		`{ impact(` + of + `) {
 			affected { node { name } effect priority lastRunAt usage { reads } } ` + doubts + ` } }`,
+		`{ impact(` + of + `, change: DROP) { fixes { node { name } needs { file lastUsedAt } } } }`,
 		`{ sqlChain(` + of + `) { steps { sql column } ` + doubts + ` } }`,
 		`{ paths(from: ` + dbRef(table) + `, to: ` + dbRef(other) + `) { paths ` + doubts + ` } }`,
 		`{ search(query: "` + short + `") { nodes { id name } similar { name } totalCount } }`,

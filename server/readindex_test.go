@@ -63,6 +63,17 @@ func TestHitsShowWhatRegionsHaveApplied(t *testing.T) {
 			t.Errorf("cached: %t, read again: %t", cached, isReread)
 		}
 
+		// An impact shows the runs of the jobs to fix, and of no others.
+		fixes := `{ impact(of: ` + dbRef("shop.fees") + `, change: DROP) { fixes { needs { lastUsedAt } } } }`
+		c.settle()
+		c.warmFully("reader", fixes)
+		shown := c.ask("reader", fixes)
+		c.run("us", "j1", "shop.fees", "shop.items", "", "")
+		if after := c.ask("reader", fixes); after == shown {
+			t.Errorf("the fixes are still %s", after)
+		}
+		c.settle()
+
 		// A restriction takes effect as soon as the region has applied it.
 		lineage := `{ lineage(of: ` + dbRef("shop.orders") + `) { nodes { node { name } } } }`
 		c.warmFully("reader", lineage)

@@ -16,7 +16,6 @@ import (
 	"headwater/ingest/trace"
 	"headwater/internal/cluster/call"
 	"headwater/internal/cluster/membership"
-	"headwater/internal/cluster/readindex"
 	"headwater/internal/cluster/shared"
 	"headwater/internal/cluster/undo"
 	"headwater/region/bus/embedded"
@@ -126,7 +125,7 @@ func (s *Region) routeGateways() (err error) {
 	undo.Finish.Handle(calls, s.finishRetractions)
 	undo.Method.Handle(calls, s.undoForGateway)
 	shared.Restricted.Handle(calls, func(context.Context, bool) (bool, error) { return s.router.restriction.applies(), nil })
-	readindex.Serve(calls, s.readIndex)
+	s.serveReadIndex(calls)
 	regionOperator{s}.serve(calls)
 	s.indexes.words.Serve(calls)
 	s.indexes.firstTags.Serve(calls)

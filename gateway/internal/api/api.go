@@ -31,6 +31,7 @@
 //	connection.go, page.go                          lists with pages
 //	nodelist.go, node.go, datastore.go, process.go  nodes, which are loaded in lists
 //	edgelist.go, contentdetails.go                  edges, and the contributions that report them
+//	contributorcache.go                             what earlier answers have read of these
 //	objectwriter.go, fieldwriter.go, jsonwriter.go  write answers with nodes as JSON
 //
 // Run go generate after a change of schema.graphql. ../writergen, which gqlgen.yml configures, writes models.go,
@@ -261,15 +262,16 @@ type api struct {
 	// checkInterval is the constant, except in tests.
 	checkInterval time.Duration
 
-	details   detailsCache
-	curations curationCache
-	backlogs  backlogChecks
-	memory    sync.Pool // of *requestMemory
+	details    detailsCache
+	curations  curationCache
+	backlogs   backlogChecks
+	searchTurn chan struct{}
+	memory     sync.Pool // of *requestMemory
 }
 
 func newAPI(o Options, walk walkFunc) *api {
 	a := &api{options: o, walk: walk, checkInterval: checkInterval, large: newAdmission(o.Concurrency), small: newAdmission(smallPerLarge * o.Concurrency)}
-	a.settings = settingsFrom(&o)
+	a.settings, a.searchTurn = settingsFrom(&o), make(chan struct{}, 1)
 	a.memory.New = func() any { return &requestMemory{} }
 	schema := costedSchema{NewExecutableSchema(Config{Resolvers: a})}
 	srv := handler.New(schema)

@@ -11,6 +11,8 @@ import (
 // requestMemory is memory that one request after the other uses. It holds the nodes, the edge sources and the text of
 // an answer, which otherwise would be 90 % of what a request allocates.
 type requestMemory struct {
+	cacheKey []byte // see session.cacheKey
+
 	mu      sync.Mutex // guards the rest
 	ids     arena[graph.ID]
 	nodes   arena[view.Node]

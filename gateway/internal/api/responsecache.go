@@ -1,9 +1,10 @@
 package api
 
 import (
+	"bytes"
 	"cmp"
 	"context"
-	"fmt"
+	"strconv"
 	"time"
 
 	"github.com/99designs/gqlgen/graphql"
@@ -27,9 +28,17 @@ type cachedAnswer struct {
 }
 
 // cacheKey returns what the response to a request is cached under. Readers share answers if they are denied the same
-// tags.
+// tags. The key is valid until the next call.
 func (s *session) cacheKey(r transport.Request) []byte {
-	return append(fmt.Appendf(make([]byte, 0, 32+len(r.Body)), "%t %t %q\n", r.Get, r.Gzip, s.denied), r.Body...)
+	key := strconv.AppendBool(strconv.AppendBool(s.memory.cacheKey[:0], r.Get), r.Gzip)
+	for _, tag := range s.denied {
+		key = strconv.AppendQuote(key, tag)
+	}
+	key = append(append(key, '\n'), r.Body...)
+	if cap(key) <= maxCachedQuery {
+		s.memory.cacheKey = key
+	}
+	return key
 }
 
 // Cached implements transport.Session. A response is returned only if it is still valid.
@@ -76,8 +85,8 @@ func (s *session) cacheResponse(r transport.Request, result *graphql.Response,
 	default:
 		response = response.Reusable(r)
 		s.sources.Cache.Put(&cache.Response{
-			Request: s.cacheKey(r), MediaType: r.MediaType, Extra: &cachedAnswer{response, all, s.authorized},
-			ExtraSize: response.Size() + int(s.retained.Load()),
+			Request: bytes.Clone(s.cacheKey(r)), MediaType: r.MediaType,
+			Extra: &cachedAnswer{response, all, s.authorized}, ExtraSize: response.Size() + int(s.retained.Load()),
 		})
 	}
 	if s.sources.Uncached != nil {

@@ -6,6 +6,7 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"sync"
 	"sync/atomic"
 	"unique"
 	"unsafe"
@@ -151,16 +152,33 @@ func (t *viewTracker) dependOnMatches(ctx context.Context, text string, words *s
 	marks := t.marks
 	var checked atomic.Uint64
 	checked.Store(t.searchPosition)
+	if t.searchPosition == 0 && t.session.isTracking() {
+		// Changes are kept from the first question on. Otherwise, all searches until the first change would be repeated.
+		t.session.unmatched(ctx, 0, marks, text, words)
+	}
 	t.session.depend(ctx, func(ctx context.Context, s *session, v *sharedView) missReason {
 		if graph.SameRevisions(marks, v.tracker.marks) {
 			return ""
 		}
-		upTo, ok := s.sources.Words.Unmatched(ctx, checked.Load(), v.tracker.marks, text, words)
+		upTo, ok := s.unmatched(ctx, checked.Load(), v.tracker.marks, text, words)
 		if ok {
 			checked.Store(upTo)
 		}
 		return changedMatches.unless(ok)
 	})
+}
+
+// unmatched is search.Tracker.Unmatched. Callers take turns, because that gives up while another one reads the changes,
+// and searching again takes longer than waiting.
+func (s *session) unmatched(ctx context.Context, after uint64, marks map[string]graph.Mark, text string,
+	words *search.Query) (upTo uint64, ok bool) {
+	select {
+	case s.searchTurn <- struct{}{}:
+		defer func() { <-s.searchTurn }()
+		return s.sources.Words.Unmatched(ctx, after, marks, text, words)
+	case <-ctx.Done():
+		return 0, false
+	}
 }
 
 // observedNodes has a hash of the facets or partitions of each of some nodes. Runs change these without a new revision,
@@ -170,6 +188,20 @@ type observedNodes struct {
 	sums map[graph.ID]uint64
 	// byRegion has the same nodes. Without it, a gateway would ask each region for all of them.
 	byRegion map[string][]graph.ID
+	// mayBeShared is set if a node may show what was reported for other nodes, also in other regions.
+	mayBeShared bool
+}
+
+// prefixes returns those of the nodes whose refreshes matter, sorted, or nil if they are not known.
+func (o *observedNodes) prefixes() (list []uint64) {
+	if o.mayBeShared {
+		return nil
+	}
+	for id := range o.sums {
+		list = append(list, id.Prefix())
+	}
+	slices.Sort(list)
+	return list
 }
 
 // Observed implements view.ReadObserver.
@@ -191,14 +223,15 @@ func (t *viewTracker) Observed(ctx context.Context, n *view.Node, want view.Want
 	}
 	o := r.observed[want]
 	if o == nil {
-		o = &observedNodes{want, map[graph.ID]uint64{}, map[string][]graph.ID{}}
-		r.observed[want], r.list = o, append(r.list, t.ifRefreshed(nil, o.check))
+		o = &observedNodes{want: want, sums: map[graph.ID]uint64{}, byRegion: map[string][]graph.ID{}}
+		r.observed[want], r.list = o, append(r.list, t.ifRefreshed(sync.OnceValue(o.prefixes), o.check))
 	}
 	if _, known := o.sums[n.ID]; !known {
 		region := unique.Make(n.Name.Region).Value() // the name may be a part of a large message
 		o.byRegion[region] = append(o.byRegion[region], n.ID)
 	}
 	o.sums[n.ID] = o.sum(n)
+	o.mayBeShared = o.mayBeShared || n.ID.Kind() != graph.ProcessKind || len(n.Aliases) > 0
 }
 
 func (o *observedNodes) sum(n *view.Node) (sum uint64) {
@@ -275,7 +308,8 @@ func (s *session) dependOnRuns(ctx context.Context, v *sharedView, nodes []graph
 		now, _, ok := sumOfRuns(ctx, v.tracker.whole, jobs)
 		return changedRuns.unless(ok && now == then)
 	}
-	s.depend(ctx, v.tracker.ifRefreshed(names, reread))
+	// v may only wrap the current view, as that of an impact does.
+	s.depend(ctx, s.currentView().tracker.ifRefreshed(func() []uint64 { return names }, reread))
 }
 
 // sumOfRuns returns a hash of the last runs of some jobs and of their variants, or false if not all could be read.

@@ -10,27 +10,27 @@ import (
 	"headwater/internal/cluster/readindex"
 )
 
-// ifRefreshed returns a dependency that calls reread only if a run may have refreshed one of some nodes, given by
-// their sorted prefixes. Without any, all count that the view has read. t may be nil.
-func (t *viewTracker) ifRefreshed(nodes []uint64, reread dependency) dependency {
-	if t == nil || t.session.readIndex == nil {
+// ifRefreshed returns a dependency that calls reread only if a run may have refreshed one of some nodes. nodes returns
+// their sorted prefixes once the answer is complete. Without any, all count that the view has read.
+func (t *viewTracker) ifRefreshed(nodes func() []uint64, reread dependency) dependency {
+	if t.session.readIndex == nil {
 		return reread
 	}
 	finalReads := t.finalReads
-	var checked atomic.Pointer[readindex.Position]
-	checked.Store(new(t.refreshPosition))
+	var checked atomic.Uint64
+	checked.Store(uint64(t.refreshPosition))
 	return func(ctx context.Context, s *session, v *sharedView) missReason {
 		reads := *finalReads
-		if len(nodes) > 0 {
-			reads.Nodes = nodes
+		if own := nodes(); len(own) > 0 {
+			reads.Nodes = own
 		}
-		if now, ok := s.readIndex.Unrefreshed(ctx, *checked.Load(), &reads); ok {
-			checked.Store(&now)
+		if now, ok := s.readIndex.Unrefreshed(ctx, readindex.Position(checked.Load()), &reads); ok {
+			checked.Store(uint64(now))
 			return ""
 		}
 		changed := reread(ctx, s, v)
 		if changed == "" {
-			checked.Store(new(v.tracker.refreshPosition))
+			checked.Store(uint64(v.tracker.refreshPosition))
 		}
 		return changed
 	}

@@ -3,7 +3,6 @@ package transport
 import (
 	"bytes"
 	"encoding/json"
-	"io"
 	"net/http"
 	"net/url"
 
@@ -34,7 +33,7 @@ type postTransport struct {
 func (t postTransport) Do(w http.ResponseWriter, r *http.Request, exec graphql.GraphExecutor) {
 	params := &graphql.RawParams{Headers: r.Header, ReadTime: graphql.TraceTiming{Start: graphql.Now()}}
 	w.Header().Set("Content-Type", responseType(r))
-	body, err := io.ReadAll(r.Body)
+	body, err := readBody(r)
 	if err != nil {
 		respond(w, http.StatusOK, exec.DispatchError(r.Context(),
 			gqlerror.List{gqlerror.Errorf("could not read request body: %+v", err)}))
@@ -51,6 +50,14 @@ func (t postTransport) Do(w http.ResponseWriter, r *http.Request, exec graphql.G
 		return
 	}
 	execute(w, r, exec, params, s, request)
+}
+
+// readBody reads the body of a request. One of a usual size takes a single allocation.
+func readBody(r *http.Request) ([]byte, error) {
+	const usualSize = 16 << 10 // a client must not reserve much memory by a header alone
+	body := bytes.NewBuffer(make([]byte, 0, min(max(r.ContentLength, 0), usualSize)+bytes.MinRead))
+	_, err := body.ReadFrom(r.Body)
+	return body.Bytes(), err
 }
 
 // getTransport serves queries by GET.

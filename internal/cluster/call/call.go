@@ -67,6 +67,10 @@ type Client struct {
 	URLs []string
 }
 
+func (c *Client) address(base, method string) string {
+	return base + Prefix + method + "?region=" + url.QueryEscape(c.Region)
+}
+
 // Call calls the method. It may be called twice, so it must be safe to repeat.
 func (m Method[Q, A]) Call(ctx context.Context, c *Client, q Q) (a A, err error) {
 	if c == nil {
@@ -77,8 +81,7 @@ func (m Method[Q, A]) Call(ctx context.Context, c *Client, q Q) (a A, err error)
 		return a, err
 	}
 	for _, base := range c.URLs {
-		address := base + Prefix + string(m) + "?region=" + url.QueryEscape(c.Region)
-		if a, err = post[A](ctx, c.HTTP, address, body.Bytes()); err == nil || ctx.Err() != nil {
+		if a, err = post[A](ctx, c.HTTP, c.address(base, string(m)), body.Bytes()); err == nil || ctx.Err() != nil {
 			break
 		}
 	}
@@ -97,14 +100,19 @@ func post[A any](ctx context.Context, client *http.Client, address string, body 
 		return a, failed.Err
 	}
 	defer func() { _ = response.Body.Close() }() // it was only read
-	switch response.StatusCode {
-	case http.StatusOK:
-		err := gob.NewDecoder(response.Body).Decode(&a)
-		_, _ = io.Copy(io.Discard, response.Body) // so that the connection is used again
-		return a, err
-	case http.StatusNotFound:
-		return a, ErrUnknown
+	if response.StatusCode != http.StatusOK {
+		return a, refusal(response)
+	}
+	err = gob.NewDecoder(response.Body).Decode(&a)
+	_, _ = io.Copy(io.Discard, response.Body) // so that the connection is used again
+	return a, err
+}
+
+// refusal returns the error in a response.
+func refusal(response *http.Response) error {
+	if response.StatusCode == http.StatusNotFound {
+		return ErrUnknown
 	}
 	text, _ := io.ReadAll(io.LimitReader(response.Body, 1<<10)) // the status is enough
-	return a, errors.New(string(bytes.TrimSpace(text)))
+	return errors.New(string(bytes.TrimSpace(text)))
 }

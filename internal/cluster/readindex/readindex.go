@@ -1,4 +1,4 @@
-// Package readindex lets a gateway prove that cached answers are current, with one request to a region for all the
+// Package readindex lets a gateway prove that cached answers are current, with one question to a region for all the
 // queries that are waiting. Raft's read index does the same for linearizable reads.
 //
 // The change stream is not enough for two reasons. It lags, which a restricted reader must not notice. And it has no
@@ -7,43 +7,15 @@ package readindex
 
 import (
 	"context"
-	"encoding/json"
 
 	"headwater/graph/view"
 	"headwater/internal/cluster/call"
 	"headwater/internal/cluster/touched"
 )
 
-// method takes a cursor and returns a State, both in JSON. For the types themselves, gob would build a decoder on each
-// call, which took an eighth of the processor time of the servers in bench frontend.
-const method call.Method[[]byte, []byte] = "read-index"
-
-// Ask returns the present state of a region, given the cursor of an earlier one.
-func Ask(ctx context.Context, region *call.Client, after touched.Cursor) (s State, err error) {
-	message, err := json.Marshal(after)
-	if err == nil {
-		message, err = method.Call(ctx, region, message)
-	}
-	if err == nil {
-		err = json.Unmarshal(message, &s)
-	}
-	return s, err
-}
-
-// Serve makes a region answer Ask.
-func Serve(server *call.Server, state func(context.Context, touched.Cursor) (State, error)) {
-	method.Handle(server, func(ctx context.Context, question []byte) ([]byte, error) {
-		var after touched.Cursor
-		if err := json.Unmarshal(question, &after); err != nil {
-			return nil, err
-		}
-		s, err := state(ctx, after)
-		if err != nil {
-			return nil, err
-		}
-		return json.Marshal(s)
-	})
-}
+// Method returns the present state of a region, given the cursor of an earlier one. A request for each question took
+// over a quarter of the processor time of the servers in bench frontend.
+const Method call.StreamMethod[touched.Cursor, State] = "read-index"
 
 // A State is that of a region at some time after it was asked.
 type State struct {
@@ -62,8 +34,8 @@ type Usage struct {
 	HasLogs bool
 }
 
-// A Position says, for each region, up to where the gateway has learned of refreshes. It is immutable.
-type Position []view.RegionRead
+// A Position counts how often a gateway has learned of refreshes, from any region.
+type Position uint64
 
 // A Source is a gateway.
 type Source interface {
