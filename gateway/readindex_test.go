@@ -98,6 +98,7 @@ func TestRoundsAreNeverOlderThanTheirQueries(t *testing.T) {
 		x.run(ctx, &call.Client{Region: "eu", HTTP: server.Client(), URLs: []string{server.URL}}, 200*time.Millisecond)
 	})
 
+	// Each query moves the revision before it joins a round.
 	for range 8 {
 		queries.Go(func() {
 			for answered := 0; answered < 50 && ctx.Err() == nil; {

@@ -153,8 +153,8 @@ func (t *viewTracker) dependOnMatches(ctx context.Context, text string, words *s
 	var checked atomic.Uint64
 	checked.Store(t.searchPosition)
 	if t.searchPosition == 0 && t.session.isTracking() {
-		// Changes are kept from the first question on. Otherwise, all searches until the first change would be repeated.
-		t.session.unmatched(ctx, 0, marks, text, words)
+		// Changes are kept from the first question on. Without this one, the first change would repeat all searches.
+		t.session.sources.Words.Unmatched(ctx, 0, marks, text, words)
 	}
 	t.session.depend(ctx, func(ctx context.Context, s *session, v *sharedView) missReason {
 		if graph.SameRevisions(marks, v.tracker.marks) {

@@ -30,6 +30,7 @@ func TestStream(t *testing.T) {
 				t.Errorf("a region without the method: %v", err)
 			}
 
+			// Either side can end a stream.
 			for end, cause := range map[string]func(*Stream[int, int], context.CancelFunc){
 				"an error":    func(s *Stream[int, int], _ context.CancelFunc) { _ = s.Send(-1) },
 				"its context": func(_ *Stream[int, int], cancel context.CancelFunc) { cancel() },

@@ -64,7 +64,8 @@ func (r *suite) frontend(ctx context.Context) error {
 		}
 		ours, err := s.frontendRates(ctx, fields, "")
 		for i, rate := range ours {
-			r.check(rate.hits >= 90, "at least 90%", "%s: %.1f%% of repeated requests hit", frontendReaders[i], rate.hits)
+			who := frontendReaders[i]
+			r.check(rate.hits >= 90, "at least 90%", "%s: %.1f%% of repeated requests hit", who, rate.hits)
 		}
 		return err
 	})
