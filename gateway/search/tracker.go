@@ -34,7 +34,9 @@ func (x trackedIndex) Set(n *view.Node) {
 }
 
 // Covers implements derived.Coverer.
-func (x trackedIndex) Covers(id graph.ID, columns []plan.ColumnEdit) bool { return x.covers(id, columns) }
+func (x trackedIndex) Covers(id graph.ID, columns []plan.ColumnEdit) bool {
+	return x.covers(id, columns)
+}
 
 func (x trackedIndex) Outdated() bool { return x.garbage() > max(x.Len(), largeIndex) }
 
