@@ -38,6 +38,15 @@ type unpackedNodes []byte
 
 func (u unpackedNodes) mayHave(base []byte) bool { return u != nil && bytes.Compare(base, u) >= 0 }
 
+// A conversionPace says how many names a step packs, and whether the steps are left to a test.
+type conversionPace struct {
+	stepNames int
+	isHeld    bool
+}
+
+// usualStepNames take as long to pack as a large batch takes to write.
+const usualStepNames = 2000
+
 // loadFormat finds out how far the directory has been converted.
 func (s *Store) loadFormat() error {
 	format, err := s.get(metaFormat)
@@ -132,7 +141,7 @@ func (r *rows) nextStep(from []byte) (step nodeRange, names []graph.ID, _ error)
 		if id.Kind() != 0 { // otherwise it is the path of a column
 			names = append(names, id)
 		}
-		if len(names) == r.store.opts.stepNames {
+		if len(names) == r.store.pace.stepNames {
 			step.to = prefixEnd(id[:baseLen])
 		}
 		return step.to == nil, nil

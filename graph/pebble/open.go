@@ -45,11 +45,6 @@ type Options struct {
 	TopologyBytes int64
 	// Import opens the store for Store.Import, which may have been interrupted before. It implies OnDisk.
 	Import bool
-
-	// stepNames is how many names a step of a conversion packs. Default: 2,000, which takes as long as a large batch.
-	stepNames int
-	// holdsConversion leaves the steps to a test.
-	holdsConversion bool
 }
 
 func (o *Options) defaults() {
@@ -65,7 +60,6 @@ func (o *Options) defaults() {
 	if o.KeepChanges == 0 {
 		o.KeepChanges = 1_000_000
 	}
-	o.stepNames = cmp.Or(o.stepNames, 2000)
 	o.OnDisk = o.OnDisk || o.Import
 	if o.FS == nil {
 		o.FS = vfs.Default
@@ -82,7 +76,11 @@ func Open(dir string, o Options) (*Store, error) {
 
 // OpenContext is Open with a context for reading the flows into memory. The store closes Options.Remote, also if
 // opening fails.
-func OpenContext(ctx context.Context, dir string, o Options) (s *Store, err error) {
+func OpenContext(ctx context.Context, dir string, o Options) (*Store, error) {
+	return open(ctx, dir, o, conversionPace{stepNames: usualStepNames})
+}
+
+func open(ctx context.Context, dir string, o Options, pace conversionPace) (s *Store, err error) {
 	if o.Remote != nil {
 		defer func() {
 			if err != nil {
@@ -98,7 +96,7 @@ func OpenContext(ctx context.Context, dir string, o Options) (s *Store, err erro
 	if err != nil {
 		return nil, fmt.Errorf("open graph store in %s: %w", dir, err)
 	}
-	s = &Store{db: db, dir: dir, opts: o, rebuilds: rand.Uint64()}
+	s = &Store{db: db, dir: dir, opts: o, pace: pace, rebuilds: rand.Uint64()}
 	s.exists.isRemote = o.Remote != nil
 	s.applier = newApplier(db, &s.exists)
 	if err := s.claimDir(dir); err != nil {
@@ -136,7 +134,7 @@ func (s *Store) startBackground() {
 		s.background.Go(func() { j.Run(ctx, s) })
 	}
 	_, isReadOnly := s.opts.Remote.(interface{ ReadOnly() })
-	if s.unpacked != nil && !isReadOnly && !s.opts.holdsConversion {
+	if s.unpacked != nil && !isReadOnly && !s.pace.isHeld {
 		s.background.Go(func() { s.convert(ctx) })
 	}
 }

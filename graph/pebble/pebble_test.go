@@ -1,6 +1,7 @@
 package pebble
 
 import (
+	"context"
 	"io"
 	"math/rand/v2"
 	"slices"
@@ -48,8 +49,7 @@ func openTestStore(t testing.TB, memory bool) graphtest.TestStore {
 func (p *testStore) open(t testing.TB, o Options) {
 	t.Helper()
 	o.Region, o.CacheBytes, o.FactsBytes, o.MemTableBytes, o.FS = "local", 8<<20, 1<<20, 256<<10, p.fs
-	o.holdsConversion, o.stepNames = p.holdsConversion, 2
-	s, err := Open(testDir, o)
+	s, err := open(context.Background(), testDir, o, conversionPace{stepNames: 2, isHeld: p.holdsConversion})
 	if err != nil {
 		t.Fatal(err)
 	}

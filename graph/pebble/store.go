@@ -80,6 +80,7 @@ type Store struct {
 	id string
 	// stop ends the background work.
 	stop context.CancelFunc
+	pace conversionPace
 	// factsCache has the merged facts of nodes, for view.RowCache.
 	factsCache *ristretto.Cache[uint64, cachedValue]
 	reads      atomic.Uint64
