@@ -10,8 +10,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"headwater/graph"
-	"headwater/graph/plan"
 	"headwater/region/standby"
 )
 
@@ -135,9 +133,7 @@ func (s *Region) probeNebula(ctx context.Context) error {
 	}
 	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
-	// The writers of a data store are never cached, so this is one small statement.
-	table := graph.Name{Kind: graph.DataStoreKind, Region: s.config.Region, Name: "readyz"}
-	return s.Store.Load(ctx, plan.Need{Writers: []graph.ID{table.ID()}}, plan.NewState())
+	return s.nebula.Ping(ctx)
 }
 
 // checkFailoverReady returns nil if the region would survive the loss of this copy, its primary.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"headwater/graph"
 	"headwater/graph/pebble"
 	"headwater/graph/view"
 )
@@ -55,6 +56,12 @@ func (o *Options) local(remote pebble.RemoteStore) pebble.Options {
 // Fenced returns a channel that is closed once another process has taken the space over. That is noticed within about a second
 // if NebulaGraph can be reached. From then on, batches and all reads of NebulaGraph fail with [ErrFenced].
 func (s *Store) Fenced() <-chan struct{} { return s.e.health.fenced }
+
+// Ping returns an error if the space can't be read. It sends one small statement, which no cache answers.
+func (s *Store) Ping(ctx context.Context) error {
+	_, err := s.e.blobs(ctx, []graph.ID{intentKey{}.blob(0)})
+	return err
+}
 
 // ModelRevision returns the revision up to which the tags and edges for users have all changes, or 0 with Options.NoModel.
 func (s *Store) ModelRevision() uint64 { return s.e.model.revision.Load() }

@@ -217,26 +217,36 @@ func (e *engine) readIntents(ctx context.Context, s *survey) error {
 		}
 	}
 	last := e.journal.Batch
-	for _, writer := range writers {
-		// The intent of the last batch is only read to be deleted.
-		for _, key := range [...]intentKey{{writer, last, false}, {writer, last + 1, false}, {writer, last + 1, true}} {
-			for i := 0; ; i++ {
-				chunk, err := e.readChunks(ctx, key.blob(i))
-				if err != nil {
-					return err
-				}
-				if chunk[0] == nil {
-					break
-				}
-				if e.intents = append(e.intents, key.blob(i)); key.batch == last {
-					continue
-				}
-				e.interrupted = true
-				if err := e.addPending(chunk[0]); err != nil {
-					return err
-				}
+	var keys []intentKey
+	for _, w := range writers {
+		keys = append(keys, intentKey{w, last, false}, intentKey{w, last + 1, false}, intentKey{w, last + 1, true})
+	}
+
+	// Each interrupted start adds a writer, so all are read together. keys are the intents that may have chunk i.
+	for i := 0; len(keys) > 0; i++ {
+		ids := make([]graph.ID, len(keys))
+		for j, key := range keys {
+			ids[j] = key.blob(i)
+		}
+		chunks, err := e.readChunks(ctx, ids...)
+		if err != nil {
+			return err
+		}
+		var found []intentKey
+		for j, key := range keys {
+			if chunks[j] == nil {
+				continue
+			}
+			found, e.intents = append(found, key), append(e.intents, ids[j])
+			if key.batch == last { // this one is only read to be deleted
+				continue
+			}
+			e.interrupted = true
+			if err := e.addPending(chunks[j]); err != nil {
+				return err
 			}
 		}
+		keys = found
 	}
 	return nil
 }
