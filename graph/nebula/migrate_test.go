@@ -54,6 +54,7 @@ func loadLayout(t *testing.T, o *Options, layout int) *graphtest.History {
 		}
 		values, err := parameters(params)
 		must(t, err)
+		s.Text = strings.Replace(s.Text, "USE test;", "USE "+o.Space+";", 1)
 		waitFor(t, "the schema", func() bool {
 			if _, err = p.runOnce(t.Context(), true, s.Text, values); !schemaNotReady(err) && !errors.Is(err, graph.ErrUnavailable) {
 				must(t, err)
