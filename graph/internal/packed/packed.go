@@ -142,7 +142,7 @@ func HasLayer(row []byte, l graph.Layer) bool { return len(row) > 0 && row[0]&(1
 // Reference take half as much, and the journal carries short rows far more cheaply than one by one. Tests lower it.
 var MaxLocalRow = 128
 
-// Reference returns what stands for a row that is stored elsewhere under a hash. It has the flags of the row.
+// Reference returns the placeholder for a row stored elsewhere under a hash. It has the flags of the row.
 func Reference(row []byte, hash uint64) []byte {
 	return binary.BigEndian.AppendUint64([]byte{row[0] | isReference}, hash)
 }

@@ -21,7 +21,7 @@ func table(name string) graph.Name {
 	return graph.Name{Kind: graph.DataStoreKind, Region: "eu", Namespace: "db", Name: name}
 }
 
-// A notes is a Follower that notes what it is told.
+// notes is a Follower that records its calls.
 type notes map[graph.ID]string
 
 func (n notes) Add(node *view.Node)                      { n[node.ID] += "added " + node.Facts.Description }
