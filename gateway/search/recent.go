@@ -5,7 +5,6 @@ import (
 	"errors"
 	"maps"
 	"strings"
-	"sync"
 	"sync/atomic"
 	"time"
 
@@ -26,8 +25,9 @@ const (
 type recentChanges struct {
 	log atomic.Pointer[changeLog]
 
-	reading sync.Mutex // guards cursor
-	cursor  string     // empty if changes have been missed
+	// turn has a value while the feed is read, and guards cursor. Waiting for it takes less time than searching again.
+	turn   chan struct{}
+	cursor string // empty if there is no log, or it can't be continued
 }
 
 // A changeLog is immutable.
@@ -59,6 +59,14 @@ func (t *Tracker) Position() uint64 {
 		return 0
 	}
 	return t.recent.log.Load().end()
+}
+
+// Watch begins to keep changes, for a caller that has searched the graph as of some marks and is going to call Unmatched.
+// t may be nil.
+func (t *Tracker) Watch(ctx context.Context, marks map[string]graph.Mark) {
+	if t != nil && t.recent.log.Load() == nil {
+		t.recent.catchUp(ctx, t.feed, marks)
+	}
 }
 
 // Unmatched reports whether it is certain that no node which has changed after a position, and up to some marks,
@@ -100,45 +108,60 @@ var errMissed = errors.New("there are too many changes, or a region is unavailab
 
 // catchUp tries to read the changes up to some marks, and returns the log, which may be nil.
 func (r *recentChanges) catchUp(ctx context.Context, f *feed.Feed, marks map[string]graph.Mark) *changeLog {
-	if r.log.Load().includes(marks) || !r.reading.TryLock() {
+	if l := r.log.Load(); l.includes(marks) {
+		return l
+	}
+	waiting, stopWaiting := context.WithTimeout(ctx, maxCatchUp)
+	defer stopWaiting()
+	select {
+	case r.turn <- struct{}{}:
+		defer func() { <-r.turn }()
+	case <-waiting.Done():
 		return r.log.Load()
 	}
-	defer r.reading.Unlock()
-	ctx, cancel := context.WithTimeout(ctx, maxCatchUp)
-	defer cancel()
-
-	// Without a cursor, begin a log that covers no earlier position.
 	last := r.log.Load()
-	next := &changeLog{start: last.end() + 1, marks: maps.Clone(marks)}
-	var err error
-	if r.cursor == "" {
-		r.cursor, err = f.Now(ctx)
-	} else {
-		next.start, next.nodes = last.start, last.nodes
-		err = f.Since(ctx, r.cursor, func(events []feed.Event) error {
-			for i := range events {
-				e := &events[i]
-				if e.Type == feed.Gap || e.Partial || next.end() > last.end()+maxRecent {
-					return errMissed
-				}
-				if e.Type == feed.End {
-					r.cursor = e.Cursor
-				}
-				next.add(e)
-			}
-			return nil
-		})
-	}
-	if err != nil {
-		r.cursor = ""
+	if last.includes(marks) {
 		return last
 	}
 
+	// If the log can't be continued, begin one that covers no earlier position.
+	ctx, cancel := context.WithTimeout(ctx, maxCatchUp)
+	defer cancel()
+	next, err := r.continued(ctx, f, last)
+	if err != nil {
+		next = &changeLog{start: last.end() + 1}
+		if r.cursor, err = f.Now(ctx); err != nil {
+			return last
+		}
+	}
+	next.marks = maps.Clone(marks)
+	r.log.Store(next)
+	return next
+}
+
+// continued returns a log with the changes of another one and all since.
+func (r *recentChanges) continued(ctx context.Context, f *feed.Feed, last *changeLog) (*changeLog, error) {
+	if r.cursor == "" {
+		return nil, errMissed
+	}
+	next := &changeLog{start: last.start, nodes: last.nodes}
+	err := f.Since(ctx, r.cursor, func(events []feed.Event) error {
+		for i := range events {
+			e := &events[i]
+			if e.Type == feed.Gap || e.Partial || next.end() > last.end()+maxRecent {
+				return errMissed
+			}
+			if e.Type == feed.End {
+				r.cursor = e.Cursor
+			}
+			next.add(e)
+		}
+		return nil
+	})
 	if excess := len(next.nodes) - maxRecent; excess > 0 {
 		next.start, next.nodes = next.start+uint64(excess), next.nodes[excess:]
 	}
-	r.log.Store(next)
-	return next
+	return next, err
 }
 
 // add adds an event to a log that has not been published.

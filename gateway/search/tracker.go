@@ -44,7 +44,7 @@ func (x trackedIndex) Outdated() bool { return x.garbage() > max(x.Len(), largeI
 func NewTracker(f *feed.Feed, log *slog.Logger) *Tracker {
 	return &Tracker{feed: f, runner: derived.NewRunner(derived.Options[trackedIndex]{
 		Feed: f, New: func() trackedIndex { return trackedIndex{NewIndex()} }, Name: "words", Version: indexVersion, Log: log,
-	})}
+	}), recent: recentChanges{turn: make(chan struct{}, 1)}}
 }
 
 // SaveTo makes the tracker keep its index in a file, and resume from there. It must be called before Run.

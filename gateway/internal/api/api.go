@@ -262,16 +262,15 @@ type api struct {
 	// checkInterval is the constant, except in tests.
 	checkInterval time.Duration
 
-	details    detailsCache
-	curations  curationCache
-	backlogs   backlogChecks
-	searchTurn chan struct{}
-	memory     sync.Pool // of *requestMemory
+	details   detailsCache
+	curations curationCache
+	backlogs  backlogChecks
+	memory    sync.Pool // of *requestMemory
 }
 
 func newAPI(o Options, walk walkFunc) *api {
 	a := &api{options: o, walk: walk, checkInterval: checkInterval, large: newAdmission(o.Concurrency), small: newAdmission(smallPerLarge * o.Concurrency)}
-	a.settings, a.searchTurn = settingsFrom(&o), make(chan struct{}, 1)
+	a.settings = settingsFrom(&o)
 	a.memory.New = func() any { return &requestMemory{} }
 	schema := costedSchema{NewExecutableSchema(Config{Resolvers: a})}
 	srv := handler.New(schema)

@@ -33,12 +33,10 @@ type session struct {
 	options  *settings
 	small    *admission
 	backlogs *backlogChecks
-	// searchTurn has a value during a call of unmatched, in any session.
-	searchTurn chan struct{}
-	details    *detailsCache
-	memory     *requestMemory
-	deadline   time.Time // for reading
-	client     string    // see clientOf
+	details  *detailsCache
+	memory   *requestMemory
+	deadline time.Time // for reading
+	client   string    // see clientOf
 	// denied has the restricted tags that the client may not see; see restrict.
 	denied []string
 	// fields has an element for each field of Query that is being resolved.
@@ -73,7 +71,7 @@ func (a *api) newSession(memory *requestMemory) *session {
 	o := &a.options
 	s := &session{options: a.settings, sources: o, allSources: o, details: &a.details, small: a.small, backlogs: &a.backlogs,
 		memory: memory, deadline: time.Now().Add(o.Timeout), views: map[string]*sharedView{}, fields: make(chan struct{}, maxFields),
-		curation: a.curations.get(o.Catalog, time.Now()), tagIndex: o.Tags.Current(), searchTurn: a.searchTurn}
+		curation: a.curations.get(o.Catalog, time.Now()), tagIndex: o.Tags.Current()}
 	if o.ReadIndex != nil {
 		s.readIndex = o.ReadIndex.Begin()
 	}

@@ -152,33 +152,19 @@ func (t *viewTracker) dependOnMatches(ctx context.Context, text string, words *s
 	marks := t.marks
 	var checked atomic.Uint64
 	checked.Store(t.searchPosition)
-	if t.searchPosition == 0 && t.session.isTracking() {
-		// Changes are kept from the first question on. Without this one, the first change would repeat all searches.
-		t.session.sources.Words.Unmatched(ctx, 0, marks, text, words)
+	if t.session.isTracking() {
+		t.session.sources.Words.Watch(ctx, marks)
 	}
 	t.session.depend(ctx, func(ctx context.Context, s *session, v *sharedView) missReason {
 		if graph.SameRevisions(marks, v.tracker.marks) {
 			return ""
 		}
-		upTo, ok := s.unmatched(ctx, checked.Load(), v.tracker.marks, text, words)
+		upTo, ok := s.sources.Words.Unmatched(ctx, checked.Load(), v.tracker.marks, text, words)
 		if ok {
 			checked.Store(upTo)
 		}
 		return changedMatches.unless(ok)
 	})
-}
-
-// unmatched is search.Tracker.Unmatched. Callers take turns, because that gives up while another one reads the changes,
-// and searching again takes longer than waiting.
-func (s *session) unmatched(ctx context.Context, after uint64, marks map[string]graph.Mark, text string,
-	words *search.Query) (upTo uint64, ok bool) {
-	select {
-	case s.searchTurn <- struct{}{}:
-		defer func() { <-s.searchTurn }()
-		return s.sources.Words.Unmatched(ctx, after, marks, text, words)
-	case <-ctx.Done():
-		return 0, false
-	}
 }
 
 // observedNodes has a hash of the facets or partitions of each of some nodes. Runs change these without a new revision,
