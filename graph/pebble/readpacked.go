@@ -23,7 +23,7 @@ func (r *rows) Flows(ctx context.Context, f view.FlowQuery, names []graph.ID,
 	if len(names) > 1 { // the columns of a data store share their rows, which are read once
 		names = graph.SortedSet(slices.Clone(names))
 	}
-	g := flowGrouper{layer: f.Layer, dir: f.Dir, emit: emit, fetcher: rowFetcher{read: r.rowsForQueries()}}
+	g := flowGrouper{layer: f.Layer, dir: f.Dir, emit: byNode(emit), fetcher: rowFetcher{read: r.rowsForQueries()}}
 	if !f.IncludeColumns {
 		g.wanted = names
 	}
@@ -53,13 +53,27 @@ func (r *rows) AllFlows(ctx context.Context, layer graph.Layer, dir graph.Direct
 			return err
 		}
 	}
-	g, n := flowGrouper{layer: layer, dir: dir, emit: emit, fetcher: rowFetcher{read: r.rowsForScans()}}, 0
-	if err := r.scanAllPacked(unpackedFlows(layer, dir), func(k, row []byte) (bool, error) {
+	return r.scanFlows(ctx, unpackedFlows(layer, dir), flowGrouper{layer: layer, dir: dir, emit: byNode(emit)})
+}
+
+// packedRows are rows that are all packed, so that one pass over them finds the flows of all layers and directions.
+type packedRows struct{ *rows }
+
+// AllLists emits what AllFlows does for each layer and direction, interleaved.
+func (r packedRows) AllLists(ctx context.Context, emit func(graph.Row, graph.Key, []graph.Target) error) error {
+	return r.scanFlows(ctx, nil, flowGrouper{all: true, emit: emit})
+}
+
+// scanFlows passes the rows of all nodes to a grouper. unpacked is as for scanPacked.
+func (r *rows) scanFlows(ctx context.Context, unpacked key, g flowGrouper) error {
+	g.fetcher.read = r.rowsForScans()
+	n := 0
+	if err := r.scanAllPacked(unpacked, func(k, row []byte) (bool, error) {
 		if n++; n&0xffff == 0 && ctx.Err() != nil {
 			return false, ctx.Err()
 		}
 		node, rest := cutBase(k)
-		if packed.Side(rest[0]) != packed.SideOf(node, dir) {
+		if !g.all && packed.Side(rest[0]) != packed.SideOf(node, g.dir) {
 			return true, nil
 		}
 		return true, g.add(ctx, node, rest[1:], row)
@@ -69,13 +83,19 @@ func (r *rows) AllFlows(ctx context.Context, layer graph.Layer, dir graph.Direct
 	return g.finish(ctx)
 }
 
+func byNode(emit func(graph.ID, graph.Key, []graph.Target) error) func(graph.Row, graph.Key, []graph.Target) error {
+	return func(row graph.Row, by graph.Key, to []graph.Target) error { return emit(row.Node, by, to) }
+}
+
 // A flowGrouper takes packed rows, those of a data store or process together, and emits their flows grouped by node.
 type flowGrouper struct {
+	// It emits those of one layer and direction, unless all is set.
 	layer graph.Layer
 	dir   graph.Direction
+	all   bool
 	// wanted are the nodes whose flows are emitted, sorted. If it is empty, those of all are.
 	wanted []graph.ID
-	emit   func(graph.ID, graph.Key, []graph.Target) error
+	emit   func(graph.Row, graph.Key, []graph.Target) error
 	// fetcher has no reader if all rows are local.
 	fetcher rowFetcher
 
@@ -88,7 +108,7 @@ type flowGrouper struct {
 }
 
 type heldList struct {
-	node     graph.ID
+	row      graph.Row
 	by       graph.Key
 	from, to int
 }
@@ -96,7 +116,7 @@ type heldList struct {
 // add takes the row that a contribution, in the form of keys, has at a data store or process.
 func (g *flowGrouper) add(ctx context.Context, node graph.ID, contribution, row []byte) error {
 	switch {
-	case !packed.HasLayer(row, g.layer):
+	case !g.all && !packed.HasLayer(row, g.layer):
 	case g.fetcher.read == nil:
 		return g.decode(node, cutContribution(contribution), row)
 	case g.fetcher.add(node, cutContribution(contribution), row):
@@ -128,13 +148,13 @@ func (g *flowGrouper) decode(node graph.ID, by graph.Key, row []byte) error {
 	}
 	for _, l := range g.rows.Lists {
 		switch {
-		case l.Row.Layer != g.layer || l.Row.Dir != g.dir:
+		case !g.all && (l.Row.Layer != g.layer || l.Row.Dir != g.dir):
 		case l.Row.Node == g.first:
-			if err := g.emit(g.first, by, l.Targets); err != nil {
+			if err := g.emit(l.Row, by, l.Targets); err != nil {
 				return err
 			}
 		case g.wants(l.Row.Node):
-			g.held = append(g.held, heldList{l.Row.Node, by, len(g.targets), len(g.targets) + len(l.Targets)})
+			g.held = append(g.held, heldList{l.Row, by, len(g.targets), len(g.targets) + len(l.Targets)})
 			g.targets = append(g.targets, l.Targets...)
 		}
 	}
@@ -149,13 +169,13 @@ func (g *flowGrouper) wants(node graph.ID) bool {
 // flush emits the lists that have been held back.
 func (g *flowGrouper) flush() error {
 	slices.SortFunc(g.held, func(a, b heldList) int {
-		if order := a.node.Compare(b.node); order != 0 {
+		if order := a.row.Node.Compare(b.row.Node); order != 0 {
 			return order
 		}
 		return a.from - b.from
 	})
 	for _, l := range g.held {
-		if err := g.emit(l.node, l.by, g.targets[l.from:l.to:l.to]); err != nil {
+		if err := g.emit(l.row, l.by, g.targets[l.from:l.to:l.to]); err != nil {
 			return err
 		}
 	}

@@ -104,19 +104,28 @@ func (r *rows) rowsForQueries() partReader {
 	return r.remote.Parts
 }
 
-// rowsForScans is rowsForQueries for a scan. It retries temporary errors, so that the scan need not start again.
+// rowsForScans is rowsForQueries for a scan.
 func (r *rows) rowsForScans() partReader {
 	if r.remote == nil {
 		return nil
 	}
-	return func(ctx context.Context, refs []PartRef) ([][]byte, error) {
-		for tries := 1; ; tries++ {
-			values, err := r.remote.Parts(ctx, refs)
-			if tries == scanTries || ctx.Err() != nil || !errors.Is(err, graph.ErrUnavailable) {
-				return values, err
-			}
-			r.store.opts.Log.Warn("reading all flows failed; trying again", "region", r.store.opts.Region, "err", err)
+	return func(ctx context.Context, refs []PartRef) (values [][]byte, err error) {
+		err = r.readForScan(ctx, func() (mayRepeat bool, err error) {
+			values, err = r.remote.Parts(ctx, refs)
+			return true, err
+		})
+		return values, err
+	}
+}
+
+// readForScan repeats a remote read after temporary errors, so that a long scan need not start again.
+func (r *rows) readForScan(ctx context.Context, read func() (mayRepeat bool, _ error)) error {
+	for tries := 1; ; tries++ {
+		mayRepeat, err := read()
+		if !mayRepeat || tries == scanTries || ctx.Err() != nil || !errors.Is(err, graph.ErrUnavailable) {
+			return err
 		}
+		r.store.opts.Log.Warn("reading all flows failed; trying again", "region", r.store.opts.Region, "err", err)
 	}
 }
 

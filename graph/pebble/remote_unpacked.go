@@ -3,7 +3,6 @@ package pebble
 import (
 	"context"
 	"encoding/binary"
-	"errors"
 	"fmt"
 	"io"
 	"maps"
@@ -117,29 +116,21 @@ func (r *rows) remoteFlows(ctx context.Context, f view.FlowQuery, names []graph.
 }
 
 // allRemoteFlows implements AllFlows for unpacked nodes, reading rowsPerRead nodes at a time in the order of their IDs.
-// It retries temporary errors, so that a long scan does not have to start again.
 func (r *rows) allRemoteFlows(ctx context.Context, layer graph.Layer, dir graph.Direction,
 	emit func(graph.ID, graph.Key, []graph.Target) error) error {
 	bit := listBit(layer, dir, false)
 	var nodes []graph.ID
 	read, logged := 0, time.Now()
-	// A read is only repeated if none of its flows has been passed on.
 	fetch := func() error {
 		emitted := false
-		for tries := 1; ; tries++ {
+		if err := r.readForScan(ctx, func() (mayRepeat bool, _ error) {
 			err := r.remote.Flows(ctx, layer, dir, nodes, func(node graph.ID, by graph.Key, to []graph.Target) error {
 				emitted = true
 				return emit(node, by, to)
 			})
-			if err == nil {
-				break
-			}
-			isTemporary := ctx.Err() == nil && errors.Is(err, graph.ErrUnavailable)
-			if emitted || tries == scanTries || !isTemporary {
-				return err
-			}
-			r.store.opts.Log.Warn("reading all flows failed; trying again",
-				"region", r.store.opts.Region, "nodes", read, "err", err)
+			return !emitted, err
+		}); err != nil {
+			return err
 		}
 		read, nodes = read+len(nodes), nodes[:0]
 		if time.Since(logged) > scanLogInterval {

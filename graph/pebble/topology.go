@@ -63,6 +63,9 @@ func (s *Store) tooLarge(stats topology.Stats) bool {
 func (s *Store) buildTopology(ctx context.Context) (t *topology.Topology, err error) {
 	r := s.currentRows()
 	defer func() { err = errors.Join(err, r.Close()) }()
+	if r.unpacked == nil {
+		return topology.Build(ctx, packedRows{r}, s.opts.TopologyBytes)
+	}
 	return topology.Build(ctx, r, s.opts.TopologyBytes)
 }
 

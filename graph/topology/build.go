@@ -44,12 +44,17 @@ func Build(ctx context.Context, rows Rows, maxBytes int64) (*Topology, error) {
 }
 
 func (t *Topology) build(ctx context.Context, rows Rows, maxBytes int64) error {
-	for _, r := range flowLists {
-		g := listBuilder{t: t, slot: slotOf(r.layer, r.dir), maxBytes: maxBytes}
-		if err := rows.AllFlows(ctx, r.layer, r.dir, g.add); err != nil {
-			return fmt.Errorf("read flows: %w", err)
-		}
-		if err := g.flush(); err != nil {
+	var builders [graph.ControlLayer + 1][2]listBuilder // by layer and direction
+	for _, l := range flowLists {
+		builders[l.layer][l.dir] = listBuilder{t: t, slot: slotOf(l.layer, l.dir), maxBytes: maxBytes}
+	}
+	if err := allLists(ctx, rows, func(row graph.Row, by graph.Key, to []graph.Target) error {
+		return builders[row.Layer][row.Dir].add(row.Node, by, to)
+	}); err != nil {
+		return fmt.Errorf("read flows: %w", err)
+	}
+	for _, l := range flowLists {
+		if err := builders[l.layer][l.dir].flush(); err != nil {
 			return err
 		}
 	}
@@ -64,6 +69,24 @@ func (t *Topology) build(ctx context.Context, rows Rows, maxBytes int64) error {
 		return err
 	}
 	return t.Publish()
+}
+
+// allLists emits all flows, grouped by node within each layer and direction. Rows with a method AllLists do that in one
+// pass.
+func allLists(ctx context.Context, rows Rows, emit func(graph.Row, graph.Key, []graph.Target) error) error {
+	if all, ok := rows.(interface {
+		AllLists(context.Context, func(graph.Row, graph.Key, []graph.Target) error) error
+	}); ok {
+		return all.AllLists(ctx, emit)
+	}
+	for _, l := range flowLists {
+		if err := rows.AllFlows(ctx, l.layer, l.dir, func(node graph.ID, by graph.Key, to []graph.Target) error {
+			return emit(graph.Row{Node: node, Layer: l.layer, Dir: l.dir}, by, to)
+		}); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // A listBuilder turns rows, which come grouped by node, into lists.

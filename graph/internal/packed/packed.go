@@ -259,6 +259,9 @@ func (r *Rows) decode(row []byte, withColumns bool) error {
 func (r *Rows) decodeList(in *reader, recent *recentBases) {
 	head := in.byte()
 	row := graph.Row{Layer: graph.Layer(head & layerBits), Dir: graph.Downstream, Node: r.Node}
+	if row.Layer < graph.TableLayer || row.Layer > graph.ControlLayer {
+		in.fail()
+	}
 	if head&listIsUpstream != 0 {
 		row.Dir = graph.Upstream
 	}
