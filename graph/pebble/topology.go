@@ -1,7 +1,6 @@
 package pebble
 
 import (
-	"bufio"
 	"context"
 	"errors"
 	"fmt"
@@ -10,6 +9,7 @@ import (
 	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
+	"github.com/klauspost/compress/s2"
 
 	"headwater/graph"
 	"headwater/graph/topology"
@@ -78,14 +78,14 @@ func (s *Store) loadCheckpoint(ctx context.Context) (*topology.Topology, error) 
 		return nil, err
 	}
 	defer func() { _ = f.Close() }() // it was only read
-	info, err := f.Stat()
+	content, size, err := checkpointContent(f)
 	if err != nil {
 		return nil, err
 	}
-	if limit := s.opts.TopologyBytes; limit > 0 && info.Size() > limit { // building stops at the limit, and loading does not
-		return nil, fmt.Errorf("it has %d bytes, and flows may take %d", info.Size(), limit)
+	if limit := s.opts.TopologyBytes; limit > 0 && size > limit { // building stops at the limit, and loading does not
+		return nil, fmt.Errorf("it has %d bytes, and flows may take %d", size, limit)
 	}
-	t, mark, err := topology.Load(io.NewSectionReader(f, 0, info.Size()), s.opts.Region)
+	t, mark, err := topology.Load(content, s.opts.Region)
 	if err != nil {
 		return nil, err
 	}
@@ -95,6 +95,27 @@ func (s *Store) loadCheckpoint(ctx context.Context) (*topology.Topology, error) 
 	}
 	s.checkpointed = mark
 	return t, s.catchUp(ctx, t, mark.Revision)
+}
+
+// compressedMagic begins a stream of S2. Earlier releases have not compressed checkpoints.
+const compressedMagic = "\xff\x06\x00\x00S2sTwO"
+
+// checkpointContent returns the uncompressed content of a checkpoint file, and its size.
+func checkpointContent(f vfs.File) (content io.ReadSeeker, size int64, err error) {
+	info, err := f.Stat()
+	if err != nil {
+		return nil, 0, err
+	}
+	content = io.NewSectionReader(f, 0, info.Size())
+	var head [len(compressedMagic)]byte
+	if _, err := f.ReadAt(head[:], 0); err != nil || string(head[:]) != compressedMagic {
+		return content, info.Size(), nil // topology.Load says what is wrong with it
+	}
+	if content, err = s2.NewReader(content).ReadSeeker(true, nil); err != nil {
+		return nil, 0, err
+	}
+	size, err = content.Seek(0, io.SeekEnd)
+	return content, size, err
 }
 
 // catchUp reads the nodes again that have changed after a revision. It returns an error if rebuilding the topology is
@@ -178,12 +199,8 @@ func (s *Store) writeCheckpoint(st *state) (err error) {
 	if err != nil {
 		return err
 	}
-	w := bufio.NewWriterSize(f, 1<<20)
-	err = st.flows.Save(w, s.opts.Region, st.rows.mark)
-	if err == nil {
-		err = w.Flush()
-	}
-	if err == nil {
+	w := s2.NewWriter(f, s2.WriterAddIndex(), s2.WriterConcurrency(1))
+	if err = errors.Join(st.flows.Save(w, s.opts.Region, st.rows.mark), w.Close()); err == nil {
 		err = f.Sync()
 	}
 	if err = errors.Join(err, f.Close()); err != nil {

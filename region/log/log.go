@@ -15,6 +15,7 @@
 package log
 
 import (
+	"bytes"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -48,7 +49,8 @@ type Options struct {
 // A Log is a durable queue of entries. It is safe for concurrent use, including calls during Close, which return
 // ErrClosed.
 type Log struct {
-	db *pebble.DB
+	db     *pebble.DB
+	openDB func() (*pebble.DB, error)
 
 	wake chan struct{} // has a value if requests may be queued
 	done chan struct{} // closed when writeLoop has ended
@@ -110,24 +112,32 @@ func Open(dir string, o Options) (*Log, error) {
 	if o.CacheBytes == 0 {
 		o.CacheBytes = memory.Log.Bytes() / 5 * 4
 	}
-	// The memory tables count as a part of the cache. Its rest and the filters are for the state, in which most keys are new.
-	options := &pebble.Options{FS: o.FS, MemTableSize: uint64(o.CacheBytes / 4), CacheSize: o.CacheBytes}
-	// Each flush spans the whole state, so each compaction rewrites the next level. Take more flushes at a time.
-	options.L0CompactionThreshold, options.L0StopWritesThreshold = 16, 32
-	for i := range options.Levels {
-		options.Levels[i].FilterPolicy = bloom.FilterPolicy(10)
-	}
-	db, err := disk.Open(dir, options, o.Log)
+	open := func() (*pebble.DB, error) { return disk.Open(dir, pebbleOptions(&o), o.Log) }
+	db, err := open()
 	if err != nil {
 		return nil, fmt.Errorf("open log in %s: %w", dir, err)
 	}
-	l := &Log{db: db, wake: make(chan struct{}, 1), done: make(chan struct{}), appended: make(chan struct{})}
+	l := &Log{db: db, openDB: open, wake: make(chan struct{}, 1), done: make(chan struct{}), appended: make(chan struct{})}
 	l.recent.limit = int(o.CacheBytes / 4)
 	if err := l.load(dir); err != nil {
 		return nil, errors.Join(err, db.Close())
 	}
 	go l.writeLoop()
 	return l, nil
+}
+
+func pebbleOptions(o *Options) *pebble.Options {
+	// The memory tables count as a part of the cache. Its rest and the filters are for the state, in which most keys are new.
+	p := &pebble.Options{FS: o.FS, MemTableSize: uint64(o.CacheBytes / 4), CacheSize: o.CacheBytes}
+	// Each flush spans the whole state, so each compaction rewrites the next level. Take more flushes at a time.
+	p.L0CompactionThreshold, p.L0StopWritesThreshold = 16, 32
+	for i := range p.Levels {
+		p.Levels[i].FilterPolicy = bloom.FilterPolicy(10)
+	}
+	// Entries get files of their own, which are deleted without being read once they are trimmed.
+	entries := pebble.KeyRange{Start: []byte{entryPrefix}, End: []byte{entryPrefix + 1}}
+	p.Experimental.SpanPolicyFunc = pebble.MakeStaticSpanPolicyFunc(bytes.Compare, entries, pebble.SpanPolicy{})
+	return p
 }
 
 // load reads the bounds of the log and checks its format version.
@@ -298,20 +308,4 @@ func (l *Log) Syncs() uint64 {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.syncs
-}
-
-// Close completes the requests that are queued and closes the log.
-func (l *Log) Close() error {
-	l.mu.Lock()
-	l.closed = true
-	l.mu.Unlock()
-	l.wakeWriter()
-	<-l.done
-	l.dbMu.Lock()
-	defer l.dbMu.Unlock()
-	if l.dbClosed {
-		return nil
-	}
-	l.dbClosed = true
-	return l.db.Close()
 }
