@@ -4,6 +4,7 @@ import (
 	"sync"
 	"time"
 
+	"headwater/gateway/internal/nodechanges"
 	"headwater/region/bus"
 )
 
@@ -20,13 +21,13 @@ type changeTracker struct {
 	mu         sync.Mutex // guards all below
 	generation uint64
 	// nodes does not know where it starts until startKnown is set.
-	nodes       nodeChanges
+	nodes       nodechanges.Log
 	startKnown  bool
 	following   bool
 	lastContact time.Time
 }
 
-// maxTracked is the nodeChanges.limit of a changeTracker.
+// maxTracked is the limit of a changeTracker.
 const maxTracked = 1 << 19
 
 // beginGeneration begins a new generation that has all changes after a revision. If known is false, the next
@@ -35,7 +36,7 @@ func (c *changeTracker) beginGeneration(revision uint64, known bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.generation++
-	c.nodes, c.startKnown = newNodeChanges(revision, maxTracked), known
+	c.nodes, c.startKnown = nodechanges.New(revision, maxTracked), known
 	c.lastContact, c.following = time.Now(), true
 }
 
@@ -55,10 +56,10 @@ func (c *changeTracker) observe(e *bus.Entry, next bool) {
 		c.lastContact = time.Now()
 	}
 	if !c.startKnown {
-		c.nodes, c.startKnown = newNodeChanges(e.Mark.Revision, maxTracked), true
+		c.nodes, c.startKnown = nodechanges.New(e.Mark.Revision, maxTracked), true
 	}
 	if next {
-		c.nodes.add(e.Mark.Revision, e.Touched)
+		c.nodes.Add(e.Mark.Revision, e.Touched)
 	}
 }
 
@@ -76,5 +77,5 @@ func (c *changeTracker) UnchangedSince(generation, revision uint64, nodes []uint
 	if generation != c.generation || !c.startKnown {
 		return false
 	}
-	return c.following && time.Since(c.lastContact) <= c.lease && c.nodes.unchangedSince(revision, nodes)
+	return c.following && time.Since(c.lastContact) <= c.lease && c.nodes.UnchangedSince(revision, nodes)
 }

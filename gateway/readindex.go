@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"headwater/gateway/internal/nodechanges"
 	"headwater/internal/cluster/call"
 	"headwater/internal/cluster/readindex"
 	"headwater/internal/cluster/touched"
@@ -18,7 +19,7 @@ const (
 	roundPatience = 10 * time.Millisecond
 	// maxRounds is how many rounds can be in flight.
 	maxRounds = 128
-	// maxRefreshed is the nodeChanges.limit for refreshes. An answer from before these reads its values again.
+	// maxRefreshed is the limit for refreshes. An answer from before these reads its values again.
 	maxRefreshed = 1 << 16
 )
 
@@ -40,7 +41,7 @@ type readIndex struct {
 	paused bool
 	cursor touched.Cursor
 	// refreshed has positions in place of revisions. It is complete only once a round has succeeded.
-	refreshed nodeChanges
+	refreshed nodechanges.Log
 }
 
 // An indexRound is one question. state and answered are set before done is closed.
@@ -176,9 +177,9 @@ func (x *readIndex) learn(after touched.Cursor, s *readindex.State) {
 	case s.Cursor.Epoch == x.cursor.Epoch && s.Cursor.Sequence <= x.cursor.Sequence:
 		return
 	case s.Complete && after.Epoch == x.cursor.Epoch:
-		x.refreshed.add(x.clock.Add(1), s.Refreshed)
+		x.refreshed.Add(x.clock.Add(1), s.Refreshed)
 	default:
-		x.refreshed = newNodeChanges(x.clock.Add(1), maxRefreshed)
+		x.refreshed = nodechanges.New(x.clock.Add(1), maxRefreshed)
 	}
 	x.cursor = s.Cursor
 }
@@ -187,5 +188,5 @@ func (x *readIndex) learn(after touched.Cursor, s *readindex.State) {
 func (x *readIndex) unrefreshedSince(since readindex.Position, nodes []uint64) bool {
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	return x.refreshed.unchangedSince(uint64(since), nodes)
+	return x.refreshed.UnchangedSince(uint64(since), nodes)
 }

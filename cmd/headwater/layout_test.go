@@ -281,8 +281,8 @@ var layout = map[string][]string{
 	"access":                  {"graph", "internal/usertext"},
 
 	// Gateways over regions.
-	"gateway":              {"internal/cluster/readindex", "internal/cluster/touched", "internal/cluster/operator", "analysis/health", "broker", "gateway/api", "gateway/border", "gateway/catalog", "gateway/federation", "gateway/feed", "gateway/internal/fanout", "gateway/internal/sharing", "graph", "graph/view", "ingest/declared", "ingest/naming", "ingest/redact", "ingest/usage", "internal/cluster/call", "internal/cluster/remote", "internal/cluster/shared", "internal/cluster/undo", "internal/doubt", "internal/retry", "member", "region/bus", "region/bus/embedded", "region/bus/kafka", "region/cdc", "region/rpc", "region/term"},
-	"gateway/border":       {"internal/identity/earlier", "gateway/catalog", "graph", "graph/view", "ingest/naming", "internal/cluster/remote", "internal/identity/dated"},
+	"gateway":              {"gateway/internal/nodechanges", "internal/cluster/readindex", "internal/cluster/touched", "internal/cluster/operator", "analysis/health", "broker", "gateway/api", "gateway/border", "gateway/catalog", "gateway/federation", "gateway/feed", "gateway/internal/fanout", "gateway/internal/sharing", "graph", "graph/view", "ingest/declared", "ingest/naming", "ingest/redact", "ingest/usage", "internal/cluster/call", "internal/cluster/remote", "internal/cluster/shared", "internal/cluster/undo", "internal/doubt", "internal/retry", "member", "region/bus", "region/bus/embedded", "region/bus/kafka", "region/cdc", "region/rpc", "region/term"},
+	"gateway/border":       {"gateway/internal/nodechanges", "internal/identity/earlier", "gateway/catalog", "graph", "graph/view", "ingest/naming", "internal/cluster/remote", "internal/identity/dated"},
 	"gateway/cache":        {"graph", "graph/view"},
 	"gateway/catalog":      {"internal/actiontext", "internal/accept", "graph", "ingest/naming", "ingest/redact", "internal/identity/wildcard", "member", "gateway/internal/pattern", "gateway/catalog/internal/gate"},
 	"gateway/export":       {"gateway/feed", "gateway/internal/parquetfile", "graph"},
@@ -293,6 +293,7 @@ var layout = map[string][]string{
 	"gateway/api":          {"access", "analysis/affected", "gateway/catalog", "gateway/internal/api", "graph", "ingest/derive", "ingest/sql"},
 	"gateway/internal/api": {"internal/cluster/readindex", "internal/cluster/operator", "gateway/internal/triage", "ingest/redact", "internal/traced", "internal/problem", "internal/need", "analysis/script", "internal/identity/sametable", "internal/identity/reported", "internal/service/catalogfile", "internal/service/inventory", "internal/cluster/call", "internal/accept", "internal/phrase", "internal/fieldpath", "internal/cluster/undo", "internal/jobs/jobstate", "gateway/internal/transport", "graph/snapshot", "analysis/change", "gateway/search", "gateway/policy", "analysis/tags", "gateway/tagging", "access", "analysis/affected", "analysis/backfill", "analysis/cause", "analysis/deadline", "analysis/health", "analysis/heat", "analysis/layers", "analysis/report", "analysis/upstream", "gateway/core", "gateway/reports", "ingest/runs", "gateway/cache", "gateway/catalog", "gateway/notify", "graph", "graph/plan", "graph/view", "graph/walk", "ingest", "ingest/application", "ingest/declared", "ingest/derive", "ingest/metadata", "ingest/naming", "ingest/sql", "ingest/sql/syntax", "ingest/usage", "gateway/internal/pattern", "internal/doubt", "internal/mention", "internal/identity/dated", "gateway/internal/runlineage", "internal/jobs/runuse", "internal/columntype"},
 	// It writes the files of exports.
+	"gateway/internal/nodechanges": {},
 	"gateway/internal/parquetfile": {},
 	// GraphQL without a knowledge of the schema.
 	"gateway/internal/transport": {"internal/mediatype"},
@@ -427,7 +428,7 @@ var homes = map[string][]string{
 	"github.com/twmb/franz-go":               {"broker", "gateway/feed", "ingest/source", "ingest/trace", "internal/testkit/kafkatest", "region/bus/kafka"},
 	"github.com/vektah/gqlparser/v2":         {"internal/probe", "gateway/internal/api", "gateway/internal/transport", "gateway/internal/writergen", "internal/apiclient", "internal/dev/bench", "internal/dev/clientgen", "internal/testkit/querygen"},
 	"github.com/Khan/genqlient":              {"cmd/headwater", "internal/apiclient"},
-	"github.com/klauspost/compress":          {"internal/probe/recording", "backup", "gateway/internal/transport", "graph/nebula", "ingest/internal/packed", "internal/cachefile", "internal/purezstd", "region/internal/journal", "region/rpc", "server"},
+	"github.com/klauspost/compress":          {"internal/probe/recording", "backup", "gateway/internal/transport", "graph/nebula", "graph/pebble", "ingest/internal/packed", "internal/cachefile", "internal/purezstd", "region/internal/journal", "region/rpc", "server"},
 	"github.com/jcmturner/gokrb5/v8":         {"broker"},
 	"github.com/microsoft/go-mssqldb":        {"ingest/dbcatalog"},
 	"github.com/sijms/go-ora/v2":             {"ingest/dbcatalog"},

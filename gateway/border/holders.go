@@ -31,7 +31,8 @@ func (x *Index) addHolder(region string, n graph.Name) {
 	}
 	if len(holders) > len(x.holders[id]) {
 		x.position++
-		x.holders[id], x.changedAt[prefix(id)] = holders, x.position
+		x.holders[id] = holders
+		x.changes.Add(x.position, []uint64{prefix(id)})
 		x.hasHolders.Store(true)
 	}
 }

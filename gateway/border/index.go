@@ -17,11 +17,13 @@ import (
 	"encoding/binary"
 	"iter"
 	"maps"
+	"math"
 	"slices"
 	"sync"
 	"sync/atomic"
 
 	"headwater/gateway/catalog"
+	"headwater/gateway/internal/nodechanges"
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/ingest/naming"
@@ -74,10 +76,9 @@ type content struct {
 	// holders has the results of Holders. hasHolders spares readers the lock while there are none.
 	holders    map[graph.ID][]string
 	hasHolders atomic.Bool
-	// position counts additions. changedAt has the position at which the names of a node last changed, by the first 8
-	// bytes of its id.
-	position  uint64
-	changedAt map[uint64]uint64
+	// position counts additions. changes has the position at which the names of each node last changed.
+	position uint64
+	changes  nodechanges.Log
 }
 
 // A Table is a global table of the catalog.
@@ -99,7 +100,7 @@ func New(state *catalog.State) *Index {
 	x := &Index{state, &content{
 		rules: state.Resolver(), tables: map[graph.ID]*Table{}, members: map[graph.ID]*Table{},
 		targets: map[graph.ID]graph.ID{}, sources: map[graph.ID][]graph.ID{}, regions: map[graph.ID]string{},
-		names: map[graph.ID]graph.Name{}, changedAt: map[uint64]uint64{}, tableNames: map[graph.ID][]graph.Name{},
+		names: map[graph.ID]graph.Name{}, changes: nodechanges.New(0, math.MaxInt), tableNames: map[graph.ID][]graph.Name{},
 		holders: map[graph.ID][]string{},
 	}}
 	for t := range state.Tables() {
@@ -192,7 +193,7 @@ func (x *Index) Add(names ...graph.Name) {
 		}
 		if !known {
 			x.position++
-			x.changedAt[prefix(to)], x.changedAt[prefix(id)] = x.position, x.position
+			x.changes.Add(x.position, []uint64{prefix(to), prefix(id)})
 		}
 		if _, ok := x.targets[id]; !ok {
 			x.targets[id] = to
@@ -327,15 +328,7 @@ func (x *Index) Position() uint64 {
 func (x *Index) UnchangedSince(position uint64, nodes []uint64) bool {
 	x.mu.RLock()
 	defer x.mu.RUnlock()
-	if x.position == position {
-		return true
-	}
-	for _, n := range nodes {
-		if x.changedAt[n] > position {
-			return false
-		}
-	}
-	return true
+	return x.changes.UnchangedSince(position, nodes)
 }
 
 // Len returns how many names resolve to another.

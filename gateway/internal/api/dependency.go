@@ -101,6 +101,9 @@ type tracking struct {
 	// releaseWaiters wakes the equal requests that wait for this one's response. It is nil if none can be waiting.
 	releaseWaiters func()
 
+	// checked is the cached answer that was checked last.
+	checked  *cachedAnswer
+	memoTurn memoTurn
 	// renewals are called once a check has succeeded, with the dependency on what it has read from its view.
 	renewals []func(dependency)
 	// rereads is set while a check has the turn of a small query; see mayReread.
@@ -174,7 +177,7 @@ func memoize[T any](ctx context.Context, s *session, v *sharedView, size int,
 	s.retained.Add(int64(size))
 	s.depend(ctx, func(ctx context.Context, s *session, v *sharedView) missReason {
 		changed := inputs.Load().check(ctx, s, v)
-		if changed == "" || !s.mayReread(ctx) {
+		if changed == "" || !s.mayRecompute() || !s.mayReread(ctx) {
 			return changed
 		}
 		inner, again := withRecorder(ctx)

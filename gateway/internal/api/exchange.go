@@ -4,6 +4,7 @@ package api
 
 import (
 	"context"
+	"time"
 
 	"github.com/99designs/gqlgen/graphql"
 	"github.com/vektah/gqlparser/v2/ast"
@@ -16,17 +17,13 @@ import (
 // client that does not read its response must not delay others.
 func (s *session) Execute(ctx context.Context, r transport.Request, op *graphql.OperationContext,
 	run func() *graphql.Response) *transport.Response {
-	// Wait for an equal request that is in flight, for as long as its response can reach the cache.
 	s.tracks = s.sources.Cache != nil && op.Operation.Operation == ast.Query
 	if s.tracks {
-		waited, done := s.sources.Cache.Coalesce(ctx, s.cacheKey(r), r.MediaType)
-		defer done()
-		if waited {
-			s.close() // its answer may be newer than the view
-			if cached := s.Cached(ctx, r); cached != nil {
-				return cached
-			}
+		cached, done := s.awaitEqualRequests(ctx, r)
+		if cached != nil {
+			return cached
 		}
+		defer done()
 		s.releaseWaiters = done
 	}
 
@@ -44,6 +41,29 @@ func (s *session) Execute(ctx context.Context, r transport.Request, op *graphql.
 	s.close()
 	s.memory.releaseNodes()
 	return response
+}
+
+// maxWaits is for how many equal requests a request waits, one after the other.
+const maxWaits = 4
+
+// awaitEqualRequests returns the response of an equal request that is in flight. Without one, the caller computes it,
+// and calls done to release those that wait in turn.
+//
+// A large answer is often outdated by the time it is cached. Its waiters must not all compute it at once then: that
+// would take so long that their answers are outdated too.
+func (s *session) awaitEqualRequests(ctx context.Context, r transport.Request) (_ *transport.Response, done func()) {
+	for waits := 1; ; waits++ {
+		waited, done := s.sources.Cache.Coalesce(ctx, s.cacheKey(r), r.MediaType)
+		if !waited {
+			return nil, done
+		}
+		s.close() // its answer may be newer than the view
+		s.deadline = time.Now().Add(s.sources.Timeout)
+		before := s.checked
+		if cached := s.Cached(ctx, r); cached != nil || s.checked == before || waits == maxWaits {
+			return cached, done
+		}
+	}
 }
 
 // Rejected implements transport.Session.

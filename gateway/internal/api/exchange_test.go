@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	"headwater/gateway/cache"
 	"headwater/graph"
@@ -103,4 +104,55 @@ func TestEqualRequestsWaitOnlyForCacheableResponse(t *testing.T) {
 			})
 		})
 	}
+}
+
+// A changingReader is a gatedReader whose graph has always changed since an answer was computed.
+type changingReader struct{ gatedReader }
+
+func (r *changingReader) View(ctx context.Context, at view.At) (view.View, error) {
+	v, err := r.Reader.View(ctx, at)
+	return changingView{gatedView{v, &r.gatedReader}}, err
+}
+
+type changingView struct{ gatedView }
+
+func (v changingView) StillValid(*view.ReadSet) bool { return false }
+
+func TestWaitersOfAnOutdatedResponseComputeItOneAtATime(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const clients = maxWaits
+		store := graphtest.NewModel("eu")
+		graphtest.Feed(t, store, samplePlatform()...)
+		reader := &changingReader{gatedReader{Reader: store, gate: make(chan struct{})}}
+		responses, err := cache.New(1 << 20)
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer responses.Close()
+		h, err := New(Options{Reader: reader, Cache: responses, Concurrency: clients})
+		if err != nil {
+			t.Fatal(err)
+		}
+		var answered atomic.Int32
+		query := fmt.Sprintf(`{ lineage(of: {id: %q}, direction: UPSTREAM, depth: 1) { complete } }`, sales.ID())
+		for range clients {
+			go func() {
+				h.ServeHTTP(httptest.NewRecorder(), graphqlRequest(query))
+				answered.Add(1)
+			}()
+			time.Sleep(time.Millisecond)
+		}
+
+		// Let one read pass at a time. No other may be waiting at the gate, and the first answer serves nobody else.
+		for passed := int32(0); answered.Load() < clients; passed++ {
+			if waiting := reader.reads.Load() - passed; waiting != 1 {
+				t.Errorf("%d requests read at once", waiting)
+			}
+			before := answered.Load()
+			reader.gate <- struct{}{}
+			if synctest.Wait(); before == 0 && answered.Load() > 1 {
+				t.Errorf("%d requests got an answer from before they arrived", answered.Load()-1)
+			}
+		}
+	})
 }

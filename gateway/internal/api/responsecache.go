@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"strconv"
+	"sync/atomic"
 	"time"
 
 	"github.com/99designs/gqlgen/graphql"
@@ -25,6 +26,11 @@ type cachedAnswer struct {
 	dependencies dependencies
 	// fields are those of Query that a client must be authorized for.
 	fields []string
+	// arrived is when its request did. It has read everything after that, so it is current for any earlier request.
+	arrived time.Time
+	// recomputing has a value while a check computes a memo again. outdated is set if such a check has failed.
+	recomputing chan struct{}
+	outdated    atomic.Pointer[missReason]
 }
 
 // cacheKey returns what the response to a request is cached under. Readers share answers if they are denied the same
@@ -56,7 +62,10 @@ func (s *session) Cached(ctx context.Context, r transport.Request) *transport.Re
 				return false
 			}
 		}
-		s.missed, reread = s.whatChanged(ctx, answer.dependencies)
+		if answer.arrived.After(s.arrived) {
+			return true
+		}
+		s.missed, reread = s.checkAnswer(ctx, answer)
 		return s.missed == ""
 	})
 	if found == nil {
@@ -67,6 +76,61 @@ func (s *session) Cached(ctx context.Context, r transport.Request) *transport.Re
 	}
 	s.close() // the client may read slowly
 	return found.Extra.(*cachedAnswer).response
+}
+
+// checkAnswer is whatChanged for a cached answer. Only one request at a time computes its memos again. The others wait,
+// and then mostly find that these hold.
+func (s *session) checkAnswer(ctx context.Context, answer *cachedAnswer) (changed missReason, reread bool) {
+	s.checked, s.memoTurn = answer, noTurn
+	changed, reread = s.whatChanged(ctx, answer.dependencies)
+	if s.memoTurn == awaitsTurn {
+		s.close()
+		waiting, cancel := s.readContextFor(ctx, checkShare)
+		defer cancel()
+		select {
+		case answer.recomputing <- struct{}{}:
+			s.memoTurn = hasTurn
+		case <-waiting.Done():
+			return changed, reread
+		}
+		if outdated := answer.outdated.Load(); outdated != nil {
+			changed = *outdated
+		} else {
+			changed, reread = s.whatChanged(ctx, answer.dependencies)
+		}
+	}
+	if s.memoTurn == hasTurn {
+		if changed != "" && ctx.Err() == nil {
+			answer.outdated.Store(new(changed))
+		}
+		<-answer.recomputing
+	}
+	return changed, reread
+}
+
+// A memoTurn says whether a check may compute the memos of an answer again.
+type memoTurn uint8
+
+const (
+	noTurn memoTurn = iota
+	awaitsTurn
+	hasTurn
+)
+
+// mayRecompute takes the turn if it is free, and reports whether the check has it.
+func (s *session) mayRecompute() bool {
+	if s.checked == nil { // a subscription shares its dependencies with nobody
+		return true
+	}
+	if s.memoTurn != hasTurn && !s.onlyVersions {
+		select {
+		case s.checked.recomputing <- struct{}{}:
+			s.memoTurn = hasTurn
+		default:
+			s.memoTurn = awaitsTurn
+		}
+	}
+	return s.memoTurn == hasTurn
 }
 
 // cacheResponse closes the views, and adds the response to a query to the cache if it can be reused. It returns the
@@ -84,9 +148,11 @@ func (s *session) cacheResponse(r transport.Request, result *graphql.Response,
 		prevented = missSlow
 	default:
 		response = response.Reusable(r)
+		answer := &cachedAnswer{response: response, dependencies: all, fields: s.authorized, arrived: s.arrived,
+			recomputing: make(chan struct{}, 1)}
 		s.sources.Cache.Put(&cache.Response{
 			Request: bytes.Clone(s.cacheKey(r)), MediaType: r.MediaType,
-			Extra: &cachedAnswer{response, all, s.authorized}, ExtraSize: response.Size() + int(s.retained.Load()),
+			Extra: answer, ExtraSize: response.Size() + int(s.retained.Load()),
 		})
 	}
 	if s.sources.Uncached != nil {

@@ -35,6 +35,7 @@ type session struct {
 	backlogs *backlogChecks
 	details  *detailsCache
 	memory   *requestMemory
+	arrived  time.Time
 	deadline time.Time // for reading
 	client   string    // see clientOf
 	// denied has the restricted tags that the client may not see; see restrict.
@@ -68,10 +69,10 @@ type session struct {
 }
 
 func (a *api) newSession(memory *requestMemory) *session {
-	o := &a.options
+	o, now := &a.options, time.Now()
 	s := &session{options: a.settings, sources: o, allSources: o, details: &a.details, small: a.small, backlogs: &a.backlogs,
-		memory: memory, deadline: time.Now().Add(o.Timeout), views: map[string]*sharedView{}, fields: make(chan struct{}, maxFields),
-		curation: a.curations.get(o.Catalog, time.Now()), tagIndex: o.Tags.Current()}
+		memory: memory, arrived: now, deadline: now.Add(o.Timeout), views: map[string]*sharedView{}, fields: make(chan struct{}, maxFields),
+		curation: a.curations.get(o.Catalog, now), tagIndex: o.Tags.Current()}
 	if o.ReadIndex != nil {
 		s.readIndex = o.ReadIndex.Begin()
 	}

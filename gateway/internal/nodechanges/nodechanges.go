@@ -1,15 +1,16 @@
-package gateway
+// Package nodechanges tells a cached answer whether any of the nodes that it has read has changed since.
+package nodechanges
 
 import (
 	"slices"
 	"sort"
 )
 
-// A nodeChanges knows at which revision each node has last changed. Nodes are given by the first 8 bytes of their IDs.
+// A Log knows at which revision each node has last changed. Nodes are given by the first 8 bytes of their IDs.
 //
 // It has every change after the revision completeSince. When it is full, it drops the nodes that have not changed for
 // longest, and completeSince moves on.
-type nodeChanges struct {
+type Log struct {
 	completeSince, newest uint64
 	// recent and older have the revision of each node. When recent has limit nodes, it replaces older.
 	recent, older map[uint64]uint64
@@ -25,13 +26,13 @@ type nodeChange struct{ node, revision uint64 }
 // maxLatest is the length at which latest loses its older half.
 const maxLatest = 4096
 
-// newNodeChanges returns one that will be given all changes after a revision.
-func newNodeChanges(after uint64, limit int) nodeChanges {
-	return nodeChanges{completeSince: after, newest: after, recent: map[uint64]uint64{}, limit: limit}
+// New returns one that will be given all changes after a revision.
+func New(after uint64, limit int) Log {
+	return Log{completeSince: after, newest: after, recent: map[uint64]uint64{}, limit: limit}
 }
 
-// add records that some nodes have changed at a revision.
-func (c *nodeChanges) add(revision uint64, nodes []uint64) {
+// Add records that some nodes have changed at a revision.
+func (c *Log) Add(revision uint64, nodes []uint64) {
 	if len(c.recent)+len(nodes) > c.limit {
 		c.completeSince = max(c.completeSince, c.olderNewest)
 		c.older, c.olderNewest, c.recent = c.recent, c.newest, map[uint64]uint64{}
@@ -47,8 +48,8 @@ func (c *nodeChanges) add(revision uint64, nodes []uint64) {
 	}
 }
 
-// unchangedSince reports whether it is known that none of some nodes has changed after a revision.
-func (c *nodeChanges) unchangedSince(revision uint64, nodes []uint64) bool {
+// UnchangedSince reports whether it is known that none of some nodes has changed after a revision.
+func (c *Log) UnchangedSince(revision uint64, nodes []uint64) bool {
 	if revision < c.completeSince {
 		return false
 	}
