@@ -50,6 +50,8 @@ const (
 	// followInterval is how often an index gets the changes while nobody waits for it, unless that would take more than a
 	// followShare of the time.
 	followInterval, followShare = 5 * time.Second, 4
+	// quietInterval is the time without a step that ends a longer pause, since an update then takes nothing from intake.
+	quietInterval = time.Second / 2
 	// shortWait is how long Await waits at least.
 	shortWait = 30 * time.Millisecond
 	// saveInterval is how often it is saved, if it has changed.
@@ -158,7 +160,7 @@ func (r *Runner[T]) Run(ctx context.Context) {
 // awaitTurn waits until somebody needs the index, or an update is due after a pause. Meanwhile it takes the steps of
 // the region. It returns false if ctx ends.
 func (r *Runner[T]) awaitTurn(ctx context.Context, pause time.Duration) bool {
-	var due <-chan time.Time
+	var due, quiet <-chan time.Time
 	var stepped <-chan struct{}
 	switch {
 	case r.region != nil:
@@ -172,8 +174,13 @@ func (r *Runner[T]) awaitTurn(ctx context.Context, pause time.Duration) bool {
 			return true
 		case <-due:
 			return true
+		case <-quiet:
+			return true
 		case <-stepped:
 			r.region.takeSteps(ctx, r.region.cursor)
+			if pause > followInterval {
+				quiet = time.After(quietInterval)
+			}
 		case <-ctx.Done():
 			return false
 		}
