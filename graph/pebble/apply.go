@@ -91,6 +91,9 @@ func (s *Store) apply(ctx context.Context, b plan.Batch, extra func(*applier) er
 	}
 	if a.remote != nil {
 		a.writeCopies()
+		if err := a.excludeUnnamed(); err != nil {
+			return err
+		}
 	}
 	if !s.hasPackedFormat || s.unpacked != nil {
 		a.writeFormat()

@@ -178,7 +178,8 @@ func (s *Store) loadRemote(ctx context.Context, n plan.Need, st *plan.State) (er
 	}
 	defer func() { err = errors.Join(err, now.release()) }()
 	r := &now.rows
-	refs, err := r.recordRefs(n.Contributions)
+	isNew := func(k graph.Key) bool { return !s.exists.hasName(k.Subject) }
+	refs, err := r.recordRefs(slices.DeleteFunc(slices.Clone(n.Contributions), isNew))
 	if err != nil {
 		return err
 	}

@@ -4,7 +4,10 @@ import (
 	"bytes"
 	"context"
 	"encoding/binary"
+	"errors"
 	"iter"
+	"maps"
+	"slices"
 
 	"github.com/cockroachdb/pebble/v2"
 
@@ -154,16 +157,33 @@ func (a *applier) noteObserved(id graph.ID) {
 	}
 }
 
+// excludeUnnamed takes the new names out of BatchInfo.Unobserved that were observed before they had one. Such rows are
+// few, so one iterator finds them faster than a lookup of each name.
+func (a *applier) excludeUnnamed() error {
+	unobserved := a.remote.info.Unobserved
+	if len(unobserved) == 0 {
+		return nil
+	}
+	it, err := a.db.NewIter(&pebble.IterOptions{LowerBound: []byte{spaceUnnamed}, UpperBound: []byte{spaceUnnamed + 1}})
+	if err != nil {
+		return err
+	}
+	for _, id := range slices.SortedFunc(maps.Keys(unobserved), graph.ID.Compare) {
+		k := inSpace(spaceUnnamed).id(id)
+		if !it.SeekGE(k) {
+			break
+		}
+		unobserved[id] = !bytes.Equal(it.Key(), k)
+	}
+	return errors.Join(it.Error(), it.Close())
+}
+
 // remoteRecord stores the hash of a contribution's record, and passes the record on to the remote store.
 func (a *applier) remoteRecord(t *plan.Refresh) error {
 	for i := range t.Observed {
 		id := t.Observed[i].Name.ID()
 		if _, isNew := a.newNames[id]; isNew {
-			unnamed, err := get(a.db, inSpace(spaceUnnamed).id(id))
-			if err != nil {
-				return err
-			}
-			a.remote.info.Unobserved[id] = unnamed == nil
+			a.remote.info.Unobserved[id] = true // see excludeUnnamed
 		}
 		a.noteObserved(id)
 	}
