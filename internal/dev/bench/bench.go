@@ -79,6 +79,7 @@ var benchmarks = []benchmark{
 	{"memory", "bytes of memory per flow and node", (*suite).memory},
 	{"queries", "GraphQL queries per second over HTTP, and their latency", (*suite).queries},
 	{"ingest", "events per second: new, unchanged and with SQL", (*suite).ingest},
+	{"load", "new jobs per second, disk and the first searches; with -store, jobs per second on NebulaGraph", (*suite).load},
 	{"storage", "keys and bytes per event in each key space, and what unchanged events add", (*suite).storage},
 	{"year", "how right the lineage of 2,000 changing jobs is on each tenth day of a year", (*suite).year},
 	{"spans", "spans per second, from OTLP to the flows of applications, and memory over an hour", (*suite).spans},
@@ -120,13 +121,13 @@ var benchmarks = []benchmark{
 }
 
 // optional are the benchmarks that only run if they are named, because they take long or need other software.
-var optional = []string{"frontend", "year", "doubts", "sizing", "sources", "history", "aging", "temporary", "replay", "nebula", "storageds", "footprint", "faults", "marquez", "postgres"}
+var optional = []string{"load", "frontend", "year", "doubts", "sizing", "sources", "history", "aging", "temporary", "replay", "nebula", "storageds", "footprint", "faults", "marquez", "postgres"}
 
 // external are the benchmarks that use only the headwater command and HTTP, so they can put the same load on any
 // revision. For the others, -against runs the other revision's own benchmark.
 var external = []string{
 	"gateway", "sizing", "browse",
-	"queries", "ingest", "sources",
+	"queries", "ingest", "load", "sources",
 	"catalog", "growth", "frontend",
 }
 

@@ -32,13 +32,11 @@ func (r *suite) ingest(ctx context.Context) error {
 			return err
 		}
 		err = withSQL.serve(ctx, r, func(s *process) error {
-			err := withSQL.measure(ctx, r, s, r.Tasks, sqlBodies(p, 0))
-			for i := 0; i < r.Tasks && err == nil; i += r.Tasks / 100 {
-				var answer any
-				query := strings.Replace(shapeQuery, "depth: 3", "depth: 3, direction: UPSTREAM", 1)
-				err = s.ask(ctx, query, nodeVariables(tableID(p.Table(i))), &answer)
-				answers = append(answers, answer)
+			if err := withSQL.measure(ctx, r, s, r.Tasks, sqlBodies(p, 0)); err != nil {
+				return err
 			}
+			sample, err := s.sampleLineage(ctx, p)
+			answers = append(answers, sample...)
 			return err
 		})
 		if err != nil {
@@ -57,6 +55,17 @@ func (r *suite) ingest(ctx context.Context) error {
 	withSQL.report(r)
 	r.reportAnswers(withSQL.name, answers)
 	return nil
+}
+
+// sampleLineage returns three hops upstream of a hundred tables of a platform.
+func (c *client) sampleLineage(ctx context.Context, p *synthetic.Platform) (answers []any, err error) {
+	query := strings.Replace(shapeQuery, "depth: 3", "depth: 3, direction: UPSTREAM", 1)
+	for i := 0; i < p.Tasks && err == nil; i += p.Tasks / 100 {
+		var answer any
+		err = c.ask(ctx, query, nodeVariables(tableID(p.Table(i))), &answer)
+		answers = append(answers, answer)
+	}
+	return answers, err
 }
 
 const eventsPerBody, eventSenders = 500, 4

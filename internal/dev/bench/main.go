@@ -41,7 +41,7 @@ func main() {
 		"keep the generated platforms in this `folder` for the next run; by default they are deleted")
 	flag.StringVar(&o.Inputs, "inputs", cmp.Or(os.Getenv("HEADWATER_INPUTS"), "../shared/inputs"),
 		"`folder` with the package graph of Debian in graphs/debian-bookworm, for postgres")
-	flag.StringVar(&o.Store, "store", "", "`URL` of a space in NebulaGraph that nebula, footprint and faults create and drop")
+	flag.StringVar(&o.Store, "store", "", "`URL` of a space in NebulaGraph that load, nebula, footprint and faults create and drop")
 	flag.StringVar(&o.Control, "control", "", "`program` for faults. It gets kill, start, freeze or thaw, and metad, graphd1, graphd2 or "+
 		"storaged1 to storaged3; or ngql and statements")
 	flag.StringVar(&o.Marquez, "marquez", "", "`URL` of a running Marquez with an empty database, which marquez fills")
