@@ -120,6 +120,29 @@ func TestConversion(t *testing.T) {
 	}
 }
 
+func TestASweepOfUnpackedRowsLeavesNoIteratorOpen(t *testing.T) {
+	p, h := &testStore{fs: vfs.NewCrashableMem(), holdsConversion: true}, graphtest.NewHistory(1)
+	p.open(t, Options{})
+	h.Extend(t, 60)
+	succeed(t, h.CatchUp(t.Context(), p.store))
+	unpack(t, p.store)
+	p.Reopen(t, 0)
+
+	st, err := p.store.acquire()
+	succeed(t, err)
+	ids, err := st.ids(inSpace(spaceName))
+	succeed(t, err)
+	sweep, columns, before := (&stateView{state: st}).Sweep(), 0, p.store.db.Metrics().TableIters
+	for _, id := range ids {
+		succeed(t, sweep.Columns(t.Context(), id, func(plan.ColumnRow) error { columns++; return nil }))
+	}
+	succeed(t, errors.Join(sweep.Close(), st.release()))
+	if open := p.store.db.Metrics().TableIters - before; open != 0 || columns == 0 {
+		t.Fatalf("%d iterators are open after reading %d columns", open, columns)
+	}
+	p.close(t)
+}
+
 func TestCopyingJobHasOneRowAtEachNode(t *testing.T) {
 	name := func(kind graph.Kind, s string) graph.Name {
 		return graph.Name{Kind: kind, Region: "local", Namespace: "ns", Name: s}

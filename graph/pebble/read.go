@@ -38,17 +38,24 @@ func (r *rows) Marks() map[string]graph.Mark {
 }
 
 func (r *rows) Close() error {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	var err error
-	for _, it := range r.iterators {
-		err = errors.Join(err, it.Close())
-	}
-	r.iterators = nil
+	err := r.closeIterators()
 	if r.remote != nil {
 		err = errors.Join(err, r.remote.Close())
 	}
 	return errors.Join(err, r.snap.Close())
+}
+
+func (r *rows) closeIterators() (err error) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for _, it := range r.iterators {
+		err = errors.Join(err, it.Close())
+	}
+	for _, c := range r.cursors {
+		err = errors.Join(err, c.it.Close())
+	}
+	r.iterators = nil
+	return err
 }
 
 // scan is like the function scan, over the snapshot. It reuses iterators, since opening one costs more than a seek.

@@ -28,12 +28,7 @@ func (v *stateView) Sweep() view.RowReader {
 }
 
 // Close implements view.RowReader. It leaves the state open.
-func (s *sweep) Close() (err error) {
-	for _, c := range s.cursors {
-		err = errors.Join(err, c.it.Close())
-	}
-	return err
-}
+func (s *sweep) Close() error { return s.closeIterators() }
 
 // advance is seek, from the first key with the prefix, for the rows of a sweep.
 func (r *rows) advance(prefix []byte, step func(it *pebble.Iterator) (bool, error)) (err error) {
