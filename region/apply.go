@@ -203,6 +203,7 @@ func (n *Node) write(ctx context.Context, before graph.Mark, b *plannedBatch) er
 		}
 	}
 	names := fresh.NamesOf(&b.Batch, n.store)
+	defer n.beginWrite()()
 	if err := n.store.Apply(ctx, b.Batch); err != nil {
 		return fmt.Errorf("apply from %d: %w", before.Position+1, err)
 	}

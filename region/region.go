@@ -88,6 +88,7 @@ type Node struct {
 	cursor        bus.Cursor    // after the newest entry of the change stream
 	removal       uint64        // the offset of the last entry that has removed names
 	moved         chan struct{} // closed and replaced whenever applied moves
+	written       chan struct{} // closed at the end of the write in progress; nil if there is none
 	oldestPending time.Time     // when the oldest entry that has not been applied was appended
 	applyErr      error         // why applying has stopped, or nil
 	finished      bool

@@ -51,11 +51,41 @@ func (n *Node) loadRemoval() error {
 	return err
 }
 
-// Head returns the progress of the region, and a channel that is closed when it changes.
+// Head returns the progress of the region, and a channel that is closed when it changes. It is never behind a view
+// that was opened before, so whoever reads the change stream up to there has all changes of that view.
 func (n *Node) Head() (bus.Head, <-chan struct{}) {
+	n.awaitVisibleBatch()
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	return bus.Head{Cursor: n.cursor, Mark: n.applied, RecoveryEnd: n.startOffset}, n.moved
+}
+
+// awaitVisibleBatch waits for the end of a write whose batch the store already shows.
+func (n *Node) awaitVisibleBatch() {
+	n.mu.Lock()
+	written, applied := n.written, n.applied
+	n.mu.Unlock()
+	if written == nil {
+		return
+	}
+	if visible, err := n.store.Applied(context.Background()); err == nil && visible.Position > applied.Position {
+		<-written
+	}
+}
+
+// beginWrite notes that a batch is being written, until the returned function is called.
+func (n *Node) beginWrite() (end func()) {
+	set := func(written chan struct{}) {
+		n.mu.Lock()
+		defer n.mu.Unlock()
+		n.written = written
+	}
+	written := make(chan struct{})
+	set(written)
+	return func() {
+		set(nil)
+		close(written)
+	}
 }
 
 // trimBatch is how many entries trimStream reads at most.
