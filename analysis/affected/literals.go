@@ -24,10 +24,10 @@ var refusedStrings = map[string][]family{
 // namedDates are the strings without digits that PostgreSQL reads as dates.
 var namedDates = []string{"epoch", "infinity", "-infinity", "now", "today", "tomorrow", "yesterday"}
 
-// rejectsLiteral reports whether an expression is a literal that an operator cannot compare with values of a family,
+// rejectsLiteral reports whether an expression is a literal that an operator cannot compare with values of a type,
 // unless the database converts them.
-func rejectsLiteral(dialect, operator string, values family, e syntax.Expr) bool {
-	isEquality := slices.Contains(equalities, operator)
+func rejectsLiteral(dialect, operator, typ string, e syntax.Expr) bool {
+	values, isEquality := familyOf(typ), slices.Contains(equalities, operator)
 	if sign, ok := e.(*syntax.Op); ok && sign.Op == "-" && len(sign.Args) == 1 {
 		e = sign.Args[0]
 	}
@@ -40,8 +40,10 @@ func rejectsLiteral(dialect, operator string, values family, e syntax.Expr) bool
 		return slices.Contains(refusedStrings[dialect], values) || !mayBeValueOf(values, l.Value)
 	case values == text && isEquality && dialect == "duckdb": // it converts the column to the literal's type
 		return false
+	case l.Kind == "NUMBER" && values == date && dialect == "clickhouse": // its times are numbers, and so are dates in a list
+		return operator != "IN" && !strings.Contains(strings.ToLower(typ), "time")
 	case l.Kind == "NUMBER":
-		return values == text || values == date && dialect != "clickhouse" // whose times are numbers too
+		return values == text || values == date
 	case l.Kind == "DATE" || l.Kind == "TIMESTAMP":
 		return values != date
 	}

@@ -57,12 +57,12 @@ var strictDialects = []string{"postgres", "duckdb", "trino", "presto", "athena",
 
 // inspectTypes returns what it does to a script if columns get another type. was is the column of the root, and may be nil.
 func inspectTypes(ctx context.Context, code *script.Script, altered []alteration, was *graph.Field, typ string) (f finding) {
-	c, now := catalogBefore(code, altered), familyOf(typ)
+	c := catalogBefore(code, altered)
 	for _, a := range altered {
 		store := a.step.node.ID
 		var wrong, own []syntax.Span
 		if changesFamily(was, typ) {
-			wrong = misuses(code, lastPart(a.column), now)
+			wrong = misuses(code, lastPart(a.column), typ)
 		}
 		if len(wrong) > 0 {
 			at := c.placesOf(c.analyze(ctx), a)
@@ -124,8 +124,9 @@ func typedBy(e syntax.Expr, column string) (at []syntax.Span) {
 	return at
 }
 
-// misuses returns the places at which a script applies an operation that a family does not allow to a column of some name.
-func misuses(code *script.Script, column string, now family) (at []syntax.Span) {
+// misuses returns the places at which a script applies an operation that a type does not allow to a column of some name.
+func misuses(code *script.Script, column, typ string) (at []syntax.Span) {
+	now := familyOf(typ)
 	if now == unknownFamily {
 		return nil
 	}
@@ -144,9 +145,9 @@ func misuses(code *script.Script, column string, now family) (at []syntax.Span) 
 	// Either side of a comparison may be the literal.
 	compare := func(operator string, left syntax.Expr, right ...syntax.Expr) {
 		for _, e := range right {
-			if rejectsLiteral(code.Dialect, operator, now, e) {
+			if rejectsLiteral(code.Dialect, operator, typ, e) {
 				at = append(at, typedBy(left, column)...)
-			} else if rejectsLiteral(code.Dialect, operator, now, left) {
+			} else if rejectsLiteral(code.Dialect, operator, typ, left) {
 				at = append(at, typedBy(e, column)...)
 			}
 		}
