@@ -43,7 +43,8 @@ func (s *lingeringStore) Applied(ctx context.Context) (graph.Mark, error) {
 
 func TestHeadIsNotBehindAView(t *testing.T) {
 	fs := vfs.NewMem()
-	inner, err := pebble.Open("graph", pebble.Options{Region: "eu", CacheBytes: 1 << 20, MemTableBytes: 1 << 20, FS: fs, Log: quietLog})
+	o := pebble.Options{Region: "eu", CacheBytes: 1 << 20, MemTableBytes: 1 << 20, FS: fs, Log: quietLog}
+	inner, err := pebble.Open("graph", o)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -68,8 +69,10 @@ func TestHeadIsNotBehindAView(t *testing.T) {
 		}
 	}()
 
+	// Ask for the head while the store shows a batch that the node is still writing.
 	table := graph.Name{Kind: graph.DataStoreKind, Region: "eu", Namespace: "ns", Name: "orders"}
-	delta := graph.Delta{Subject: table, Origin: "test", Time: 1, Content: graph.Content{Writes: []graph.Dataset{{Name: table}}}}
+	delta := graph.Delta{Subject: table, Origin: "test", Time: 1}
+	delta.Content.Writes = []graph.Dataset{{Name: table}}
 	if _, err := n.Append(ctx, [][]graph.Delta{{delta}}); err != nil {
 		t.Fatal(err)
 	}

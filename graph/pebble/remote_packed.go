@@ -122,7 +122,8 @@ func (r *rows) rowsForScans() partReader {
 func (r *rows) readForScan(ctx context.Context, read func() (mayRepeat bool, _ error)) error {
 	for tries := 1; ; tries++ {
 		mayRepeat, err := read()
-		if !mayRepeat || tries == scanTries || ctx.Err() != nil || !errors.Is(err, graph.ErrUnavailable) {
+		isTemporary := ctx.Err() == nil && errors.Is(err, graph.ErrUnavailable)
+		if !mayRepeat || tries == scanTries || !isTemporary {
 			return err
 		}
 		r.store.opts.Log.Warn("reading all flows failed; trying again", "region", r.store.opts.Region, "err", err)

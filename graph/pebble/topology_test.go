@@ -29,7 +29,8 @@ func TestCheckpointsAreLoadedWithAndWithoutCompression(t *testing.T) {
 		t.Fatalf("%d bytes are stored as %d: %v", len(plain), len(compressed), err)
 	}
 
-	for what, file := range map[string][]byte{"compressed": compressed, "plain": plain, "cut": compressed[:len(compressed)/2]} {
+	files := map[string][]byte{"compressed": compressed, "plain": plain, "cut": compressed[:len(compressed)/2]}
+	for what, file := range files {
 		p.close(t)
 		writeFile(t, p.fs, name, file)
 		p.open(t, Options{})

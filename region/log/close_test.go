@@ -45,6 +45,7 @@ func TestAClosedLogOnlyKeepsWhatWasNotTrimmed(t *testing.T) {
 		t.Errorf("the files %v have %d bytes for %d entries of %d", names, size, kept, entryBytes)
 	}
 
+	// The other entries and the state are still there.
 	l = open(t, fs)
 	got, err := l.Read(t.Context(), entries-kept+1, entries, 1<<30)
 	if err != nil || len(got) != kept || stored(got[kept-1].Deltas) != stored(last) {

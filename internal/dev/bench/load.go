@@ -35,7 +35,8 @@ func (r *suite) load(ctx context.Context) error {
 	r.report("disk per job: %d bytes", folderSize(dir)/int64(r.Tasks))
 
 	began := time.Now()
-	return r.withProcess(ctx, []string{"--data", dir, "--answers", "0", "--log-level", "error"}, func(p *process) error {
+	flags := []string{"--data", dir, "--answers", "0", "--log-level", "error"}
+	return r.withProcess(ctx, flags, func(p *process) error {
 		r.report("restart: %.1f s", time.Since(began).Seconds())
 		return errors.Join(r.timeFirstSearch(ctx, p, "a restart"), r.reportSample(ctx, p, "after a restart"))
 	})
@@ -80,7 +81,10 @@ func (r *suite) loadSpace(ctx context.Context, events [][]byte, withView bool) (
 	return r.withProcess(ctx, append(flags, "--store", url), func(p *process) error {
 		began := time.Now()
 		rate := func() float64 { return float64(r.Tasks) / time.Since(began).Seconds() }
-		if err := errors.Join(p.sendBatches(ctx, "", slices.Values(events), eventSenders), p.awaitApplied(ctx)); err != nil {
+		if err := p.sendBatches(ctx, "", slices.Values(events), eventSenders); err != nil {
+			return err
+		}
+		if err := p.awaitApplied(ctx); err != nil {
 			return err
 		}
 		r.report("%s, jobs applied: %.0f/s", label, rate())

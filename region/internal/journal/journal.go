@@ -9,7 +9,7 @@
 // first appear in a week, and later only as hashes. Reading therefore scans whole weeks; it is rare.
 //
 // The graph and the history of runs have their own copies of what they need of a content, since they look it up by job
-// and the graph keeps it longer. Sharing one copy would save under a tenth of the disk, and cost a key for each content.
+// and the graph keeps it longer. Sharing one would save under a tenth of the disk, and cost a key for each content.
 package journal
 
 import (
