@@ -40,7 +40,8 @@ func rejectsLiteral(dialect, operator, typ string, e syntax.Expr) bool {
 		return slices.Contains(refusedStrings[dialect], values) || !mayBeValueOf(values, l.Value)
 	case values == text && isEquality && dialect == "duckdb": // it converts the column to the literal's type
 		return false
-	case l.Kind == "NUMBER" && values == date && dialect == "clickhouse": // its times are numbers, and so are dates in a list
+	case l.Kind == "NUMBER" && values == date && dialect == "clickhouse":
+		// Its times are numbers, and so are its dates in a list.
 		return operator != "IN" && !strings.Contains(strings.ToLower(typ), "time")
 	case l.Kind == "NUMBER":
 		return values == text || values == date

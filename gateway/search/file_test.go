@@ -13,9 +13,10 @@ import (
 
 func TestALoadedIndexGoesOnLikeTheSavedOne(t *testing.T) {
 	table := func(i int, description string) *view.Node {
-		name := graph.Name{Kind: graph.DataStoreKind, Region: "eu", Namespace: "hive://m:9083", Name: fmt.Sprint("shop.orders_", i)}
+		name := graph.Name{Kind: graph.DataStoreKind, Namespace: "hive://m", Name: fmt.Sprint("shop.orders_", i)}
 		columns := []graph.Field{{Path: "id"}, {Path: fmt.Sprint("part_", i%7)}}
-		return &view.Node{ID: name.ID(), Name: name, Facts: graph.Facts{Description: description, Columns: columns[:i%3]}}
+		facts := graph.Facts{Description: description, Columns: columns[:i%3]}
+		return &view.Node{ID: name.ID(), Name: name, Facts: facts}
 	}
 	saved, loaded := trackedIndex{NewIndex()}, trackedIndex{NewIndex()}
 	for i := range savedTogether + 10 {

@@ -61,8 +61,8 @@ func (t *Tracker) Position() uint64 {
 	return t.recent.log.Load().end()
 }
 
-// Watch begins to keep changes, for a caller that has searched the graph as of some marks and is going to call Unmatched.
-// t may be nil.
+// Watch begins to keep changes, for a caller that has searched the graph as of some marks and is going to call
+// Unmatched. t may be nil.
 func (t *Tracker) Watch(ctx context.Context, marks map[string]graph.Mark) {
 	if t != nil && t.recent.log.Load() == nil {
 		t.recent.catchUp(ctx, t.feed, marks)

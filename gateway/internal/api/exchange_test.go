@@ -3,6 +3,7 @@ package api
 import (
 	"context"
 	"fmt"
+	"net/http"
 	"net/http/httptest"
 	"strings"
 	"sync"
@@ -49,6 +50,20 @@ func (v gatedView) Flows(ctx context.Context, ids []graph.ID, ask view.FlowQuery
 	return v.View.Flows(ctx, ids, ask, emit)
 }
 
+func cachingHandler(t *testing.T, reader view.Reader, concurrency int) (http.Handler, *cache.Cache) {
+	t.Helper()
+	responses, err := cache.New(1 << 20)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(responses.Close)
+	h, err := New(Options{Reader: reader, Cache: responses, Concurrency: concurrency})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return h, responses
+}
+
 func TestEqualRequestsWaitOnlyForCacheableResponse(t *testing.T) {
 	const clients = 3
 	lineage := fmt.Sprintf(`lineage(of: {id: %q}, direction: UPSTREAM, depth: 1`, sales.ID())
@@ -67,15 +82,7 @@ func TestEqualRequestsWaitOnlyForCacheableResponse(t *testing.T) {
 				store := graphtest.NewModel("eu")
 				graphtest.Feed(t, store, samplePlatform()...)
 				reader := &gatedReader{Reader: store, gate: make(chan struct{})}
-				responses, err := cache.New(1 << 20)
-				if err != nil {
-					t.Fatal(err)
-				}
-				defer responses.Close()
-				h, err := New(Options{Reader: reader, Cache: responses, Concurrency: clients})
-				if err != nil {
-					t.Fatal(err)
-				}
+				h, responses := cachingHandler(t, reader, clients)
 
 				// All requests arrive while the first one reads.
 				var requests sync.WaitGroup
@@ -124,15 +131,7 @@ func TestWaitersOfAnOutdatedResponseComputeItOneAtATime(t *testing.T) {
 		store := graphtest.NewModel("eu")
 		graphtest.Feed(t, store, samplePlatform()...)
 		reader := &changingReader{gatedReader{Reader: store, gate: make(chan struct{})}}
-		responses, err := cache.New(1 << 20)
-		if err != nil {
-			t.Fatal(err)
-		}
-		defer responses.Close()
-		h, err := New(Options{Reader: reader, Cache: responses, Concurrency: clients})
-		if err != nil {
-			t.Fatal(err)
-		}
+		h, _ := cachingHandler(t, reader, clients)
 		var answered atomic.Int32
 		query := fmt.Sprintf(`{ lineage(of: {id: %q}, direction: UPSTREAM, depth: 1) { complete } }`, sales.ID())
 		for range clients {
