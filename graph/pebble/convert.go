@@ -202,6 +202,9 @@ func (s *Store) convert(ctx context.Context) {
 	for failing := false; ctx.Err() == nil; {
 		done, err := s.convertNext(patient)
 		if done {
+			if err := s.freeUnpacked(ctx); err != nil && ctx.Err() == nil {
+				log.Warn("freeing the disk space of the old rows failed; later compactions will free it", "err", err)
+			}
 			log.Info("converted the graph", "took", time.Since(began).Round(time.Millisecond))
 			return
 		}
@@ -212,6 +215,20 @@ func (s *Store) convert(ctx context.Context) {
 			retry.Sleep(ctx, convertPause)
 		}
 	}
+}
+
+// freeUnpacked makes the last step durable, and frees the disk space of the rows that it has deleted. A store that gets
+// few events would do neither for a long time.
+func (s *Store) freeUnpacked(ctx context.Context) error {
+	if err := s.flush(); err != nil {
+		return err
+	}
+	for _, prefix := range unpackedPrefixes {
+		if err := s.db.Compact(ctx, prefix, prefixEnd(prefix), false); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // Converting reports whether some rows still have an earlier format. The store converts them in the background.

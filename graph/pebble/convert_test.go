@@ -120,6 +120,30 @@ func TestConversion(t *testing.T) {
 	}
 }
 
+func TestAFinishedConversionIsDurableAndFreesTheUnpackedRows(t *testing.T) {
+	p, h := &testStore{fs: vfs.NewCrashableMem(), holdsConversion: true}, graphtest.NewHistory(1)
+	p.open(t, Options{})
+	t.Cleanup(func() { p.close(t) })
+	h.Extend(t, 60)
+	succeed(t, h.CatchUp(t.Context(), p.store))
+	unpack(t, p.store)
+	succeed(t, p.store.Compact(t.Context()))
+	p.Reopen(t, 0)
+
+	p.store.convert(t.Context())
+	p.Crash(t, rand.New(rand.NewPCG(1, 2)))
+	if p.store.Converting() {
+		t.Error("the conversion starts again after a crash")
+	}
+	for _, prefix := range unpackedPrefixes {
+		stored, err := p.store.db.ScanStatistics(t.Context(), prefix, prefixEnd(prefix), pebble.ScanStatisticsOptions{})
+		if n := stored.Accumulated.KindsCount[pebble.InternalKeyKindSet]; n > 0 || err != nil {
+			t.Errorf("%d rows with the prefix %q are still on disk: %v", n, prefix, err)
+		}
+	}
+	succeed(t, h.Compare(t.Context(), p.store))
+}
+
 func TestASweepOfUnpackedRowsLeavesNoIteratorOpen(t *testing.T) {
 	p, h := &testStore{fs: vfs.NewCrashableMem(), holdsConversion: true}, graphtest.NewHistory(1)
 	p.open(t, Options{})
