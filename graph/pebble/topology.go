@@ -1,6 +1,7 @@
 package pebble
 
 import (
+	"bufio"
 	"context"
 	"errors"
 	"fmt"
@@ -199,8 +200,10 @@ func (s *Store) writeCheckpoint(st *state) (err error) {
 	if err != nil {
 		return err
 	}
-	w := s2.NewWriter(f, s2.WriterAddIndex(), s2.WriterConcurrency(1))
-	if err = errors.Join(st.flows.Save(w, s.opts.Region, st.rows.mark), w.Close()); err == nil {
+	// A vfs.File may modify what it is given to write, so it must get a copy of what s2 shares among its writers.
+	buffer := bufio.NewWriterSize(f, 1<<20)
+	w := s2.NewWriter(buffer, s2.WriterAddIndex(), s2.WriterConcurrency(1))
+	if err = errors.Join(st.flows.Save(w, s.opts.Region, st.rows.mark), w.Close(), buffer.Flush()); err == nil {
 		err = f.Sync()
 	}
 	if err = errors.Join(err, f.Close()); err != nil {
