@@ -10,7 +10,6 @@ done <<'END'
 cc gcc libc6-dev
 java default-jre-headless
 mvn maven
-npm nodejs npm
 chromium chromium
 krb5kdc krb5-kdc
 kadmin.local krb5-admin-server
@@ -28,6 +27,13 @@ install_debian() {
 if [ ${#missing[@]} -gt 0 ]; then
   echo "ci: installing ${missing[*]}"
   install_debian "${missing[@]}"
+fi
+
+# Debian's Node.js is too old for the web UI's build.
+if ! node -e 'process.exit(parseInt(process.versions.node) < 26 ? 1 : 0)' 2>/dev/null; then
+  echo "ci: installing Node.js"
+  micromamba create -qy -p "$work/node" -c conda-forge 'nodejs=26' >/dev/null
+  PATH="$work/node/bin:$PATH"
 fi
 
 # DuckDB runs reduced SQL, networkx judges heat, and jsonschema the forwarded events. OpenLineage's client sends during failovers.

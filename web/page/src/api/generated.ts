@@ -1,8 +1,8 @@
+import type { DocumentTypeDecoration } from '@graphql-typed-document-node/core';
 /** Internal type. DO NOT USE DIRECTLY. */
 type Exact<T extends { [key: string]: unknown }> = { [K in keyof T]: T[K] };
 /** Internal type. DO NOT USE DIRECTLY. */
 export type Incremental<T> = T | { [P in keyof T]?: P extends ' $fragmentName' | '__typename' ? T[P] : never };
-import type { DocumentTypeDecoration } from '@graphql-typed-document-node/core';
 /**
  * Whether a job or edge is still in use. Activity is based on event times, and counts only the days on which the producer
  * sent events.
@@ -745,11 +745,7 @@ export type ResolveQueryVariables = Exact<{
 }>;
 
 
-export type ResolveQuery = { lineage: { root:
-      | { id: string }
-      | { id: string }
-      | { id: string }
-     } };
+export type ResolveQuery = { lineage: { root: { id: string } } };
 
 export type RegionNamesQueryVariables = Exact<{ [key: string]: never; }>;
 
@@ -844,11 +840,7 @@ export type IncidentsQuery = { incidents: { totalCount: number, complete: boolea
           | { __typename: 'Column', id: string, name: string, owners: Array<string> }
           | { __typename: 'DataStore', id: string, name: string, owners: Array<string> }
           | { __typename: 'Process', id: string, name: string, owners: Array<string> }
-         }>, deadlines: Array<{ name: string, priority: string, state: DeadlineState, reason: string, node:
-          | { id: string, name: string }
-          | { id: string, name: string }
-          | { id: string, name: string }
-         }> }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
+         }>, deadlines: Array<{ name: string, priority: string, state: DeadlineState, reason: string, node: { id: string, name: string } }> }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type ProblemsOfQueryVariables = Exact<{
   of: Array<string> | string;
@@ -908,7 +900,6 @@ export type InputsOfColumnQueryVariables = Exact<{
 
 export type InputsOfColumnQuery = { lineage: { complete: boolean, nodes: Array<{ node:
         | { path: string, id: string, name: string }
-        | { id: string, name: string }
         | { id: string, name: string }
        }>, edges: Array<{ from: string, to: string, sources: Array<{ process: { id: string } | null, operators: Array<{ kind: string, snippet: string | null }> }> }>, gaps: Array<{ region: string, reason: string }> } };
 
@@ -1035,11 +1026,7 @@ export type TagPathsQueryVariables = Exact<{
 }>;
 
 
-export type TagPathsQuery = { tagged: { complete: boolean, places: Array<{ node:
-        | { id: string }
-        | { id: string }
-        | { id: string }
-      , path: Array<
+export type TagPathsQuery = { tagged: { complete: boolean, places: Array<{ node: { id: string }, path: Array<
         | { __typename: 'Column', path: string, id: string, name: string, restricted: boolean, dataStore: { id: string } }
         | { __typename: 'DataStore', id: string, name: string, restricted: boolean, storeKind: string }
         | { __typename: 'Process', id: string, name: string, restricted: boolean, processKind: string }
@@ -1087,7 +1074,6 @@ export type StarterRulesQuery = { tagSettings: { starterRules: Array<{ name: str
 export type StarterMatchesFragment = { totalCount: number, complete: boolean, matches: Array<{ rule: string, node:
       | { path: string, id: string, region: string | null, namespace: string, name: string, description: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }> }
       | { id: string, region: string | null, namespace: string, name: string, description: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }> }
-      | { id: string, region: string | null, namespace: string, name: string, description: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }> }
      }>, gaps: Array<{ region: string, reason: string }> };
 
 export type StarterPreviewQueryVariables = Exact<{
@@ -1099,10 +1085,8 @@ export type StarterPreviewQueryVariables = Exact<{
 export type StarterPreviewQuery = { tagSettings: { rules: Array<{ name: string }> }, byRules: { totalCount: number, complete: boolean, matches: Array<{ rule: string, node:
         | { path: string, id: string, region: string | null, namespace: string, name: string, description: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }> }
         | { id: string, region: string | null, namespace: string, name: string, description: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }> }
-        | { id: string, region: string | null, namespace: string, name: string, description: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }> }
        }>, gaps: Array<{ region: string, reason: string }> }, suggested: { totalCount: number, complete: boolean, matches: Array<{ rule: string, node:
         | { path: string, id: string, region: string | null, namespace: string, name: string, description: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }> }
-        | { id: string, region: string | null, namespace: string, name: string, description: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }> }
         | { id: string, region: string | null, namespace: string, name: string, description: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }> }
        }>, gaps: Array<{ region: string, reason: string }> } };
 
@@ -1184,22 +1168,14 @@ export type DeadlineListQueryVariables = Exact<{
 }>;
 
 
-export type DeadlineListQuery = { deadlines: { totalCount: number, complete: boolean, deadlines: Array<{ name: string, priority: string, at: string | null, timeZone: string, why: string | null, declared: boolean, state: DeadlineState, reason: string, node:
-        | { id: string, name: string }
-        | { id: string, name: string }
-        | { id: string, name: string }
-       }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
+export type DeadlineListQuery = { deadlines: { totalCount: number, complete: boolean, deadlines: Array<{ name: string, priority: string, at: string | null, timeZone: string, why: string | null, declared: boolean, state: DeadlineState, reason: string, node: { id: string, name: string } }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type DeadlineQueryVariables = Exact<{
   name: string;
 }>;
 
 
-export type DeadlineQuery = { deadlines: { complete: boolean, deadlines: Array<{ name: string, why: string | null, timeZone: string, due: string | null, node:
-        | { id: string, name: string }
-        | { id: string, name: string }
-        | { id: string, name: string }
-      , blame: { error: string | null, process: { id: string, name: string, owners: Array<string> } } | null, criticalPath: Array<{ state: ChainTaskState, error: string | null, start: string, finish: string, latestFinish: string, process: { id: string, name: string } }>, silent: Array<{ name: string }>, failedTests: Array<{ kind: FindingKind, since: string, until: string | null, evidence: string, node:
+export type DeadlineQuery = { deadlines: { complete: boolean, deadlines: Array<{ name: string, why: string | null, timeZone: string, due: string | null, node: { id: string, name: string }, blame: { error: string | null, process: { id: string, name: string, owners: Array<string> } } | null, criticalPath: Array<{ state: ChainTaskState, error: string | null, start: string, finish: string, latestFinish: string, process: { id: string, name: string } }>, silent: Array<{ name: string }>, failedTests: Array<{ kind: FindingKind, since: string, until: string | null, evidence: string, node:
           | { __typename: 'Column', id: string, name: string, owners: Array<string> }
           | { __typename: 'DataStore', id: string, name: string, owners: Array<string> }
           | { __typename: 'Process', id: string, name: string, owners: Array<string> }
@@ -1298,15 +1274,7 @@ export type AffectedQuery = { impact: { tracedDays: number | null, certain: bool
         | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
         | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
         | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
-      , lines: Array<{ number: number, text: string }>, process: { id: string, name: string, owners: Array<string>, processKind: string } | null, columns: Array<{ path: string }>, usage: { reads: number, loggedDays: number } | null }>, tests: Array<{ dataStore: string, name: string, reason: string, doubt: string | null }>, excluded: Array<{ reason: string, from:
-        | { name: string }
-        | { name: string }
-        | { name: string }
-      , to:
-        | { name: string }
-        | { name: string }
-        | { name: string }
-       }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
+      , lines: Array<{ number: number, text: string }>, process: { id: string, name: string, owners: Array<string>, processKind: string } | null, columns: Array<{ path: string }>, usage: { reads: number, loggedDays: number } | null }>, tests: Array<{ dataStore: string, name: string, reason: string, doubt: string | null }>, excluded: Array<{ reason: string, from: { name: string }, to: { name: string } }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
 
 export type IfDroppedQueryVariables = Exact<{
   of: NodeRef;
@@ -1324,15 +1292,7 @@ export type BackfillQueryVariables = Exact<{
 }>;
 
 
-export type BackfillQuery = { backfill: { complete: boolean, skipped: Array<{ reason: string, task:
-        | { id: string, name: string }
-        | { id: string, name: string }
-        | { id: string, name: string }
-       }>, steps: Array<{ wave: number, sequential: boolean, reason: string, unknownWindow: boolean, doubt: string | null, task:
-        | { id: string, name: string }
-        | { id: string, name: string }
-        | { id: string, name: string }
-      , runs: { from: string | null, to: string | null } | null }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
+export type BackfillQuery = { backfill: { complete: boolean, skipped: Array<{ reason: string, task: { id: string, name: string } }>, steps: Array<{ wave: number, sequential: boolean, reason: string, unknownWindow: boolean, doubt: string | null, task: { id: string, name: string }, runs: { from: string | null, to: string | null } | null }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, truncated: { reason: string } | null, gaps: Array<{ region: string, reason: string }> } };
 
 export type NeedDetailsFragment = { kind: NeedKind, name: string | null, statement: string | null, file: string | null, line: number | null, callsPerDay: number | null, observedDays: number | null, lastUsedAt: string | null, version: string | null, doubt: string | null };
 
@@ -1487,11 +1447,7 @@ export type LineageQueryVariables = Exact<{
 }>;
 
 
-export type LineageQuery = { lineage: { complete: boolean, root:
-      | { id: string }
-      | { id: string }
-      | { id: string }
-    , nodes: Array<{ upstream: number | null, downstream: number | null, node:
+export type LineageQuery = { lineage: { complete: boolean, root: { id: string }, nodes: Array<{ upstream: number | null, downstream: number | null, node:
         | { __typename: 'Column', path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
         | { __typename: 'DataStore', platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, columns: { totalCount: number, nodes: Array<{ id: string, path: string, type: string | null, restricted: boolean, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }> }> }, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
         | { __typename: 'Process', environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, tags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ text: string }> }
@@ -1619,11 +1575,7 @@ export type UsageQueryVariables = Exact<{
 }>;
 
 
-export type UsageQuery = { usage: { from: string, logged: boolean, reads: number, readsOfUnknownColumns: number, users: number, lastRead: string | null, complete: boolean, traced: Array<{ kind: NeedKind, name: string | null, statement: string | null, file: string | null, line: number | null, callsPerDay: number | null, observedDays: number | null, lastUsedAt: string | null, version: string | null, doubt: string | null, other:
-        | { id: string, name: string }
-        | { id: string, name: string }
-        | { id: string, name: string }
-       | null }>, days: Array<{ day: string, reads: number }>, columns: Array<{ path: string, reads: number }>, gaps: Array<{ region: string, reason: string }> } };
+export type UsageQuery = { usage: { from: string, logged: boolean, reads: number, readsOfUnknownColumns: number, users: number, lastRead: string | null, complete: boolean, traced: Array<{ kind: NeedKind, name: string | null, statement: string | null, file: string | null, line: number | null, callsPerDay: number | null, observedDays: number | null, lastUsedAt: string | null, version: string | null, doubt: string | null, other: { id: string, name: string } | null }>, days: Array<{ day: string, reads: number }>, columns: Array<{ path: string, reads: number }>, gaps: Array<{ region: string, reason: string }> } };
 
 export type SiteFolderQueryVariables = Exact<{
   kind: NodeKind;
@@ -1650,21 +1602,9 @@ export type SiteNodeQuery = { columns:
     | { __typename: 'Column', facets: Record<string, unknown> | null, description: string | null, updatedAt: string | null, path: string, type: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, dataStore: { id: string, producers: Array<{ owners: Array<string> }> }, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }> }
     | { __typename: 'DataStore', facets: Record<string, unknown> | null, url: string | null, aliases: Array<string>, description: string | null, updatedAt: string | null, platform: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, storeKind: string, tests: Array<{ name: string, kind: string | null, column: string | null, columns: Array<string>, sql: string | null, arguments: Array<{ name: string, value: string }> }>, producers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, consumers: Array<{ id: string, name: string, owners: Array<string>, processKind: string }>, partitions: { nodes: Array<{ name: string, createdAt: string | null, expectedBy: string | null }> }, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }>, reportedBy: Array<{ origin: string, authority: Authority, evidence: string | null, facts: Array<Fact>, overruled: Array<Fact>, since: string | null, until: string | null, name: { id: string, region: string | null, namespace: string, name: string } }>, columnTags: Array<{ name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }> }
     | { __typename: 'Process', facets: Record<string, unknown> | null, sql: string | null, dialect: string | null, unresolved: Array<string>, provisional: boolean, description: string | null, updatedAt: string | null, environment: string | null, id: string, region: string | null, namespace: string, name: string, owners: Array<string>, restricted: boolean, deletedAt: string | null, processKind: string, source: { text: string, language: string } | null, lastRun: { state: string, startedAt: string | null, endedAt: string | null } | null, plan: Array<{ number: number, operator: string, inputs: Array<number>, snippet: string | null }>, reads: Array<{ id: string, namespace: string, name: string }>, writes: Array<{ id: string, namespace: string, name: string, producers: Array<{ id: string, region: string | null, namespace: string, name: string }> }>, tags: Array<{ from: string | null, why: string | null, name: string, value: string | null, possible: boolean, level: string | null, exposure: Exposure | null, probe: ProbeVerdict | null }>, notices: Array<{ name: string, owner: string, until: string | null, text: string }>, hiddenBy: { reason: string, owner: string } | null, declarations: Array<{ kind: DeclarationKind, removed: boolean, column: string | null, fromColumn: string | null, value: string | null, who: string, time: string, why: string | null, of: { region: string | null, namespace: string, name: string }, from: { region: string | null, namespace: string, name: string } | null }>, reportedBy: Array<{ origin: string, authority: Authority, evidence: string | null, facts: Array<Fact>, overruled: Array<Fact>, since: string | null, until: string | null, name: { id: string, region: string | null, namespace: string, name: string } }> }
-   | null, tablesUp: { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { region: string | null, namespace: string, restricted: boolean, id: string } | null }> }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, hidden: { temporary: number }, nodes: Array<{ distance: number, node:
-        | { id: string }
-        | { id: string }
-        | { id: string }
-       }> }, tablesDown: { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { region: string | null, namespace: string, restricted: boolean, id: string } | null }> }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, hidden: { temporary: number }, nodes: Array<{ distance: number, node:
-        | { id: string }
-        | { id: string }
-        | { id: string }
-       }> }, columnsUp: { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { region: string | null, namespace: string, restricted: boolean, id: string } | null }> }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, hidden: { temporary: number } }, columnsDown: { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { region: string | null, namespace: string, restricted: boolean, id: string } | null }> }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, hidden: { temporary: number } } };
+   | null, tablesUp: { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { region: string | null, namespace: string, restricted: boolean, id: string } | null }> }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, hidden: { temporary: number }, nodes: Array<{ distance: number, node: { id: string } }> }, tablesDown: { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { region: string | null, namespace: string, restricted: boolean, id: string } | null }> }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, hidden: { temporary: number }, nodes: Array<{ distance: number, node: { id: string } }> }, columnsUp: { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { region: string | null, namespace: string, restricted: boolean, id: string } | null }> }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, hidden: { temporary: number } }, columnsDown: { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { region: string | null, namespace: string, restricted: boolean, id: string } | null }> }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, hidden: { temporary: number } } };
 
-export type DistancesFragment = { nodes: Array<{ distance: number, node:
-      | { id: string }
-      | { id: string }
-      | { id: string }
-     }> };
+export type DistancesFragment = { nodes: Array<{ distance: number, node: { id: string } }> };
 
 export type HopFragment = { complete: boolean, edges: Array<{ from: string, to: string, kinds: Array<DependencyKind>, coarse: boolean, activity: Activity, lastRunAt: string | null, sources: Array<{ kinds: Array<string>, origin: string, provisional: boolean, expression: string | null, process: { region: string | null, namespace: string, restricted: boolean, id: string } | null }> }>, doubts: Array<{ stableId: string, kind: DoubtKind, rank: number, message: string, remedy: string, cause: { id: string, kind: DoubtCauseKind, summary: string, remedy: string }, acceptance: { reason: string | null } | null }>, hidden: { temporary: number } };
 
@@ -1678,11 +1618,7 @@ export type FacetsQueryVariables = Exact<{
 }>;
 
 
-export type FacetsQuery = { node:
-    | { facets: Record<string, unknown> | null }
-    | { facets: Record<string, unknown> | null }
-    | { facets: Record<string, unknown> | null }
-   | null };
+export type FacetsQuery = { node: { facets: Record<string, unknown> | null } | null };
 
 export class TypedDocumentString<TResult, TVariables>
   extends String
@@ -2485,7 +2421,7 @@ fragment NodeSummary on Node {
 }`) as unknown as TypedDocumentString<ResultsQuery, ResultsQueryVariables>;
 export const ResolveDocument = new TypedDocumentString(`
     query Resolve($name: String!) {
-  lineage(of: {name: $name}, granularity: COLUMN, depth: 0, limit: 1) {
+  lineage(of: { name: $name }, granularity: COLUMN, depth: 0, limit: 1) {
     root {
       id
     }
@@ -2559,7 +2495,7 @@ export const TestResultsDocument = new TypedDocumentString(`
     `) as unknown as TypedDocumentString<TestResultsQuery, TestResultsQueryVariables>;
 export const NeighboursDocument = new TypedDocumentString(`
     query Neighbours($of: NodeRef!) {
-  lineage(of: $of, depth: 1, limit: 1000, filter: {showUnimportant: true}) {
+  lineage(of: $of, depth: 1, limit: 1000, filter: { showUnimportant: true }) {
     nodes {
       upstream
       downstream
@@ -2889,7 +2825,7 @@ export const ComputationDocument = new TypedDocumentString(`
     limit: 500
     asOf: $asOf
     dependencies: $dependencies
-    filter: {showUnimportant: true}
+    filter: { showUnimportant: true }
   ) {
     nodes {
       node {
@@ -3003,7 +2939,7 @@ export const InputsOfColumnDocument = new TypedDocumentString(`
     depth: 1
     asOf: $asOf
     dependencies: $dependencies
-    filter: {showUnimportant: true}
+    filter: { showUnimportant: true }
   ) {
     nodes {
       node {
@@ -3042,7 +2978,7 @@ export const InputsDocument = new TypedDocumentString(`
     direction: UPSTREAM
     granularity: $granularity
     depth: 1
-    filter: {showUnimportant: true}
+    filter: { showUnimportant: true }
   ) {
     nodes {
       node {
@@ -4602,7 +4538,7 @@ export const LineageDocument = new TypedDocumentString(`
     depth: $depth
     limit: $limit
     asOf: $asOf
-    filter: {showUnimportant: $unimportant, skipUnseen: $skipUnseen}
+    filter: { showUnimportant: $unimportant, skipUnseen: $skipUnseen }
   ) {
     root {
       id
@@ -4742,7 +4678,7 @@ export const ColumnLineageDocument = new TypedDocumentString(`
     limit: 2000
     asOf: $asOf
     dependencies: $dependencies
-    filter: {showUnimportant: $unimportant, skipUnseen: $skipUnseen}
+    filter: { showUnimportant: $unimportant, skipUnseen: $skipUnseen }
   ) {
     hidden {
       unimportant
@@ -5207,7 +5143,7 @@ export const UpstreamDocument = new TypedDocumentString(`
     depth: 1000
     limit: 10000
     asOf: $asOf
-    filter: {showUnimportant: $unimportant, skipUnseen: $skipUnseen}
+    filter: { showUnimportant: $unimportant, skipUnseen: $skipUnseen }
   ) {
     hidden {
       unimportant
@@ -5403,7 +5339,11 @@ export const DestinationsDocument = new TypedDocumentString(`
     depth: 100
     limit: 1000
     asOf: $asOf
-    filter: {dataStoreKinds: $kinds, showUnimportant: $unimportant, skipUnseen: $skipUnseen}
+    filter: {
+      dataStoreKinds: $kinds
+      showUnimportant: $unimportant
+      skipUnseen: $skipUnseen
+    }
   ) {
     nodes {
       node {

@@ -1,4 +1,4 @@
-import {Background, ReactFlow, ReactFlowProvider, useReactFlow, useStore, type Node, type NodeProps} from '@xyflow/react'
+import {Background, ReactFlow, ReactFlowProvider, useReactFlow, useViewportStore, type Node, type NodeProps} from '@xyflow/react'
 import {Maximize, Minus, Plus} from 'lucide-react'
 import {memo, useEffect, useMemo, useRef, useState, type KeyboardEvent, type MouseEvent} from 'react'
 import {isComponent} from '../component/mode'
@@ -105,7 +105,7 @@ function Flow({picture, actions, anchor, lean = 0, fitKey, label}: Props) {
   const flow = useReactFlow()
   const fitted = useRef('')
   const last = useRef<{anchor: string; at: Point}>(undefined)
-  const width = useStore(s => s.width), height = useStore(s => s.height), far = useStore(s => s.transform[2] < 0.6)
+  const width = useViewportStore(s => s.width), height = useViewportStore(s => s.height), far = useViewportStore(s => s.transform[2] < 0.6)
   const drawn = useLayout(picture, fitKey, {width, height})
 
   const [focused, setFocused] = useState(''), [pointed, setPointed] = useState('')
@@ -200,8 +200,8 @@ function Flow({picture, actions, anchor, lean = 0, fitKey, label}: Props) {
 
 /** Draws the lines and the lanes of regions, on one canvas below the cards. If a card is lit, only its lines have a colour. */
 function Lines({drawn, lit}: {drawn: Drawn; lit: string}) {
-  const [x, y, zoom] = useStore(s => s.transform)
-  const width = useStore(s => s.width), height = useStore(s => s.height)
+  const [x, y, zoom] = useViewportStore(s => s.transform)
+  const width = useViewportStore(s => s.width), height = useViewportStore(s => s.height)
   const canvas = useRef<HTMLCanvasElement>(null)
   const [theme, setTheme] = useState(0)
   const missing = useMissingRegions()

@@ -1,5 +1,5 @@
 // Buttons at the edges of the canvas that count the cards beyond each, and scroll there.
-import {useReactFlow, useStore} from '@xyflow/react'
+import {useReactFlow, useViewportStore} from '@xyflow/react'
 import {ArrowDown, ArrowLeft, ArrowRight, ArrowUp} from 'lucide-react'
 import type {ReactNode} from 'react'
 import {t} from '../messages'
@@ -18,8 +18,8 @@ const longestStep = 0.7
 
 export function Outside({boxes}: {boxes: Map<string, Box>}): ReactNode {
   const flow = useReactFlow()
-  const [x, y, zoom] = useStore(s => s.transform)
-  const [width, height] = [useStore(s => s.width), useStore(s => s.height)]
+  const [x, y, zoom] = useViewportStore(s => s.transform)
+  const [width, height] = [useViewportStore(s => s.width), useViewportStore(s => s.height)]
   const overhangs = [...boxes.values()].map(b => ({
     left: -(x + b.x * zoom),
     right: x + (b.x + b.width) * zoom - width,
