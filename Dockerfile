@@ -1,6 +1,6 @@
 # headwater as one static binary, for a user without rights. The server wants to know
 # who may do what: set HEADWATER_TOKEN, for instance (see docs/operations/deploying.md).
-FROM golang:1.26-bookworm AS build
+FROM golang:1.27-bookworm AS build
 WORKDIR /src
 COPY go.mod go.sum ./
 COPY internal/purezstd/go.mod internal/purezstd/

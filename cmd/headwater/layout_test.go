@@ -420,7 +420,6 @@ var homes = map[string][]string{
 	"github.com/hashicorp/raft-boltdb/v2":    {"gateway/catalog"},
 	"github.com/hashicorp/go-hclog":          {"gateway/catalog"},
 	"go.etcd.io/bbolt":                       {"gateway/catalog"},
-	"github.com/go-json-experiment/json":     {"internal/probe/content", "internal/probe/recording", "gateway/export", "ingest", "ingest/application", "ingest/atlas", "ingest/atlas/export", "ingest/internal/httpsql", "ingest/internal/program", "ingest/metadata", "ingest/openlineage", "ingest/querylog", "ingest/source", "ingest/task"},
 	"github.com/dop251/goja":                 {"ingest/internal/javascript"},
 	"github.com/go-git/go-git/v5":            {"ingest/internal/gitsource"},
 	"go.yaml.in/yaml/v3":                     {"ingest/internal/rulefiles", "ingest/internal/rules", "ingest/internal/vars", "internal/service/catalogfile", "internal/dev/chartgen", "internal/dev/rehearse", "internal/accept", "ingest/dbt", "ingest/internal/dataform", "ingest/internal/jinja", "ingest/scan", "ingest/sql/syntax", "ingest/task/parser", "ingest/task/parser/config", "internal/budget", "server"},

@@ -5,6 +5,7 @@ package export
 import (
 	"bufio"
 	"encoding/json"
+	jsonv2 "encoding/json/v2"
 	"errors"
 	"fmt"
 	"io"
@@ -12,8 +13,6 @@ import (
 	"os"
 	"path/filepath"
 	"time"
-
-	jsonv2 "github.com/go-json-experiment/json"
 
 	"headwater/gateway/feed"
 )

@@ -2,14 +2,13 @@ package openlineage
 
 import (
 	"bytes"
+	"encoding/json/jsontext"
 	"errors"
 	"fmt"
 	"io"
 	"slices"
 	"strconv"
 	"strings"
-
-	"github.com/go-json-experiment/json/jsontext"
 
 	"headwater/ingest"
 	"headwater/internal/budget"

@@ -15,10 +15,9 @@ package openlineage
 
 import (
 	"bytes"
+	"encoding/json/jsontext"
 	"strings"
 	"sync"
-
-	"github.com/go-json-experiment/json/jsontext"
 
 	"headwater/graph"
 	"headwater/ingest"

@@ -1,13 +1,12 @@
 package querylog
 
 import (
+	"encoding/json/jsontext"
+	"encoding/json/v2"
 	"maps"
 	"slices"
 	"strconv"
 	"strings"
-
-	"github.com/go-json-experiment/json"
-	"github.com/go-json-experiment/json/jsontext"
 )
 
 // A postgresRecord has what is needed of a record of PostgreSQL's jsonlog or csvlog.

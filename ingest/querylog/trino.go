@@ -2,11 +2,10 @@ package querylog
 
 import (
 	"cmp"
+	"encoding/json/jsontext"
+	"encoding/json/v2"
 	"regexp"
 	"strings"
-
-	"github.com/go-json-experiment/json"
-	"github.com/go-json-experiment/json/jsontext"
 )
 
 // A trinoEvent is what an event listener of Trino sends when a query is created or completed.

@@ -6,13 +6,12 @@ import (
 	"cmp"
 	"compress/gzip"
 	"encoding/json"
+	"encoding/json/jsontext"
+	jsonv2 "encoding/json/v2"
 	"errors"
 	"fmt"
 	"io"
 	"strings"
-
-	jsonv2 "github.com/go-json-experiment/json"
-	"github.com/go-json-experiment/json/jsontext"
 
 	"headwater/graph"
 	"headwater/ingest"

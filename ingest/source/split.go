@@ -10,11 +10,10 @@ package source
 import (
 	"bytes"
 	"compress/gzip"
+	"encoding/json/jsontext"
 	"errors"
 	"fmt"
 	"io"
-
-	"github.com/go-json-experiment/json/jsontext"
 
 	"headwater/internal/usertext"
 )

@@ -3,10 +3,9 @@
 package task
 
 import (
+	"encoding/json/jsontext"
+	"encoding/json/v2"
 	"time"
-
-	"github.com/go-json-experiment/json"
-	"github.com/go-json-experiment/json/jsontext"
 
 	"headwater/ingest"
 	"headwater/ingest/metadata"

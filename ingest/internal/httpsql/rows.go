@@ -3,12 +3,11 @@ package httpsql
 import (
 	"bytes"
 	"cmp"
+	"encoding/json/jsontext"
+	"encoding/json/v2"
 	"errors"
 	"io"
 	"slices"
-
-	"github.com/go-json-experiment/json"
-	"github.com/go-json-experiment/json/jsontext"
 )
 
 // decodePage decodes the first JSON value of a response. It is as lenient as encoding/json, but reads the text once.

@@ -2,14 +2,13 @@ package program
 
 import (
 	"cmp"
+	"encoding/json/jsontext"
 	"errors"
 	"fmt"
 	"io"
 	"path"
 	"regexp"
 	"strings"
-
-	"github.com/go-json-experiment/json/jsontext"
 
 	"headwater/ingest/internal/program/syntax"
 	"headwater/internal/budget"

@@ -3,12 +3,11 @@ package content
 import (
 	"bytes"
 	"cmp"
+	"encoding/json/jsontext"
 	"errors"
 	"io"
 	"regexp"
 	"strings"
-
-	"github.com/go-json-experiment/json/jsontext"
 )
 
 // maxDepth is the number of keys in the name of a field. Deeper values belong to the field that contains them.
