@@ -138,6 +138,7 @@ func uncompressed(value []byte) (plain []byte, compress func([]byte) []byte) {
 	}
 	if size, _ := s2.DecodedLen(value); size < 1<<20 {
 		if plain, err := s2.Decode(nil, value); err == nil {
+			//lint:ignore SA1019 the stored format uses S2
 			return plain, func(b []byte) []byte { return s2.Encode(nil, b) }
 		}
 	}

@@ -135,6 +135,7 @@ func BenchmarkFlowsMessage(b *testing.B) {
 				}
 				b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(b.N)/hops, "ns/hop")
 				b.ReportMetric(float64(len(message))/hops, "bytes/hop")
+				//lint:ignore SA1019 the protocol uses S2
 				b.ReportMetric(float64(len(s2.Encode(nil, message)))/hops, "sent-bytes/hop")
 				b.ReportMetric(hops/float64(len(w.IDs)), "hops/node")
 			})

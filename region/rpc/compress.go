@@ -26,6 +26,7 @@ func (c *compressor) Reset(to io.Writer) { c.to = to }
 func (c *compressor) Close() error       { return nil }
 
 func (c *compressor) Write(b []byte) (int, error) {
+	//lint:ignore SA1019 peers of earlier releases read only S2
 	if _, err := c.to.Write(s2.Encode(nil, b)); err != nil {
 		return 0, err
 	}

@@ -27,6 +27,7 @@ type place struct{ chunk, start, end int }
 // Add appends a copy of a message. It must not be called after Get.
 func (m *Messages) Add(message []byte) {
 	if len(m.last) >= chunkSize {
+		//lint:ignore SA1019 S2 is already linked for the stored formats
 		m.full, m.last = append(m.full, slices.Clone(s2.Encode(nil, m.last))), m.last[:0]
 	}
 	m.places = append(m.places, place{len(m.full), len(m.last), len(m.last) + len(message)})

@@ -114,6 +114,7 @@ func (r *copyingReader) Read(b []byte) (int, error) {
 func (r *copyingReader) copyTo(b *Body) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	//lint:ignore SA1019 S2 is already linked for the stored formats
 	b.Bytes, b.IsCut = append([]byte(nil), s2.Encode(nil, r.copy)...), r.isCut
 }
 

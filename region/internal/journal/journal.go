@@ -189,6 +189,7 @@ func (j *Journal) Record(s ingest.State, from undo.Sender, now int64, events [][
 	const usualReport = 256 // bytes
 	p.blobs = fresh
 	encoded := graph.Encode(make([]byte, 0, size+usualReport*len(p.reports)), &p, codePage)
+	//lint:ignore SA1019 the stored format uses S2
 	s.Set(timeKey(now)+pageSuffix, s2.Encode(nil, encoded))
 	return func() {
 		j.mu.Lock()

@@ -11,7 +11,10 @@ import (
 	"headwater/ingest"
 )
 
-func encodePage(p *page) []byte { return s2.Encode(nil, graph.Encode(nil, p, codePage)) }
+func encodePage(p *page) []byte {
+	//lint:ignore SA1019 the stored format uses S2
+	return s2.Encode(nil, graph.Encode(nil, p, codePage))
+}
 
 // Replace stores reports in place of those with their IDs. Calls must not overlap until they have been committed.
 func (j *Journal) Replace(s ingest.State, reports []*Report) error {
