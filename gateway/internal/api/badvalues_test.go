@@ -16,7 +16,7 @@ func TestValuesThatCannotBeConvertedAreBadInput(t *testing.T) {
 	wantText(t, s.wantError("BAD_INPUT", literal, "of", ref(sales)), "asOf: an object is not a string")
 
 	const page = `query($v: Int) { found: search(query: "a", first: $v) { nodes { name } } }`
-	wantText(t, s.wantError("GRAPHQL_VALIDATION_FAILED", page, "v", 1.5), "an Int must be a whole number")
+	wantText(t, s.wantError("GRAPHQL_VALIDATION_FAILED", page, "v", 1.5), "cannot use number 1.5 as Int")
 }
 
 func TestVariablesGetTheirCanonicalForm(t *testing.T) {
@@ -27,6 +27,19 @@ func TestVariablesGetTheirCanonicalForm(t *testing.T) {
 	got := s.ask(query, "of", ref(sales), "to", "upstream", "depth", json.Number("2.0"), "kinds", []string{"Identity"})
 	if !reflect.DeepEqual(got.Data, want.Data) {
 		t.Errorf("got %v, want %v", got.Data, want.Data)
+	}
+}
+
+func TestNumberStandsForItsText(t *testing.T) {
+	s := serve(t, Options{}, samplePlatform()...)
+	for _, query := range []string{
+		`query($v: String!) { search(query: $v) { nodes { name } } }`,
+		`query($v: ID!) { node(of: {id: $v}) { name } }`,
+	} {
+		got, want := s.post(query, "v", json.Number("2024.10")), s.post(query, "v", "2024.10")
+		if !reflect.DeepEqual(got, want) {
+			t.Errorf("%s: got %v, want %v", query, got, want)
+		}
 	}
 }
 
