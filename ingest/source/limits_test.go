@@ -317,6 +317,8 @@ func TestStalledClient(t *testing.T) {
 		if err := <-done; err != http.ErrServerClosed {
 			t.Error(err)
 		}
+		// net/http lingers for half a second on a connection with an unread body, and the bubble must outlast that.
+		time.Sleep(time.Second)
 	})
 }
 

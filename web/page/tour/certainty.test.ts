@@ -78,7 +78,9 @@ test('an impact begins with the work, says what the logs cover, and has filters'
   await page.getByRole('radio', {name: 'Impact'}).click()
   await texts(page.locator('.headline p').first()).toEqual(['2 places to fix, 1 of them first'])
   // The demo logs another query about 26 hours before it starts. Until 02:30 UTC, that is the day before yesterday.
-  await region('Breaks').getByRole('cell', {name: /^3 in (1 logged day|2 logged days)$/}).waitFor()
+  await region('Breaks')
+    .getByRole('cell', {name: /^3 in (1 logged day|2 logged days)$/})
+    .waitFor()
 
   await page.getByRole('combobox', {name: 'Kind'}).selectOption('DASHBOARD')
   await page.getByRole('combobox', {name: 'Owner'}).selectOption('team:support')
