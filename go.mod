@@ -52,7 +52,7 @@ require (
 	github.com/twmb/franz-go/pkg/kadm v1.20.1
 	github.com/twmb/franz-go/pkg/kfake v0.0.0-20260918054303-01f206a7e32c
 	github.com/twmb/franz-go/pkg/sasl/kerberos v1.1.1
-	github.com/vektah/gqlparser/v2 v2.5.68
+	github.com/vektah/gqlparser/v2 v2.5.64
 	github.com/vesoft-inc/fbthrift v0.0.0-20230214024353-fa2f34755b28
 	github.com/vesoft-inc/nebula-go/v3 v3.8.0
 	github.com/youmark/pkcs8 v0.0.0-20240726163527-a2c0da244d78

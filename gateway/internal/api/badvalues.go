@@ -37,8 +37,10 @@ func isForClient(err error) bool {
 // goTypes replaces the Go types in gqlgen's messages.
 var goTypes = strings.NewReplacer("map[string]interface {}", "an object", "[]interface {}", "a list")
 
-// unclearMessages corrects those of the libraries.
+// unclearMessages corrects those of the libraries. For a variable such as 1.5, gqlparser names the zero that it fell
+// back to, and it takes a JSON number for a string.
 var unclearMessages = strings.NewReplacer(
+	"cannot use value 0 as Int", "an Int must be a whole number",
 	"cannot use string as Boolean", "a Boolean must be true or false",
 	"operation  not found", "operationName is needed, unless the query has exactly one operation")
 

@@ -16,7 +16,7 @@ func TestValuesThatCannotBeConvertedAreBadInput(t *testing.T) {
 	wantText(t, s.wantError("BAD_INPUT", literal, "of", ref(sales)), "asOf: an object is not a string")
 
 	const page = `query($v: Int) { found: search(query: "a", first: $v) { nodes { name } } }`
-	wantText(t, s.wantError("GRAPHQL_VALIDATION_FAILED", page, "v", 1.5), "cannot use number 1.5 as Int")
+	wantText(t, s.wantError("GRAPHQL_VALIDATION_FAILED", page, "v", 1.5), "an Int must be a whole number")
 }
 
 func TestVariablesGetTheirCanonicalForm(t *testing.T) {
@@ -41,6 +41,12 @@ func TestNumberStandsForItsText(t *testing.T) {
 			t.Errorf("%s: got %v, want %v", query, got, want)
 		}
 	}
+}
+
+func TestReleasedLeniencyOfTheParserStays(t *testing.T) {
+	s := serve(t, Options{}, samplePlatform()...)
+	s.ask(`{ search(first:1query:"a") { nodes { name } } }`)
+	s.ask(`{ search(query: "\uD83D") { nodes { name } } }`)
 }
 
 func TestNullStandsForTheDefaultOfARequiredArgument(t *testing.T) {

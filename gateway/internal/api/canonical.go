@@ -9,8 +9,9 @@ import (
 	"github.com/vektah/gqlparser/v2/ast"
 )
 
-// canonical returns the value of a variable in the form that the resolvers expect. Validation would refuse three things
-// that clients may send: an enum value in another case, 1.0 as an Int, and a number as a String or an ID.
+// canonical returns the value of a variable in the form that the resolvers expect. Validation accepts an enum value in
+// any case, and a resolver would take "upstream" for no direction at all. It refuses 1.0 as an Int, although JSON does
+// not tell that from 1.
 func canonical(schema *ast.Schema, t *ast.Type, value any) any {
 	definition := schema.Types[t.Name()]
 	if definition == nil {
@@ -24,9 +25,6 @@ func canonical(schema *ast.Schema, t *ast.Type, value any) any {
 			}
 		}
 	case json.Number:
-		if definition.Name == "String" || definition.Name == "ID" {
-			return v.String()
-		}
 		n, err := v.Float64()
 		isWhole := err == nil && n == math.Trunc(n) && math.Abs(n) <= math.MaxInt32
 		if isWhole && definition.Name == "Int" {
