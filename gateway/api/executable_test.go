@@ -78,10 +78,10 @@ func TestOwnResolvers(t *testing.T) {
 	s := newServer(Config{})
 	for query, want := range map[string]string{
 		`{ overview(by: OWNER, open: ["a"], limit: 7) { groups { name count } } }`: `[{"name":"OWNER a","count":7}]`,
-		`{ regions { name } }`:                                   `"no regions"`,
+		`{ regions { name } }`: `"no regions"`,
 		`mutation { deleteNode(of: {name: "t"}) { position } }`:  `"t other"`,
 		`subscription { changes(of: {name: "t"}) { revision } }`: `"eu@7"`,
-		`{ reports { name } }`:                                   `Query.reports has no method in QueryResolver`,
+		`{ reports { name } }`: `Query.reports has no method in QueryResolver`,
 	} {
 		wantAnswer(t, s, query, want)
 	}

@@ -19,9 +19,9 @@ func init() {
 	register(library{
 		words: "dlt.",
 		calls: map[string]func(*reader, eval.Args) eval.Value{
-			inBoth("table create_table materialized_view view create_view temporary_view append_flow"):                  declareFlow,
-			inBoth("expect expect_all expect_or_fail expect_all_or_fail expect_or_drop expect_all_or_drop"):             expect,
-			inBoth("read read_stream readStream"):                                                                       func(r *reader, a eval.Args) eval.Value { return r.wrap(r.sparkTable(a.Get(0, "name"))) },
+			inBoth("table create_table materialized_view view create_view temporary_view append_flow"):      declareFlow,
+			inBoth("expect expect_all expect_or_fail expect_all_or_fail expect_or_drop expect_all_or_drop"): expect,
+			inBoth("read read_stream readStream"): func(r *reader, a eval.Args) eval.Value { return r.wrap(r.sparkTable(a.Get(0, "name"))) },
 			inBoth("apply_changes create_auto_cdc_flow apply_changes_from_snapshot create_auto_cdc_from_snapshot_flow"): applyChanges,
 		},
 	})
