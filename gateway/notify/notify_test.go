@@ -51,7 +51,8 @@ func newWorld(t *testing.T) *world {
 	return w
 }
 
-// start starts a notifier, as a new leader does.
+// start starts a notifier, as a new leader does, and waits for its first evaluation. The test's clock is then a nanosecond
+// ahead of the notifier's timers, so that no evaluation sees only some of the steps that a test takes at one instant.
 func (w *world) start() {
 	o := Options{Catalog: w, Detect: w.detect, PublicURL: func() string { return "https://lineage.example/" }, Log: slog.New(slog.DiscardHandler)}
 	for name, kind := range map[string]Kind{"hook": Webhook, "other": Webhook, "pager": Alertmanager} {
@@ -66,6 +67,7 @@ func (w *world) start() {
 	var running sync.WaitGroup
 	running.Go(func() { w.Run(ctx) })
 	w.stop = func() { cancel(); running.Wait() }
+	time.Sleep(time.Nanosecond)
 }
 
 func (w *world) Meta(string) ([]byte, error) { return w.snapshot, nil }
