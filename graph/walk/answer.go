@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"math/bits"
 	"slices"
+	"sort"
 
 	"headwater/graph"
 	"headwater/graph/view"
@@ -198,6 +199,7 @@ func (g *collector) answerEdges(a *Answer, nodes []sortedNode, from, to int, inc
 		*g.indexes.at(nodes[i].handle) = uint32(i + 1)
 	}
 	sources := 0
+	level, nextLevelAt := int32(-1), 0 // edges come level by level, so few of them need a search
 	g.indexed = g.indexed[:0]
 	for i := range g.edges.list {
 		e := &g.edges.list[i]
@@ -207,12 +209,11 @@ func (g *collector) answerEdges(a *Answer, nodes []sortedNode, from, to int, inc
 		}
 		// An edge that closes a cycle may be found after both its ends. It belongs on the first page whose walk finds
 		// it in any case.
-		found, _ := slices.BinarySearchFunc(nodes, int(e.level)+1, func(n sortedNode, level int) int {
-			if int(n.level) < level {
-				return -1
-			}
-			return 1
-		})
+		if e.level != level {
+			level = e.level
+			nextLevelAt = sort.Search(len(nodes), func(i int) bool { return nodes[i].level > level })
+		}
+		found := nextLevelAt
 		if e.level < g.skip.level {
 			found = min(found, from-1) // on an earlier page, whose nodes may be missing here
 		}

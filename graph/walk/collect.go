@@ -64,6 +64,7 @@ func (g *collector) release() {
 	for _, w := range g.walks {
 		w.release()
 	}
+	g.edges.release()
 	if len(g.indexes.words)+cap(g.sorted) <= maxPooledWords {
 		g.indexes.reset()
 		g.nodes = g.nodes[:0]

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"sync"
 
 	"headwater/graph"
 	"headwater/graph/view"
@@ -57,7 +58,25 @@ type edgeSet struct {
 	max     int
 }
 
-func newEdgeSet() *edgeSet { return &edgeSet{index: map[uint64]int32{}, max: DefaultMaxEdges} }
+// maxPooledEdges limits the sets that are used again, since clearing the index takes time in proportion to its size.
+const maxPooledEdges = 4096
+
+var edgeSets = sync.Pool{New: func() any { return &edgeSet{index: map[uint64]int32{}} }}
+
+// newEdgeSet returns an empty set, which the caller should release.
+func newEdgeSet() *edgeSet {
+	s := edgeSets.Get().(*edgeSet)
+	clear(s.index)
+	*s = edgeSet{list: s.list[:0], sources: s.sources[:0], index: s.index, max: DefaultMaxEdges}
+	return s
+}
+
+// release makes the memory of a set available to the next walk. The set may be nil.
+func (s *edgeSet) release() {
+	if s != nil && len(s.list) <= maxPooledEdges && len(s.sources) <= 4*maxPooledEdges {
+		edgeSets.Put(s)
+	}
+}
 
 func edgeKey(from, to view.Handle) uint64 { return uint64(from)<<32 | uint64(to) }
 

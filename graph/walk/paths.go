@@ -93,6 +93,7 @@ func findPaths(ctx context.Context, v view.View, g view.HandleGraph, q PathQuery
 		p.to[g.Base(h)] = h
 	}
 	p.walker = newWalker(g, []handleSeed{{handle: p.from}}, WalkOptions{Direction: graph.Downstream, Granularity: q.Granularity, Depth: q.MaxDepth, Kinds: q.Kinds}, newEdgeSet())
+	defer p.edges.release()
 	defer p.release()
 	for !p.finished() {
 		if _, err := p.step(ctx); err != nil {
