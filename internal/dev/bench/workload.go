@@ -9,10 +9,13 @@ import (
 	"iter"
 	"os"
 	"path/filepath"
+	"strings"
 	"time"
 
 	"golang.org/x/sync/errgroup"
 
+	"headwater/ingest"
+	"headwater/internal/retry"
 	"headwater/internal/synthetic"
 )
 
@@ -53,6 +56,9 @@ func (c *client) sendBatches(ctx context.Context, query string, bodies iter.Seq[
 		g.Go(func() error {
 			var response bytes.Buffer
 			err := c.post(running, "/api/v1/lineage/batch"+query, body, &response)
+			for isOverloaded(err) && retry.Sleep(running, time.Second) {
+				err = c.post(running, "/api/v1/lineage/batch"+query, body, &response)
+			}
 			if err == nil && !bytes.Contains(response.Bytes(), []byte(`"status":"success"`)) {
 				return fmt.Errorf("not all events were accepted: %.300s", response.Bytes())
 			}
@@ -60,6 +66,12 @@ func (c *client) sendBatches(ctx context.Context, query string, bodies iter.Seq[
 		})
 	}
 	return errors.Join(g.Wait(), ctx.Err())
+}
+
+// isOverloaded reports whether a server has refused events because too many wait to be applied. Producers send those
+// again later.
+func isOverloaded(err error) bool {
+	return err != nil && strings.Contains(err.Error(), ingest.ErrOverloaded.Error())
 }
 
 // withPlatform calls f with a settled server that has the platform and no answer cache.
