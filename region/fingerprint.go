@@ -3,6 +3,7 @@ package region
 import (
 	"context"
 	"errors"
+	"hash/maphash"
 	"slices"
 
 	"headwater/graph"
@@ -12,9 +13,9 @@ import (
 	"headwater/ingest/redact"
 )
 
-// Fingerprint returns a hash of a report that has nothing but facts about its own data store. With that, Unchanged can
-// check the report without its facts. It returns 0 for other reports, and for those that may be stored under another
-// name. The hash is valid as long as the node runs. Fingerprint may reorder the lists in d.
+// Fingerprint returns a hash of a report that has nothing but facts about its own data store, and at most one facet of
+// it. With that, Unchanged can check the report without them. It returns 0 for other reports, and for those that may be
+// stored under another name. The hash is valid as long as the node runs. Fingerprint may reorder the lists in d.
 func (n *Node) Fingerprint(d graph.Delta) uint64 {
 	subject := d.Subject
 	if !hasOnlyFacts(&d) {
@@ -26,14 +27,34 @@ func (n *Node) Fingerprint(d graph.Delta) uint64 {
 		return 0
 	}
 	_, hash := d.Seal()
+	if hash == 0 || len(d.Observed) == 0 {
+		return hash
+	}
+
+	seen, facets := d.Observed[0], 0
+	malformed := graph.EachFacet(seen.Facets, func(name string, facet []byte) {
+		hash, facets = withFacet(hash, name, facet), facets+1
+	})
+	if malformed != nil || facets > 1 || len(d.Observed) > 1 || len(seen.Partitions) > 0 || seen.Name != subject {
+		return 0
+	}
 	return hash
 }
 
-// hasOnlyFacts reports whether a delta has only facts about the data store that is its subject.
+var facetSeed = maphash.MakeSeed()
+
+// withFacet returns the fingerprint of a report with a facet, given the hash of its content.
+func withFacet(content uint64, name string, facet []byte) uint64 {
+	return maphash.Comparable(facetSeed, [...]uint64{
+		content, maphash.String(facetSeed, name), maphash.Bytes(facetSeed, facet),
+	})
+}
+
+// hasOnlyFacts reports whether the content of a delta has only facts about the data store that is its subject.
 func hasOnlyFacts(d *graph.Delta) bool {
 	c := &d.Content
 	if d.Subject.Kind != graph.DataStoreKind || d.Task != graph.Report || d.State != graph.Declared || d.Run != "" ||
-		len(d.Observed)+len(c.Reads) > 0 || c.SQL != "" || len(c.Writes) != 1 {
+		len(c.Reads) > 0 || c.SQL != "" || len(c.Writes) != 1 {
 		return false
 	}
 	w := &c.Writes[0]
@@ -41,7 +62,7 @@ func hasOnlyFacts(d *graph.Delta) bool {
 }
 
 // Unchanged returns true for those of some reports that AppendChanges would leave out. Each is given as an outline,
-// which is its delta without the facts, and its Fingerprint. It first waits until the log has been applied.
+// which is its delta without the facts and the facet, and its Fingerprint. It first waits until the log has been applied.
 //
 // If the store can't be read, all results are false. AppendChanges then reports the error.
 func (n *Node) Unchanged(ctx context.Context, outlines []*graph.Delta, fingerprints []uint64) []bool {
@@ -53,11 +74,15 @@ func (n *Node) Unchanged(ctx context.Context, outlines []*graph.Delta, fingerpri
 }
 
 func (n *Node) findUnchanged(ctx context.Context, outlines []*graph.Delta, hashes []uint64, result []bool) (err error) {
-	keys := make([]graph.Key, len(outlines))
+	keys, subjects := make([]graph.Key, len(outlines)), make([]graph.ID, len(outlines))
 	for i, d := range outlines {
-		keys[i] = d.Key()
+		keys[i], subjects[i] = d.Key(), d.Subject.ID()
 	}
 	stored, err := n.loadRecords(ctx, slices.Clone(keys))
+	if err != nil {
+		return err
+	}
+	observed, err := n.loadObserved(ctx, slices.Clone(subjects))
 	if err != nil {
 		return err
 	}
@@ -68,7 +93,13 @@ func (n *Node) findUnchanged(ctx context.Context, outlines []*graph.Delta, hashe
 	defer func() { err = errors.Join(err, v.Close()) }()
 
 	for i, d := range outlines {
-		if !lastReportIs(stored.Contribution(keys[i]), hashes[i], d.Time) || n.names.AwaitsAlias(d.Subject) {
+		// A fingerprint does not tell which facet its report has, so each stored one is tried.
+		content, ok := lastContent(stored.Contribution(keys[i]), d.Time)
+		isReported := func(o plan.Observed) bool {
+			return o.Facet != nil && hashes[i] == withFacet(content, o.Name, o.Facet)
+		}
+		matches := ok && (hashes[i] == content || slices.ContainsFunc(observed[subjects[i]], isReported))
+		if !matches || n.names.AwaitsAlias(d.Subject) {
 			continue
 		}
 		matters, err := timeMatters(ctx, v, d)
@@ -80,12 +111,15 @@ func (n *Node) findUnchanged(ctx context.Context, outlines []*graph.Delta, hashe
 	return nil
 }
 
-// lastReportIs reports whether the last report of a contribution, which may be nil, has a content and precedes a time.
-func lastReportIs(c *plan.Contribution, content uint64, before int64) bool {
+// lastContent returns the hash of what a contribution, which may be nil, has last reported. ok is false unless that was
+// a single declaration before a time.
+func lastContent(c *plan.Contribution, before int64) (hash uint64, ok bool) {
 	if c == nil || len(c.Record.Runs) == 0 {
-		return false
+		return 0, false
 	}
 	last := &c.Record.Runs[len(c.Record.Runs)-1]
-	return last.State() == graph.Declared && last.Start < before &&
-		len(last.Parts) == 1 && last.Parts[0].Hash == content
+	if last.State() != graph.Declared || last.Start >= before || len(last.Parts) != 1 {
+		return 0, false
+	}
+	return last.Parts[0].Hash, true
 }

@@ -138,6 +138,20 @@ func timeMatters(ctx context.Context, v view.View, d *graph.Delta) (bool, error)
 	return false, nil
 }
 
+// loadObserved returns the stored facets and partitions of some names, or none if the store can't list them. It modifies
+// names.
+func (n *Node) loadObserved(ctx context.Context, names []graph.ID) (map[graph.ID][]plan.Observed, error) {
+	store, ok := n.store.(retract.ObservationReader)
+	if !ok {
+		return nil, nil
+	}
+	observed := map[graph.ID][]plan.Observed{}
+	return observed, store.Observations(ctx, graph.SortedSet(names), func(o plan.Observed) error {
+		observed[o.Node] = append(observed[o.Node], o)
+		return nil
+	})
+}
+
 // removeNewlyObserved removes from a set the deltas with a facet or a partition that the store lacks.
 func (n *Node) removeNewlyObserved(ctx context.Context, deltas map[*graph.Delta]bool) error {
 	var names []graph.ID
@@ -146,18 +160,19 @@ func (n *Node) removeNewlyObserved(ctx context.Context, deltas map[*graph.Delta]
 			names = append(names, d.Observed[i].Name.ID())
 		}
 	}
+	observed, err := n.loadObserved(ctx, names)
+	if err != nil {
+		return err
+	}
 	type key struct {
 		node    graph.ID
 		name    string
 		isFacet bool
 	}
 	stored := map[key]plan.Observed{}
-	if store, ok := n.store.(retract.ObservationReader); ok {
-		if err := store.Observations(ctx, graph.SortedSet(names), func(o plan.Observed) error {
+	for _, list := range observed {
+		for _, o := range list {
 			stored[key{o.Node, o.Name, o.Facet != nil}] = o
-			return nil
-		}); err != nil {
-			return err
 		}
 	}
 
