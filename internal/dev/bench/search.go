@@ -6,10 +6,13 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"os"
+	"runtime"
 	"strings"
 	"time"
 
+	"headwater/gateway/search"
 	"headwater/graph"
+	"headwater/graph/view"
 )
 
 // searchQuery asks for what the page's search box shows.
@@ -30,18 +33,52 @@ func (r *suite) search(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	began := time.Now() // the copy has no saved index, so the server has begun to build one
 	return s.use(func(s *benchServer, c *client) error {
+		if err := awaitWords(ctx, c); err != nil {
+			return err
+		}
+		took := time.Since(began)
+
 		// The first search also has heat computed, which would take a core from the others.
 		if _, err := awaitReport(ctx, c, "heat"); err != nil {
 			return err
 		}
-		before, began := heapInUse(), time.Now()
-		if err := awaitWords(ctx, c); err != nil {
+		if err := r.measureSearches(ctx, c); err != nil {
 			return err
 		}
-		r.report("%d tasks: the index of words takes %.0f s to build, and %d MiB", r.Tasks, time.Since(began).Seconds(), (heapInUse()-before)>>20)
-		return r.measureSearches(ctx, c)
+		size, err := sizeOfIndex(ctx, s.Store)
+		r.report("%d tasks: the index of words takes %.0f s to build, and %d MiB", r.Tasks, took.Seconds(), size>>20)
+		return err
 	})
+}
+
+// sizeOfIndex returns the bytes of an index with all nodes of a store. It builds its own, because the server fills its
+// caches while it builds one.
+func sizeOfIndex(ctx context.Context, store view.Reader) (size int64, err error) {
+	v, err := store.View(ctx, view.At{})
+	if err != nil {
+		return 0, err
+	}
+	defer func() { err = errors.Join(err, v.Close()) }()
+
+	index := search.NewIndex()
+	add := func(n view.Node) error { index.Set(&n); return nil }
+	for q := (view.SearchQuery{DataStores: true, Processes: true, Limit: 10_000}); ; {
+		page, err := v.Search(ctx, q)
+		if err == nil {
+			_, err = v.Nodes(ctx, page.IDs, view.WantColumns|view.WantUncached, add)
+		}
+		if err != nil {
+			return 0, err
+		}
+		if q.After = page.Next; q.After == "" {
+			break
+		}
+	}
+	with := heapInUse()
+	runtime.KeepAlive(index)
+	return with - heapInUse(), nil
 }
 
 // find returns how many nodes and similar names a search shows, and whether the index of words is still being built.
