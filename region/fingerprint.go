@@ -62,7 +62,7 @@ func hasOnlyFacts(d *graph.Delta) bool {
 }
 
 // Unchanged returns true for those of some reports that AppendChanges would leave out. Each is given as an outline,
-// which is its delta without the facts and the facet, and its Fingerprint. It first waits until the log has been applied.
+// which is its delta without facts or facet, and its Fingerprint. It first waits until the log has been applied.
 //
 // If the store can't be read, all results are false. AppendChanges then reports the error.
 func (n *Node) Unchanged(ctx context.Context, outlines []*graph.Delta, fingerprints []uint64) []bool {

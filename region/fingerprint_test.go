@@ -84,12 +84,14 @@ func TestScannedTablesAreSkippedUntilTheirDependentsChange(t *testing.T) {
 		{"", false},
 	} {
 		body := fmt.Sprintf(`{%q:{"namespace":"postgres://db:5432","name":"shop.public.orders","reporter":%q,
-			"columns":[{"name":"owner"}],"dependents":[%s]}}`, metadata.Member, metadata.CatalogReporter, scan.dependents)
+			"columns":[{"name":"owner"}],"dependents":[%s]}}`,
+			metadata.Member, metadata.CatalogReporter, scan.dependents)
 		m := ingest.Message{Body: []byte(body), Region: n.Receipt().Region, Received: at.Add(time.Duration(i))}
 		d := metadata.Decode(m).Deltas[0]
 		outline := graph.Delta{Subject: d.Subject, Origin: d.Origin, Time: d.Time}
 		outline.Content.Writes = []graph.Dataset{{Name: d.Subject}}
-		if got := n.Unchanged(t.Context(), []*graph.Delta{&outline}, []uint64{n.Fingerprint(d)})[0]; got != scan.unchanged {
+		got := n.Unchanged(t.Context(), []*graph.Delta{&outline}, []uint64{n.Fingerprint(d)})[0]
+		if got != scan.unchanged {
 			t.Errorf("scan %d: unchanged is %t", i, got)
 		}
 		if _, err := n.AppendChanges(t.Context(), [][]graph.Delta{{d}}); err != nil {

@@ -138,8 +138,8 @@ func timeMatters(ctx context.Context, v view.View, d *graph.Delta) (bool, error)
 	return false, nil
 }
 
-// loadObserved returns the stored facets and partitions of some names, or none if the store can't list them. It modifies
-// names.
+// loadObserved returns the stored facets and partitions of some names, or none if the store can't list them.
+// It modifies names.
 func (n *Node) loadObserved(ctx context.Context, names []graph.ID) (map[graph.ID][]plan.Observed, error) {
 	store, ok := n.store.(retract.ObservationReader)
 	if !ok {
