@@ -1,7 +1,6 @@
 package region
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"slices"
@@ -10,7 +9,6 @@ import (
 	"headwater/graph/plan"
 	"headwater/graph/view"
 	"headwater/ingest"
-	"headwater/region/internal/retract"
 )
 
 // AppendChanges is Append for a source that lists all it has again and again. It leaves out the reports that would
@@ -136,61 +134,4 @@ func timeMatters(ctx context.Context, v view.View, d *graph.Delta) (bool, error)
 		}
 	}
 	return false, nil
-}
-
-// loadObserved returns the stored facets and partitions of some names, or none if the store can't list them.
-// It modifies names.
-func (n *Node) loadObserved(ctx context.Context, names []graph.ID) (map[graph.ID][]plan.Observed, error) {
-	store, ok := n.store.(retract.ObservationReader)
-	if !ok {
-		return nil, nil
-	}
-	observed := map[graph.ID][]plan.Observed{}
-	return observed, store.Observations(ctx, graph.SortedSet(names), func(o plan.Observed) error {
-		observed[o.Node] = append(observed[o.Node], o)
-		return nil
-	})
-}
-
-// removeNewlyObserved removes from a set the deltas with a facet or a partition that the store lacks.
-func (n *Node) removeNewlyObserved(ctx context.Context, deltas map[*graph.Delta]bool) error {
-	var names []graph.ID
-	for d := range deltas {
-		for i := range d.Observed {
-			names = append(names, d.Observed[i].Name.ID())
-		}
-	}
-	observed, err := n.loadObserved(ctx, names)
-	if err != nil {
-		return err
-	}
-	type key struct {
-		node    graph.ID
-		name    string
-		isFacet bool
-	}
-	stored := map[key]plan.Observed{}
-	for _, list := range observed {
-		for _, o := range list {
-			stored[key{o.Node, o.Name, o.Facet != nil}] = o
-		}
-	}
-
-	for d := range deltas {
-		for _, seen := range d.Observed {
-			id := seen.Name.ID()
-			isNew := slices.ContainsFunc(seen.Partitions, func(partition string) bool {
-				have, ok := stored[key{id, partition, false}]
-				return !ok || d.Time < have.Time
-			})
-			malformed := graph.EachFacet(seen.Facets, func(name string, facet []byte) {
-				have := stored[key{id, name, true}]
-				isNew = isNew || have.Time <= d.Time && !bytes.Equal(have.Facet, facet)
-			})
-			if isNew || malformed != nil {
-				delete(deltas, d)
-			}
-		}
-	}
-	return nil
 }
