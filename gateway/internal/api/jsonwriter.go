@@ -2,6 +2,7 @@ package api
 
 import (
 	"context"
+	"encoding/binary"
 	"math/bits"
 	"slices"
 	"strconv"
@@ -247,25 +248,31 @@ func appendQuoted(b []byte, s string) []byte {
 	return append(b, '"')
 }
 
-// isPlain reports whether s needs no escaping in JSON. It tests eight bytes at a time: subtracting a limit from a byte
-// that is smaller borrows into its top bit.
+// isPlain reports whether s needs no escaping in JSON. It tests eight bytes at a time, and does not stop early, since
+// nearly all strings are plain.
 func isPlain(s string) bool {
-	const ones, tops = 0x0101010101010101, 0x8080808080808080
-	for len(s) >= 8 {
-		v := uint64(s[0]) | uint64(s[1])<<8 | uint64(s[2])<<16 | uint64(s[3])<<24 |
-			uint64(s[4])<<32 | uint64(s[5])<<40 | uint64(s[6])<<48 | uint64(s[7])<<56
-		quote, backslash := v^ones*'"', v^ones*'\\'
-		if ((v-ones*' ')&^v|(quote-ones)&^quote|(backslash-ones)&^backslash)&tops != 0 {
-			return false
+	if len(s) < 8 {
+		for i := range len(s) {
+			if c := s[i]; c < ' ' || c == '"' || c == '\\' {
+				return false
+			}
 		}
-		s = s[8:]
+		return true
 	}
-	for i := range len(s) {
-		if c := s[i]; c < ' ' || c == '"' || c == '\\' {
-			return false
-		}
+	found := escapedBytes(s[len(s)-8:]) // these may overlap the ones before
+	for ; len(s) > 8; s = s[8:] {
+		found |= escapedBytes(s)
 	}
-	return true
+	return found&0x8080808080808080 == 0
+}
+
+// escapedBytes sets the top bit of a byte of its result if one of the first eight bytes of s must be escaped.
+// Subtracting a limit from a smaller byte borrows into its top bit. Flipping the second bit turns a quote into a space,
+// so that one limit finds it together with the control characters.
+func escapedBytes(s string) uint64 {
+	const ones = 0x0101010101010101
+	v := binary.LittleEndian.Uint64([]byte(s[:8]))
+	return (((v ^ ones*2) - ones*'!') | ((v ^ ones*'\\') - ones)) &^ v
 }
 
 // base64Pairs are the two characters of base64url for each value of twelve bits.

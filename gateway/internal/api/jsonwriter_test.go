@@ -27,6 +27,22 @@ func FuzzWriteString(f *testing.F) {
 	})
 }
 
+func TestIsPlainFindsEachByteAnywhere(t *testing.T) {
+	for _, filler := range []string{" ", "!", "#", "]", "\x80", "\xff"} {
+		for length := 1; length <= 25; length++ {
+			for at := range length {
+				for c := range 256 {
+					s := bytes.Repeat([]byte(filler), length)
+					s[at] = byte(c)
+					if want := c >= ' ' && c != '"' && c != '\\'; isPlain(string(s)) != want {
+						t.Fatalf("isPlain(%q) is not %t", s, want)
+					}
+				}
+			}
+		}
+	}
+}
+
 func TestWriteID(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		id := NodeID{asOf: rapid.SampledFrom([]string{"", "2026-03-01T12:00:00Z"}).Draw(t, "as of")}
