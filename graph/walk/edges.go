@@ -56,18 +56,23 @@ type edgeSet struct {
 	index   map[uint64]int32 // index in list, by ends
 	cut     bool             // set once there are more than max edges
 	max     int
+	// contributions caches the keys of the sources, by number.
+	contributions map[uint32]graph.Key
 }
 
 // maxPooledEdges limits the sets that are used again, since clearing the index takes time in proportion to its size.
 const maxPooledEdges = 4096
 
-var edgeSets = sync.Pool{New: func() any { return &edgeSet{index: map[uint64]int32{}} }}
+var edgeSets = sync.Pool{New: func() any {
+	return &edgeSet{index: map[uint64]int32{}, contributions: map[uint32]graph.Key{}}
+}}
 
 // newEdgeSet returns an empty set, which the caller should release.
 func newEdgeSet() *edgeSet {
 	s := edgeSets.Get().(*edgeSet)
 	clear(s.index)
-	*s = edgeSet{list: s.list[:0], sources: s.sources[:0], index: s.index, max: DefaultMaxEdges}
+	clear(s.contributions)
+	s.list, s.sources, s.cut, s.max = s.list[:0], s.sources[:0], false, DefaultMaxEdges
 	return s
 }
 
@@ -234,6 +239,17 @@ func (s *edgeSet) merge(from, to view.Handle, others ...handleEdge) {
 	}
 }
 
+// contribution returns g.Contribution(by), which resolves the name of a job. Doing that for each of the job's edges
+// would take 4% of a query.
+func (s *edgeSet) contribution(g view.HandleGraph, by uint32) graph.Key {
+	key, ok := s.contributions[by]
+	if !ok {
+		key = g.Contribution(by)
+		s.contributions[by] = key
+	}
+	return key
+}
+
 // sourcesOf appends the sources of an edge, sorted, to a slice that has room for them.
 func (s *edgeSet) sourcesOf(e *handleEdge, g view.HandleGraph, into []EdgeSource) []EdgeSource {
 	n := len(into)
@@ -241,7 +257,7 @@ func (s *edgeSet) sourcesOf(e *handleEdge, g view.HandleGraph, into []EdgeSource
 		Stored(by uint32) view.StoredEnds
 	})
 	for i := e.sources; i >= 0; i = s.sources[i].next {
-		into = append(into, EdgeSource{Contribution: g.Contribution(s.sources[i].by), Kinds: s.sources[i].kinds})
+		into = append(into, EdgeSource{Contribution: s.contribution(g, s.sources[i].by), Kinds: s.sources[i].kinds})
 		if table != nil {
 			into[len(into)-1].Stored = table.Stored(s.sources[i].by)
 		}
