@@ -13,7 +13,7 @@ import (
 // left out: only that region knows whether its name is an alias of a hidden node.
 func (v *View) existing(ctx context.Context, ids []graph.ID, want view.Want) (nodes []view.Node, _ []view.Gap, _ error) {
 	inner, byPlaceholder := v.revealAll(ids)
-	var found []graph.ID
+	nodes, found := make([]view.Node, 0, len(inner)), make([]graph.ID, 0, len(inner))
 	gaps, err := v.inner.Nodes(ctx, inner, want, func(n view.Node) error {
 		nodes, found = append(nodes, n), append(found, n.ID)
 		return nil
