@@ -81,13 +81,18 @@ func (r *suite) loadSpace(ctx context.Context, events [][]byte, withView bool) (
 	return r.withProcess(ctx, append(flags, "--store", url), func(p *process) error {
 		began := time.Now()
 		rate := func() float64 { return float64(r.Tasks) / time.Since(began).Seconds() }
-		if err := p.sendBatches(ctx, "", slices.Values(events), eventSenders); err != nil {
+		used, err := r.usageOf(ctx, label, func() error {
+			if err := p.sendBatches(ctx, "", slices.Values(events), eventSenders); err != nil {
+				return err
+			}
+			err := p.awaitApplied(ctx)
+			r.report("%s, jobs applied: %.0f/s", label, rate())
+			return err
+		}, p)
+		if err != nil {
 			return err
 		}
-		if err := p.awaitApplied(ctx); err != nil {
-			return err
-		}
-		r.report("%s, jobs applied: %.0f/s", label, rate())
+		r.reportUsage(label, used, r.Tasks)
 		if !withView {
 			return nil
 		}
