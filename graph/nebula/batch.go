@@ -19,12 +19,20 @@ type batch struct {
 type op struct {
 	key               rowKey
 	firstAdd, lastAdd bool
+	// isWritten is set by planWrites if the batch inserts the row, or keeps one that older snapshots still see.
+	isWritten bool
 	// buf[from:to] has the values of the row except opened. content is its value if that may be long.
 	from, to int
 	content  []byte
 }
 
-func newBatch() *batch { return &batch{at: map[rowKey]int{}} }
+// newBatch returns a batch with room for some number of rows.
+func newBatch(rows int) *batch {
+	return &batch{ops: make([]op, 0, rows), at: make(map[rowKey]int, rows), buf: make([]byte, 0, usualValueBytes*rows)}
+}
+
+// usualValueBytes is about the average length of the encoded values of a row.
+const usualValueBytes = 48
 
 // net returns whether the batch adds a row that did not exist, or removes one that did. Both are false if nothing
 // changes.
@@ -39,6 +47,12 @@ func (b *batch) op(k rowKey, add bool) *op {
 	}
 	b.ops[i].lastAdd = add
 	return &b.ops[i]
+}
+
+// writes reports whether the op of a row has isWritten set.
+func (b *batch) writes(k rowKey) bool {
+	i, ok := b.at[k]
+	return ok && b.ops[i].isWritten
 }
 
 // add adds a row with the given values.

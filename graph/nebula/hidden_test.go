@@ -77,7 +77,7 @@ func TestPlanWritesHiddenRow(t *testing.T) {
 		e := &engine{opts: &Options{}, pool: &pool{}, hidden: newHiddenRows(), pending: map[rowKey]struct{}{}}
 		e.hidden.commit(&test.plan)
 		e.hidden.acquire(test.oldest)
-		b := newBatch()
+		b := newBatch(0)
 		b.add(k, nil, text("x"))
 		e.planWrites(6, b)
 		if len(e.plan.inserts) != test.puts || len(e.plan.unhides) != 1 {

@@ -215,7 +215,13 @@ var (
 	})
 )
 
-func compress(b []byte) []byte { return compressor().EncodeAll(b, nil) }
+func compress(b []byte) []byte { return appendCompressed(nil, b) }
+
+// appendCompressed appends b as one frame. The compressor would grow the result in small steps, which takes a third of
+// its time, so room for the usual size is made first.
+func appendCompressed(to, b []byte) []byte {
+	return compressor().EncodeAll(b, slices.Grow(to, len(b)*3/4))
+}
 
 // decompress returns a slice that is not nil, or an error.
 func decompress(b []byte) ([]byte, error) {

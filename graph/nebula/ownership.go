@@ -191,7 +191,7 @@ const intentRows = 20_000
 // writeIntent stores the keys of the pending rows in the space, and returns the blobs.
 func (e *engine) writeIntent(ctx context.Context, key intentKey) (blobs []graph.ID, err error) {
 	var w statementWriter
-	var keys []byte
+	keys := make([]byte, 0, min(len(e.pending), intentRows)*rowKeyLen)
 	flush := func() {
 		blobs = append(blobs, key.blob(len(blobs)))
 		w.insertBlob(blobs[len(blobs)-1], compress(keys))

@@ -22,7 +22,7 @@ func (e *engine) Prepare(ctx context.Context, n uint64, b *plan.Batch, info *peb
 		}
 	}
 	e.noteConversion(n)
-	x := newBatch()
+	x := newBatch(expectedRows(b, info))
 	for i := range info.Names {
 		name := &info.Names[i]
 		x.add(rowKey{table: nodeTable, src: info.NameIDs[i]}, nil,
@@ -49,6 +49,18 @@ func (e *engine) Prepare(ctx context.Context, n uint64, b *plan.Batch, info *peb
 	x.forget(&b.Expired)
 	e.planWrites(n, x)
 	return e.pendingLocalEntries(), nil
+}
+
+// expectedRows estimates how many rows a batch changes. Facts and facets are an edge and a blob each.
+func expectedRows(b *plan.Batch, info *pebble.BatchInfo) int {
+	rows := len(info.Names) + len(info.Records)
+	for i := range b.Changes {
+		rows += len(b.Changes[i].PutParts) + 2*len(b.Changes[i].Facts)
+	}
+	for i := range b.Refreshes {
+		rows += 2 * len(b.Refreshes[i].Observed)
+	}
+	return rows
 }
 
 // A facetKey identifies a facet or a partition of a node.
@@ -202,7 +214,6 @@ func names[V any](m map[facetKey]V, unobserved map[graph.ID]bool) []graph.ID {
 func (e *engine) planWrites(n uint64, x *batch) {
 	p := writePlan{ordinal: n, batch: x}
 	oldest, pinned, settled := e.hidden.oldest(), e.pinnedRows(), e.unsettledUntil().IsZero()
-	writes := make(map[rowKey]struct{}, len(x.ops))
 	for i := range x.ops {
 		o := &x.ops[i]
 		adds, closes := o.net()
@@ -217,7 +228,7 @@ func (e *engine) planWrites(n uint64, x *batch) {
 			}
 			if isHidden && since > oldest && !h.stray {
 				// Older snapshots still see the row: it exists and stays as it is.
-				writes[o.key] = struct{}{}
+				o.isWritten = true
 				continue
 			}
 			if !settled && (isHidden && h.deletionSent || pinned[o.key] != nil) {
@@ -226,21 +237,18 @@ func (e *engine) planWrites(n uint64, x *batch) {
 			fallthrough
 		case adds:
 			p.inserts = append(p.inserts, i)
-			writes[o.key] = struct{}{}
+			o.isWritten = true
 		}
 	}
 	for k := range e.pending {
 		h, _ := e.hidden.get(k)
 		_, isHidden := h.since()
-		if _, ok := writes[k]; !ok && !isHidden {
+		if !x.writes(k) && !isHidden {
 			p.strays = append(p.strays, k)
 		}
 	}
 	if settled {
-		p.deletes = e.hidden.deletable(oldest, deletesPerBatch+len(p.hides)+len(p.strays), func(k rowKey) bool {
-			_, ok := writes[k]
-			return ok
-		})
+		p.deletes = e.hidden.deletable(oldest, deletesPerBatch+len(p.hides)+len(p.strays), x.writes)
 		p.unpin(pinned)
 	}
 	e.plan = p
@@ -252,7 +260,7 @@ const deletesPerBatch = 20_000
 // pendingLocalEntries returns the local entries that list the rows about to be written.
 func (e *engine) pendingLocalEntries() []pebble.LocalEntry {
 	var entries []pebble.LocalEntry
-	var b []byte
+	b := make([]byte, 0, min(len(e.plan.inserts)*rowKeyLen, pendingEntryBytes+rowKeyLen))
 	add := func() {
 		if len(b) > 0 {
 			entries = append(entries, pebble.LocalEntry{Key: pendingEntryKey(e.pendingEntries), Value: b})

@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/gob"
 	"fmt"
+	"io"
 	"slices"
 	"strconv"
 	"time"
@@ -48,11 +49,10 @@ func (r *redoLog) key(ordinal uint64) []byte { return append([]byte(r.prefix), t
 
 // with returns the log after a batch, and the entries that store it. Batches are dropped beyond Options.redoTime and RedoBytes.
 func (r redoLog) with(ordinal uint64, statements []statement, now time.Time, o *Options) (redoLog, []pebble.LocalEntry, error) {
-	var encoded bytes.Buffer
-	if err := gob.NewEncoder(&encoded).Encode(statements); err != nil {
+	value, err := appendStatements(toBytes(uint64(now.UnixNano())), statements)
+	if err != nil {
 		return r, nil, err
 	}
-	value := append(toBytes(uint64(now.UnixNano())), compress(encoded.Bytes())...)
 	entries := []pebble.LocalEntry{{Key: r.key(ordinal), Value: value}}
 	for len(r.batches) > 0 && (int64(r.bytes+len(value)) > o.RedoBytes || r.batches[0].at < now.Add(-o.redoTime).UnixNano()) {
 		entries = append(entries, pebble.LocalEntry{Key: r.key(r.batches[0].ordinal)})
@@ -61,6 +61,38 @@ func (r redoLog) with(ordinal uint64, statements []statement, now time.Time, o *
 	// This may overwrite what a failed attempt has appended, which nothing refers to.
 	r.bytes, r.batches = r.bytes+len(value), append(r.batches, redoBatch{ordinal, now.UnixNano(), len(value)})
 	return r, entries, nil
+}
+
+// appendStatements appends a compressed gob stream of lists of statements. Each list has one, so that the buffers stay
+// small and are reused.
+func appendStatements(to []byte, statements []statement) ([]byte, error) {
+	var plain bytes.Buffer
+	encoder := gob.NewEncoder(&plain)
+	for list := range slices.Chunk(statements, 1) {
+		plain.Reset()
+		if err := encoder.Encode(list); err != nil {
+			return nil, err
+		}
+		to = appendCompressed(to, plain.Bytes())
+	}
+	return to, nil
+}
+
+// parseStatements returns the statements of all lists in what appendStatements has appended.
+func parseStatements(compressed []byte) (statements []statement, _ error) {
+	plain, err := decompress(compressed)
+	if err != nil {
+		return nil, err
+	}
+	for decoder := gob.NewDecoder(bytes.NewReader(plain)); ; {
+		var list []statement
+		if err := decoder.Decode(&list); err == io.EOF {
+			return statements, nil
+		} else if err != nil {
+			return nil, fmt.Errorf("%w: %w", err, graph.ErrFormat)
+		}
+		statements = append(statements, list...)
+	}
 }
 
 // loadPrivate reads the private entries of the directory.
@@ -110,13 +142,9 @@ func (e *engine) replay(ctx context.Context, prefix string, from uint64) error {
 		if err != nil {
 			return err
 		}
-		encoded, err := decompress(n.Value[8:])
+		statements, err := parseStatements(n.Value[8:])
 		if err != nil {
-			return err
-		}
-		var statements []statement
-		if err := gob.NewDecoder(bytes.NewReader(encoded)).Decode(&statements); err != nil {
-			return fmt.Errorf("entry %d of the redo log: %w: %w", fromBytes(n.Key), err, graph.ErrFormat)
+			return fmt.Errorf("entry %d of the redo log: %w", fromBytes(n.Key), err)
 		}
 		if err := e.pool.sendOnce(ctx, statements...); err != nil {
 			return err

@@ -169,7 +169,7 @@ func jobGraph(t *testing.T, s view.Store) string {
 
 func TestPinnedRowHasItsValues(t *testing.T) {
 	const odd = "a,\"b\"\\n\n\x00\\u0000\xff"
-	p := writePlan{ordinal: 7, batch: newBatch()}
+	p := writePlan{ordinal: 7, batch: newBatch(0)}
 	k := rowKey{table: flowTables}
 	p.batch.add(k, nil, text(odd), number(-3), boolean(true))
 	p.pin(&p.batch.ops[0])
