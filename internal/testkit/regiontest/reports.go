@@ -14,23 +14,26 @@ func table(name string) graph.Name {
 	return graph.Name{Kind: graph.DataStoreKind, Region: regionName, Namespace: "hive://db:9083", Name: name}
 }
 
-// parseReport reads a line in one of these forms. parseDataset describes inputs and outputs.
+// parseReport reads a line in one of these forms. parseDataset describes inputs and outputs, and HOUR may have a
+// fraction.
 //
 //	HOUR JOB: INPUTS > OUTPUTS
 //	HOUR JOB: SQL                 the job is a script in a repository if its name ends in .sql, and logged with .log
 //	HOUR TASK/FILE.sql: SQL       a script that a task runs
 //	HOUR catalog: > OUTPUT        a description of a table
+//	HOUR altered: > OUTPUT        the columns that an ALTER TABLE in a log has left
 //	HOUR APP/JOB: …               a job in the only run of a Spark application, streaming if its name ends in stream
 func parseReport(line string) (d graph.Delta, _ error) {
-	var hour int
+	var hours float64
 	var job string
 	head, does, _ := strings.Cut(line, ": ")
-	if _, err := fmt.Sscan(head, &hour, &job); err != nil {
+	if _, err := fmt.Sscan(head, &hours, &job); err != nil {
 		return d, fmt.Errorf("%q: %w", line, err)
 	}
+	at := timeOf(0).Add(time.Duration(hours * float64(time.Hour)))
 	d = graph.Delta{
 		Subject: graph.Name{Kind: graph.ProcessKind, Region: regionName, Namespace: "jobs", Name: job},
-		Origin:  "openlineage", Run: head, State: graph.Completed, Time: timeOf(hour).UnixNano(),
+		Origin:  "openlineage", Run: head, State: graph.Completed, Time: at.UnixNano(),
 	}
 	if reads, writes, isPlain := strings.Cut(does, ">"); isPlain {
 		for text := range strings.FieldsSeq(reads) {
@@ -43,8 +46,11 @@ func parseReport(line string) (d graph.Delta, _ error) {
 		d.Content.SQL, d.Content.Dialect = does, "spark"
 	}
 
-	if job == "catalog" {
+	if job == "catalog" || job == "altered" {
 		d.Subject, d.Run, d.State = d.Content.Writes[0].Name, "", graph.Declared
+		if job == "altered" {
+			d.Origin, d.Content.Writes[0].Facts.Deleted = graph.LoggedSchemaOrigin, []string{graph.FactAltered}
+		}
 	} else if strings.HasSuffix(job, ".sql") {
 		d.Subject.Namespace, d.Origin, d.Run, d.State = "repo", "task", "", graph.Declared
 		if caller, _, isCalled := strings.Cut(job, "/"); isCalled {

@@ -17,3 +17,5 @@ func TestSchemas(t *testing.T) { regiontest.Run(t, "testdata/schemas") }
 func TestSwaps(t *testing.T) { regiontest.Run(t, "testdata/swaps") }
 
 func TestDates(t *testing.T) { regiontest.Run(t, "testdata/dates") }
+
+func TestStars(t *testing.T) { regiontest.Run(t, "testdata/stars") }

@@ -42,17 +42,19 @@ func definesView(c *graph.Content) bool {
 	})
 }
 
-// scheduleFreezing schedules a Rederive if a delta, which has been planned as p, may freeze a star or release it.
+// scheduleFreezing schedules a Rederive if a delta, which has been planned as p, may freeze a star, freeze it
+// at a later run, or release it.
 func (x *Engine) scheduleFreezing(d *graph.Delta, p plan.Planned) {
 	r := p.Refresh.Record
 	if r == nil || !x.active {
 		return
 	}
 	task := graph.Delta{Task: graph.Rederive, Subject: d.Subject, Origin: d.Origin}
+	hasRepeatedStar := strings.Contains(d.Content.SQL, "*") && loggedRuns(r) >= 2
 	switch {
 	case d.Task == graph.SetActivity:
 		_, task.Time = r.LastEvents()
-	case strings.Contains(d.Content.SQL, "*") && loggedRuns(r) >= 2 && lifetime.HasJustRecurred(r):
+	case hasRepeatedStar && (!lifetime.Recurs(r) || lifetime.HasJustRecurred(r)):
 		task.Time = r.Runs[len(r.Runs)-2].Start
 	default:
 		return
