@@ -34,7 +34,7 @@ func (m *mutation) DeleteNode(ctx context.Context, of NodeRef) (*Receipt, error)
 	case n.ID.IsColumn():
 		return nil, badInput("of: is a column; delete its data store, or report a schema without the column")
 	case len(gaps) > 0:
-		return nil, gapError("of: another region may have a node with the same name", gaps)
+		return nil, gapError("of: it is not known yet whether another node has the same name", gaps)
 	case n.Name.ID() != n.ID:
 		return nil, fmt.Errorf("delete node %s: its name %s has the id %s", n.ID, n.Name, n.Name.ID())
 	}
