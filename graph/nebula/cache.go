@@ -9,7 +9,8 @@ import (
 	"headwater/internal/memory"
 )
 
-// A cache holds the blobs of packed rows. The ID of a blob depends on its content, so no entry is ever stale.
+// A cache holds the blobs of packed rows, and those of the records and parts that have been read ahead. The ID of a
+// blob depends on its content, so no entry is ever stale.
 type cache struct {
 	blobs        memory.Cache[graph.ID, []byte]
 	bytes        memory.Share
@@ -24,29 +25,44 @@ func newCache(bytes int64) *cache {
 	return &cache{bytes: memory.Share(bytes)}
 }
 
+// Caching returns a snapshot of the same state that adds the records and parts that it reads to the cache. It is valid
+// as long as r, and is not closed.
+func (r *snapshot) Caching() pebble.RemoteSnapshot {
+	return &snapshot{e: r.e, ordinal: r.ordinal, caches: true}
+}
+
 // CachedParts is Parts for the packed rows that queries read.
 func (r *snapshot) CachedParts(ctx context.Context, refs []pebble.PartRef) ([][]byte, error) {
-	c := r.e.cache
-	if c == nil {
-		return r.Parts(ctx, refs)
+	contents, misses, err := r.e.cachedBlobs(ctx, partIDs(refs), true)
+	if c := r.e.cache; c != nil {
+		c.hits.Add(uint64(len(refs) - misses))
+		c.misses.Add(uint64(misses))
 	}
-	contents := make([][]byte, len(refs))
+	return contents, err
+}
+
+// cachedBlobs is like blobs, but reads only those that the cache lacks, and counts them. With keep it caches them.
+func (e *engine) cachedBlobs(ctx context.Context, ids []graph.ID, keep bool) (_ [][]byte, misses int, _ error) {
+	c := e.cache
+	if c == nil {
+		contents, err := e.blobs(ctx, ids)
+		return contents, len(ids), err
+	}
+	contents := make([][]byte, len(ids))
 	var missing []graph.ID
 	var places []int
-	for i, ref := range refs {
-		id := partID(ref.Key, ref.Hash)
+	for i, id := range ids {
 		if contents[i], _ = c.blobs.Get(id); contents[i] == nil {
 			missing, places = append(missing, id), append(places, i)
 		}
 	}
-	c.hits.Add(uint64(len(refs) - len(missing)))
-	c.misses.Add(uint64(len(missing)))
 
-	read, err := r.e.blobs(ctx, missing)
+	read, err := e.blobs(ctx, missing)
 	for i, content := range read {
-		if contents[places[i]] = content; content != nil {
+		contents[places[i]] = content
+		if keep && content != nil {
 			c.blobs.Put(c.bytes, missing[i], content, len(content))
 		}
 	}
-	return contents, err
+	return contents, len(missing), err
 }

@@ -53,8 +53,8 @@ type Options struct {
 	// TopologyBytes limits the memory of the topology. The flows of a larger graph are read from NebulaGraph. Default:
 	// 4 GiB.
 	TopologyBytes int64
-	// CacheBytes is the size of the cache of flows, which is used if they are not kept in memory. Default: 256 MiB; a
-	// negative value disables it.
+	// CacheBytes is the size of the cache of flows, if they are not kept in memory, and of the contributions that are
+	// read ahead. Default: 256 MiB; a negative value disables it.
 	CacheBytes int64
 	// RedoBytes limits the statements that the directory keeps to repair a power cut: those of batches, and apart from them those
 	// of the tags and edges for users. The last batch is always kept. Default: 256 MiB, more than a minute at full speed.

@@ -21,6 +21,8 @@ type snapshot struct {
 	e       *engine
 	ordinal uint64
 	once    sync.Once
+	// caches is set for the result of Caching.
+	caches bool
 }
 
 var _ pebble.RemoteSnapshot = (*snapshot)(nil)
@@ -222,7 +224,7 @@ func (r *snapshot) Records(ctx context.Context, refs []pebble.RecordRef) ([]*pla
 	for i, ref := range refs {
 		ids[i] = recordID(ref.Key, ref.Hash)
 	}
-	contents, err := r.e.blobs(ctx, ids)
+	contents, _, err := r.e.cachedBlobs(ctx, ids, r.caches)
 	if err != nil {
 		return nil, err
 	}
@@ -245,9 +247,14 @@ func (r *snapshot) Records(ctx context.Context, refs []pebble.RecordRef) ([]*pla
 
 // Parts implements pebble.RemoteSnapshot.
 func (r *snapshot) Parts(ctx context.Context, refs []pebble.PartRef) ([][]byte, error) {
+	contents, _, err := r.e.cachedBlobs(ctx, partIDs(refs), r.caches)
+	return contents, err
+}
+
+func partIDs(refs []pebble.PartRef) []graph.ID {
 	ids := make([]graph.ID, len(refs))
 	for i, ref := range refs {
 		ids[i] = partID(ref.Key, ref.Hash)
 	}
-	return r.e.blobs(ctx, ids)
+	return ids
 }

@@ -129,6 +129,11 @@ func (r *rows) remoteContributions(ctx context.Context, keys []graph.Key, emit f
 	if err != nil {
 		return err
 	}
+	return r.fetchContributions(ctx, refs, emit)
+}
+
+// fetchContributions calls emit with the contributions whose records refs identify.
+func (r *rows) fetchContributions(ctx context.Context, refs []RecordRef, emit func(*plan.Contribution) error) error {
 	for chunk := range slices.Chunk(refs, contributionsPerRead) {
 		records, err := r.fetchRecords(ctx, chunk)
 		if err != nil {

@@ -118,6 +118,7 @@ func (r *Reconciler) analysisTasks(
 		entries[len(entries)-1] = append(entries[len(entries)-1], task)
 		runs += len(record.Runs)
 	}
+	r.readAhead(ctx, subjects, true)
 	err = r.read(ctx, func(v view.View) error {
 		for _, subject := range subjects {
 			all, err := view.StoredContributions(ctx, v, subject)

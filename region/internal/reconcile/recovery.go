@@ -26,6 +26,7 @@ func (r *Reconciler) recover(ctx context.Context, b *batch) error {
 
 	yield := r.pace()
 	for chunk := range slices.Chunk(subjects, batchSize) {
+		r.readAhead(ctx, chunk, true)
 		var marks []mark
 		err := r.read(ctx, func(v view.View) error {
 			for _, subject := range chunk {

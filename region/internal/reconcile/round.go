@@ -125,6 +125,7 @@ func (r *Reconciler) pass(ctx context.Context, s *stage, nodes []graph.ID) error
 	var judged judgedNodes
 	for ids := range slices.Chunk(nodes, batchSize) {
 		began, before := time.Now(), r.eventCount()
+		r.readAhead(ctx, ids, false)
 		b := r.take(s, ids)
 		b.judged = &judged
 		err := s.examine(ctx, b)
@@ -139,6 +140,20 @@ func (r *Reconciler) pass(ctx context.Context, s *stage, nodes []graph.ID) error
 		}
 	}
 	return nil
+}
+
+// minReadAhead is the number of subjects from which on reading ahead is worth a request that may not be needed.
+const minReadAhead = 8
+
+// readAhead lets a remote store fetch the records of some subjects together, and their parts too if withParts is set.
+// Stages read them one by one, which would take a request each.
+func (r *Reconciler) readAhead(ctx context.Context, subjects []graph.ID, withParts bool) {
+	store, ok := r.options.Store.(interface {
+		ReadAhead(ctx context.Context, subjects []graph.ID, withParts bool) error
+	})
+	if ok && len(subjects) >= minReadAhead {
+		_ = store.ReadAhead(ctx, subjects, withParts) // the stage meets the same error, at the subject that has it
+	}
 }
 
 // eventCount grows with each entry of the log that is not a follow-up.
