@@ -46,6 +46,7 @@ func parseReport(line string) (d graph.Delta, _ error) {
 		d.Content.SQL, d.Content.Dialect = does, "spark"
 	}
 
+	// The name of the job tells who has reported it.
 	if job == "catalog" || job == "altered" {
 		d.Subject, d.Run, d.State = d.Content.Writes[0].Name, "", graph.Declared
 		if job == "altered" {

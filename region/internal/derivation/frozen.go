@@ -51,10 +51,12 @@ func (x *Engine) scheduleFreezing(d *graph.Delta, p plan.Planned) {
 	}
 	task := graph.Delta{Task: graph.Rederive, Subject: d.Subject, Origin: d.Origin}
 	hasRepeatedStar := strings.Contains(d.Content.SQL, "*") && loggedRuns(r) >= 2
+	isUnchanged := p.Change == nil || !p.Change.History // a run with another content is derived anyway
+	isStillFrozen := hasRepeatedStar && isUnchanged && !lifetime.Recurs(r)
 	switch {
 	case d.Task == graph.SetActivity:
 		_, task.Time = r.LastEvents()
-	case hasRepeatedStar && (!lifetime.Recurs(r) || lifetime.HasJustRecurred(r)):
+	case isStillFrozen, hasRepeatedStar && lifetime.HasJustRecurred(r):
 		task.Time = r.Runs[len(r.Runs)-2].Start
 	default:
 		return
