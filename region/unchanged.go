@@ -3,6 +3,7 @@ package region
 import (
 	"context"
 	"errors"
+	"maps"
 	"slices"
 
 	"headwater/graph"
@@ -86,6 +87,7 @@ func (n *Node) confirmations(ctx context.Context, deltas []*graph.Delta) (_ map[
 	defer func() { err = errors.Join(err, v.Close()) }()
 
 	confirming := map[*graph.Delta]bool{}
+	var repeated []*graph.Delta // with a later time
 	for _, d := range deltas {
 		confirms, exact := stored.Confirms(d)
 		if confirms && !exact {
@@ -93,13 +95,46 @@ func (n *Node) confirmations(ctx context.Context, deltas []*graph.Delta) (_ map[
 			if err != nil {
 				return nil, err
 			}
-			confirms = !matters
+			confirms, repeated = !matters, append(repeated, d)
 		}
 		if confirms {
 			confirming[d] = true
 		}
 	}
+	err = eachCorrection(ctx, v, repeated, func(d *graph.Delta) { delete(confirming, d) })
+	if err != nil {
+		return nil, err
+	}
 	return confirming, n.removeNewlyObserved(ctx, confirming)
+}
+
+// eachCorrection calls f with the descriptions of tables whose columns a statement has changed since their last report.
+// Repeating one shows that the change has failed, or has been undone.
+func eachCorrection(ctx context.Context, v view.View, deltas []*graph.Delta, f func(*graph.Delta)) error {
+	descriptions := map[graph.ID][]*graph.Delta{}
+	for _, d := range deltas {
+		if graph.AuthorityOf(d.Origin, d.Content.Facts.Kind) == graph.ByDefinition {
+			continue
+		}
+		for i := range d.Content.Writes {
+			if w := &d.Content.Writes[i]; len(w.Facts.Schema()) > 0 {
+				node, err := v.Resolve(ctx, w.Name.ID())
+				if err != nil {
+					return err
+				}
+				descriptions[node] = append(descriptions[node], d)
+			}
+		}
+	}
+	_, err := v.Nodes(ctx, slices.Collect(maps.Keys(descriptions)), 0, func(n view.Node) error {
+		if n.Facts.IsAltered() {
+			for _, d := range descriptions[n.ID] {
+				f(d)
+			}
+		}
+		return nil
+	})
+	return err
 }
 
 // loadRecords returns a state with the records of some contributions. It modifies keys.

@@ -28,12 +28,17 @@ func TestAppendChanges(t *testing.T) {
 		"facet replaced": {other: func(d *graph.Delta) { d.Observed[0].Facets = []byte(`{"size":2}`) }, logged: true},
 		"withdrawn":      {other: func(d *graph.Delta) { d.State = graph.Deleting }, logged: true},
 		"retired":        {other: func(d *graph.Delta) { d.Task = graph.Retire }, logged: true},
+		"altered in a log": {logged: true, other: func(d *graph.Delta) {
+			f := &d.Content.Writes[0].Facts
+			f.Columns, f.Deleted = append(f.Columns, graph.Field{Path: "added", Ordinal: 2}), []string{graph.FactAltered}
+			d.Origin = graph.LoggedSchemaOrigin
+		}},
 		"dropped": {logged: true, other: func(d *graph.Delta) {
 			d.Origin, d.Content.Writes[0].Lifecycle = "atlas", graph.LifecycleDrop
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			r := start(t, vfs.NewMem(), "data", Options{})
+			r := start(t, vfs.NewMem(), "data", examining())
 			logs := func(minute int, edit func(*graph.Delta)) bool {
 				d, before := listed(minute), r.node.Receipt()
 				if edit != nil {
@@ -50,6 +55,7 @@ func TestAppendChanges(t *testing.T) {
 			if got := logs(3, c.next); got != c.logged {
 				t.Errorf("the second listing was logged: %v, want %v", got, c.logged)
 			}
+			r.settle()
 			if logs(4, c.next) {
 				t.Error("the third listing was logged")
 			}

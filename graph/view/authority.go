@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"maps"
+	"math"
 	"slices"
 	"strings"
 
@@ -35,16 +36,28 @@ func withoutStatements(pieces []ReportedFacts) []ReportedFacts {
 	return pieces
 }
 
+// lastLoggedAlteration returns when a query log last showed a change of the table's columns, or math.MinInt64. The
+// columns of earlier reports are outdated, whatever their rank or authority.
+func lastLoggedAlteration(pieces []ReportedFacts) int64 {
+	last := int64(math.MinInt64)
+	for i := range pieces {
+		if p := &pieces[i]; p.Contribution.Origin == graph.LoggedSchemaOrigin && p.Facts.IsAltered() {
+			last = max(last, p.From)
+		}
+	}
+	return last
+}
+
 // applyAuthorities replaces merged facts by those of the sources that know them best. pieces are in the order of their precedence.
 //
-//   - The catalog of a database has the kind and the columns of a table.
+//   - The catalog of a database has the kind of a table, and its columns unless they were altered after its report.
 //   - A definition has the description and the owners, also for columns. The owner in a catalog is a role, and counts last.
 //   - A job has the kind that goes with its name.
-func applyAuthorities(f *graph.Facts, pieces []ReportedFacts) {
+func applyAuthorities(f *graph.Facts, pieces []ReportedFacts, altered int64) {
 	if len(pieces) < 2 {
 		return
 	}
-	var state, definitions, others []*graph.Facts
+	var state, definitions, others []*ReportedFacts
 	var ownKind string
 	for i := range pieces {
 		p := &pieces[i]
@@ -56,11 +69,11 @@ func applyAuthorities(f *graph.Facts, pieces []ReportedFacts) {
 		}
 		switch p.authority() {
 		case graph.ByState:
-			state = append(state, &p.Facts)
+			state = append(state, p)
 		case graph.ByDefinition:
-			definitions = append(definitions, &p.Facts)
+			definitions = append(definitions, p)
 		default:
-			others = append(others, &p.Facts)
+			others = append(others, p)
 		}
 	}
 	f.Kind = cmp.Or(ownKind, f.Kind)
@@ -70,19 +83,19 @@ func applyAuthorities(f *graph.Facts, pieces []ReportedFacts) {
 
 	// The best report comes last, and so has the last word.
 	for _, reported := range slices.Backward(state) {
-		f.Kind = cmp.Or(ownKind, reported.Kind, f.Kind)
-		if len(reported.Columns) > 0 {
-			f.Columns, f.Deleted = slices.Clone(reported.Columns), nil
+		f.Kind = cmp.Or(ownKind, reported.Facts.Kind, f.Kind)
+		if len(reported.Facts.Columns) > 0 && reported.From >= altered {
+			f.Columns, f.Deleted = slices.Clone(reported.Facts.Columns), nil
 		}
 	}
 	for _, reported := range slices.Backward(slices.Concat(definitions, others)) {
-		if len(reported.Owners) > 0 {
-			f.Owners = reported.Owners
+		if len(reported.Facts.Owners) > 0 {
+			f.Owners = reported.Facts.Owners
 		}
 	}
 	for _, reported := range slices.Backward(slices.Concat(definitions, state, others)) {
-		f.Description = cmp.Or(reported.Description, f.Description)
-		describeColumns(f.Columns, reported.Columns)
+		f.Description = cmp.Or(reported.Facts.Description, f.Description)
+		describeColumns(f.Columns, reported.Facts.Columns)
 	}
 }
 

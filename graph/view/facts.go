@@ -50,7 +50,7 @@ func mergeFacts(pieces []ReportedFacts) (f graph.Facts, documented, fields []gra
 	}
 	tags := map[[2]string]bool{}
 	columns := map[string]bool{}
-	whole := false
+	whole, altered := false, lastLoggedAlteration(pieces)
 	isTable := slices.ContainsFunc(pieces, func(p ReportedFacts) bool {
 		return len(p.Facts.Columns) > 0 && !isText(&p) && p.Rank != plan.RankDeclared
 	})
@@ -76,7 +76,7 @@ func mergeFacts(pieces []ReportedFacts) (f graph.Facts, documented, fields []gra
 			}
 		}
 		switch {
-		case whole || len(p.Facts.Columns) == 0:
+		case whole || len(p.Facts.Columns) == 0 || p.From < altered:
 		case isTable && isText(p):
 		case isPartial(p, pieces):
 		case p.Rank != plan.RankReader:
@@ -92,7 +92,7 @@ func mergeFacts(pieces []ReportedFacts) (f graph.Facts, documented, fields []gra
 			}
 		}
 	}
-	applyAuthorities(&f, pieces)
+	applyAuthorities(&f, pieces, altered)
 	documentColumns(f.Columns, documented)
 	fields = declaredFields(f.Columns, documented, pieces, whole)
 	if whole {

@@ -157,19 +157,6 @@ func writtenColumns(outputs []*outputHistory, at int64) (columns []graph.Field, 
 	if slices.ContainsFunc(pieces, func(p view.ReportedFacts) bool { return !p.Facts.Equal(&pieces[0].Facts) }) {
 		until = min(until, reranked)
 	}
-	facts, _ := view.MergeFacts(withoutAltered(pieces))
+	facts, _ := view.MergeFacts(pieces)
 	return facts.Columns, until
-}
-
-// withoutAltered removes the reports from before the last change of columns that a log has shown. A description of the
-// table would otherwise outrank that change until it is repeated, and a star that is frozen meanwhile would keep a
-// dropped column for ever.
-func withoutAltered(pieces []view.ReportedFacts) []view.ReportedFacts {
-	var altered int64
-	for i := range pieces {
-		if p := &pieces[i]; p.Contribution.Origin == graph.LoggedSchemaOrigin && p.Facts.IsAltered() {
-			altered = max(altered, p.From)
-		}
-	}
-	return slices.DeleteFunc(pieces, func(p view.ReportedFacts) bool { return p.From < altered })
 }

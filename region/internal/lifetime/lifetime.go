@@ -160,7 +160,7 @@ func (t *timeline) needsOwnLineage(h view.NameHistory, o Options) (bool, error) 
 
 // bindUsers gives each user the bindings for the table and the columns that it means.
 func (c *Conclusion) bindUsers(t *timeline) {
-	replacements := t.replacements()
+	replacements, altered := t.replacements(), t.lastLoggedAlteration()
 	var writers []*user // of the present table
 	for _, u := range t.users {
 		if c.follow(t, u) {
@@ -175,7 +175,9 @@ func (c *Conclusion) bindUsers(t *timeline) {
 			continue
 		}
 		c.bindElsewhere(t, u)
-		if len(u.writes) > 0 {
+		if altered > 0 && u.describesState() {
+			c.dateAfter(u, altered, u.last.end)
+		} else if len(u.writes) > 0 {
 			writers = append(writers, u)
 		}
 	}
@@ -264,39 +266,4 @@ func (c *Conclusion) bind(u *user, binding func(*plan.Contribution) graph.Bindin
 			c.Bindings[k] = append(c.Bindings[k], b)
 		}
 	}
-}
-
-// preferLastSchema dates the facts of writers by their last write, if they disagree about the schema. A definition that is read again
-// has written nothing, and neither has a second source of one job.
-func (c *Conclusion) preferLastSchema(writers []*user) {
-	writers = slices.DeleteFunc(writers, func(u *user) bool { return len(u.lastWrite().columns) == 0 || u.defined })
-	if !slices.ContainsFunc(writers, func(u *user) bool { return u.job != writers[0].job }) ||
-		!slices.ContainsFunc(writers, func(u *user) bool { return !sameColumns(u.lastWrite().columns, writers[0].lastWrite().columns) }) {
-		return
-	}
-	for _, u := range writers {
-		if u.lastWrite().isAltered { // its schema is made from the one that it first found
-			continue
-		}
-
-		// Any of its writes since another's will do, so the binding stays the same while it is the only one that runs.
-		var others int64
-		for _, o := range writers {
-			if end := o.lastWrite().end; o != u && end <= u.lastWrite().end {
-				others = max(others, end)
-			}
-		}
-		c.bind(u, func(contribution *plan.Contribution) graph.Binding {
-			written := contribution.Record.FactsFrom(u.names[0].ID(), 0, plan.Forever)
-			if written <= others {
-				written = u.lastWrite().end
-			}
-			return graph.Binding{Written: written}
-		})
-	}
-}
-
-// sameColumns compares names only, since each engine has its own words for types.
-func sameColumns(a, b []graph.Field) bool {
-	return slices.EqualFunc(a, b, func(x, y graph.Field) bool { return strings.EqualFold(x.Path, y.Path) })
 }
