@@ -68,11 +68,11 @@ func forgetting() Options {
 	return o
 }
 
-// startOnNebula is start for a store in a stand-in for NebulaGraph.
-func startOnNebula(t *testing.T, server *nebulatest.Server, dir string, o Options) *testNode {
-	store, err := nebula.Open(t.Context(), filepath.Join(dir, "graph"), nebula.Options{
-		Addresses: []string{server.Addr()}, User: "root", Space: "test", Region: "eu", Init: true, Log: quietLog,
-	})
+// startOnNebula is start for a store in a stand-in for NebulaGraph. It fills in where the space is.
+func startOnNebula(t *testing.T, server *nebulatest.Server, dir string, space nebula.Options, o Options) *testNode {
+	space.Addresses, space.User, space.Space, space.Region = []string{server.Addr()}, "root", "test", "eu"
+	space.Init, space.Log = true, quietLog
+	store, err := nebula.Open(t.Context(), filepath.Join(dir, "graph"), space)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -133,7 +133,7 @@ func TestNothingGrows(t *testing.T) {
 			dir := t.TempDir()
 			open := func() *testNode {
 				if engine == "nebula" {
-					return startOnNebula(t, server, dir, forgetting())
+					return startOnNebula(t, server, dir, nebula.Options{}, forgetting())
 				}
 				return start(t, vfs.Default, dir, forgetting())
 			}

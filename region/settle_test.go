@@ -58,7 +58,10 @@ func reportsOf(lines ...string) (deltas []graph.Delta) {
 }
 
 // answers returns what the graph says about the tables of randomRun: their names, columns and jobs, and their inputs.
-func (r *testNode) answers() (lines []string) {
+func (r *testNode) answers() []string { return r.answersAbout(storyTables) }
+
+// answersAbout is answers for some number of tables, from t0 on.
+func (r *testNode) answersAbout(tables int) (lines []string) {
 	r.t.Helper()
 	ctx := r.t.Context()
 	v, err := r.node.View(ctx, view.At{})
@@ -80,7 +83,7 @@ func (r *testNode) answers() (lines []string) {
 		return text
 	}
 
-	for i := range storyTables {
+	for i := range tables {
 		name := fmt.Sprint("t", i)
 		node, err := v.Resolve(ctx, table(name).ID())
 		if err != nil || describe(node) == "" {

@@ -2,10 +2,8 @@ package region
 
 import (
 	"fmt"
-	"path/filepath"
 	"testing"
 
-	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/google/go-cmp/cmp"
 
 	"headwater/graph/nebula"
@@ -21,17 +19,7 @@ func TestTakeOverReadsJobsTogether(t *testing.T) {
 	}
 	t.Cleanup(server.Close)
 	open := func(takeOver bool) *testNode {
-		dir := t.TempDir()
-		store, err := nebula.Open(t.Context(), filepath.Join(dir, "graph"), nebula.Options{
-			Addresses: []string{server.Addr()}, User: "root", Space: "test", Region: "eu", Init: true, Log: quietLog,
-			TakeOver: takeOver, NoModel: true,
-		})
-		if err != nil {
-			t.Fatal(err)
-		}
-		r := &testNode{t: t, fs: vfs.Default, dir: dir, store: store.Store}
-		r.run(reconciling())
-		return r
+		return startOnNebula(t, server, t.TempDir(), nebula.Options{TakeOver: takeOver, NoModel: true}, reconciling())
 	}
 
 	former := open(false)
@@ -41,7 +29,7 @@ func TestTakeOverReadsJobsTogether(t *testing.T) {
 	}
 	former.append(reportsOf(lines...)...)
 	former.settle()
-	want := former.answers()
+	want := former.answersAbout(jobs + 1)
 	former.stop()
 
 	before := server.Statements()
@@ -50,7 +38,7 @@ func TestTakeOverReadsJobsTogether(t *testing.T) {
 	if n := server.Statements() - before; n > jobs/2 {
 		t.Errorf("settling %d jobs took %d statements", jobs, n)
 	}
-	if diff := cmp.Diff(want, r.answers()); diff != "" {
+	if diff := cmp.Diff(want, r.answersAbout(jobs+1)); diff != "" {
 		t.Errorf("the answers have changed (-before +after):\n%s", diff)
 	}
 }

@@ -26,8 +26,11 @@ func newCache(bytes int64) *cache {
 }
 
 // Caching returns a snapshot of the same state that adds the records and parts that it reads to the cache. It is valid
-// as long as r, and is not closed.
+// as long as r, and is not closed. The result is nil if there is no cache.
 func (r *snapshot) Caching() pebble.RemoteSnapshot {
+	if r.e.cache == nil {
+		return nil
+	}
 	return &snapshot{e: r.e, ordinal: r.ordinal, caches: true}
 }
 

@@ -17,8 +17,11 @@ func (s *Store) ReadAhead(ctx context.Context, subjects []graph.ID, withParts bo
 		return err
 	}
 	defer func() { err = errors.Join(err, now.release()) }()
-	remote, ok := now.remote.(interface{ Caching() RemoteSnapshot })
-	if !ok {
+	var caching rows
+	if remote, ok := now.remote.(interface{ Caching() RemoteSnapshot }); ok {
+		caching.remote = remote.Caching()
+	}
+	if caching.remote == nil {
 		return nil
 	}
 
@@ -30,7 +33,6 @@ func (s *Store) ReadAhead(ctx context.Context, subjects []graph.ID, withParts bo
 	if err != nil {
 		return err
 	}
-	caching := rows{remote: remote.Caching()}
 	if withParts {
 		return caching.fetchContributions(ctx, refs, func(*plan.Contribution) error { return nil })
 	}
