@@ -13,10 +13,12 @@ import (
 
 // Run implements pebble.Journal. It watches the space, writes checkpoints, and keeps the model current.
 func (e *engine) Run(ctx context.Context, s *pebble.Store) {
+	var running sync.WaitGroup
+	defer running.Wait()
+	running.Go(func() { e.noteSessions(ctx) })
 	if e.opts.heartbeat < 0 {
 		return
 	}
-	var running sync.WaitGroup
 	running.Go(func() { e.repeat(ctx, "checking the space", e.newWatcher()) })
 	running.Go(func() { e.repeat(ctx, "writing a checkpoint of the directory", e.checkpointIfDue) })
 	running.Go(func() { e.repeat(ctx, "dropping the edge types of an earlier layout", e.dropUnpacked) })
@@ -25,7 +27,6 @@ func (e *engine) Run(ctx context.Context, s *pebble.Store) {
 			e.repeat(ctx, "updating the tags and edges for users", func(ctx context.Context) error { return e.updateModel(ctx, s) })
 		})
 	}
-	running.Wait()
 }
 
 // repeat calls f once in each heartbeat until ctx ends or the writer is fenced. It logs the first of consecutive errors.

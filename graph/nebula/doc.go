@@ -36,7 +36,7 @@
 //	drop.go        dropping a space
 //	pool.go        sessions; host.go watches each graphd
 //	run.go         running a statement, retries
-//	session.go     one session
+//	session.go     one session; sessionlist.go records them for the next process
 //	errors.go, params.go, quote.go  errors, parameters and literals of nGQL
 //
 // DESIGN.md gives the reasons for this design.

@@ -61,9 +61,12 @@ func (p *pool) beginCall(ctx context.Context, h *host) (_ context.Context, end f
 }
 
 // suspect has the host checked at once.
-func (h *host) suspect() {
+func (h *host) suspect() { signal(h.wake) }
+
+// signal gives a channel with room for one value that value, unless it has it.
+func signal(c chan<- struct{}) {
 	select {
-	case h.wake <- struct{}{}:
+	case c <- struct{}{}:
 	default:
 	}
 }

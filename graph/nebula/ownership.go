@@ -120,7 +120,10 @@ func (e *engine) fence(ctx context.Context, before *survey) (survey, error) {
 	if s.owner().writer != e.writer.Load() {
 		return s, ErrFenced
 	}
-	var sessions []sessionList
+	sessions, err := e.notedSessions()
+	if err != nil {
+		return s, err
+	}
 	for _, p := range s.rows {
 		sessions = append(sessions, p.sessions)
 	}

@@ -34,6 +34,8 @@ type pool struct {
 	// spaceExists is set once a session has chosen the space.
 	spaceExists atomic.Bool
 	outage      outage
+	// sessionOpened has a value if a session has been opened since it was last read.
+	sessionOpened chan struct{}
 
 	stopMonitors context.CancelFunc
 	monitors     sync.WaitGroup
@@ -60,6 +62,7 @@ var errClosed = errors.New("the connection pool to NebulaGraph is closed")
 func newPool(o *Options) *pool {
 	ctx, stop := context.WithCancel(context.Background())
 	p := &pool{opts: o, slots: make(chan struct{}, o.Sessions), released: make(chan struct{}), stopMonitors: stop}
+	p.sessionOpened = make(chan struct{}, 1)
 	for _, address := range o.Addresses {
 		p.hosts = append(p.hosts, &host{address: address, wake: make(chan struct{}, 1), calls: map[*call]struct{}{}})
 	}
@@ -192,6 +195,7 @@ func (p *pool) openAt(h *host) (*session, error) {
 	p.mu.Lock()
 	h.sessions, h.down, p.connected = append(h.sessions, s.id), false, true
 	p.mu.Unlock()
+	signal(p.sessionOpened)
 	if !p.spaceExists.Load() {
 		return s, nil
 	}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"encoding/binary"
-	"encoding/json"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -38,35 +37,6 @@ type position struct {
 	journal string
 	// sessions are those of the writer, which the next one ends.
 	sessions sessionList
-}
-
-// A sessionList has the IDs of sessions for each of Options.Addresses. It is stored as one JSON list, with a 0 between two graphds.
-type sessionList [][]int64
-
-func (l sessionList) String() string {
-	ids := []int64{}
-	for i := range l {
-		if i > 0 {
-			ids = append(ids, 0)
-		}
-		ids = append(ids, l[i]...)
-	}
-	b, _ := json.Marshal(ids) // numbers can be encoded
-	return string(b)
-}
-
-func parseSessionList(b []byte) (sessionList, error) {
-	var ids []int64
-	err := json.Unmarshal(b, &ids)
-	l := sessionList{nil}
-	for _, id := range ids {
-		if id == 0 {
-			l = append(l, nil)
-		} else {
-			l[len(l)-1] = append(l[len(l)-1], id)
-		}
-	}
-	return l, err
 }
 
 // fenceBatch is the batch of a writer that has only announced itself, to stop the one before.

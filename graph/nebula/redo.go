@@ -22,6 +22,8 @@ const (
 	privateModelRedo = "M"
 	// privateBegun has the last batch that the directory has begun. It tells a crash in that batch from an older copy.
 	privateBegun = "B"
+	// privateSessions has the sessionList of the last process.
+	privateSessions = "N"
 	// privateModelState has the modelState. The keys of the model's queue and of resolutions continue with an ID.
 	privateModelState = "S"
 	privateModelQueue = "Q"
