@@ -161,6 +161,8 @@ func (e *engine) runRound(ctx context.Context, s *pebble.Store) error {
 const (
 	// yieldFactor is how many times as long as a step has taken the model waits while the region is busy applying its log.
 	yieldFactor = 3
+	// restingAfter is the time without a batch after which the region is no longer busy. For longer batches see standBack.
+	restingAfter = 250 * time.Millisecond
 	// While batches of largeBatchRows follow each other, events are waiting, and a step waits up to maxStepPause.
 	largeBatchRows = 2000
 	maxStepPause   = 30 * time.Second
@@ -182,6 +184,20 @@ func (m *model) waitForTurn(ctx context.Context) bool {
 		}
 		if !retry.Sleep(ctx, 20*time.Millisecond) {
 			return false
+		}
+	}
+	return true
+}
+
+// yieldToBatches waits for some time, but only while batches keep being committed. It returns false if ctx ends first.
+func (e *engine) yieldToBatches(ctx context.Context, most time.Duration) bool {
+	for end := time.Now().Add(most); time.Now().Before(end); {
+		before := e.rowsWritten.Load()
+		if !retry.Sleep(ctx, min(restingAfter, time.Until(end))) {
+			return false
+		}
+		if e.rowsWritten.Load() == before {
+			break
 		}
 	}
 	return true
@@ -211,7 +227,7 @@ func (e *engine) runStep(ctx context.Context, s *pebble.Store, distrust bool,
 	}
 	// The region counts as busy if it has written more rows during the step than the step has nodes.
 	busy := len(ids) == e.opts.stepNodes && e.rowsWritten.Load()-before > uint64(len(ids))
-	if busy && !retry.Sleep(ctx, yieldFactor*time.Since(began)) {
+	if busy && !e.yieldToBatches(ctx, yieldFactor*time.Since(began)) {
 		return nil, waitError(ctx)
 	}
 	return ids, nil

@@ -4,7 +4,10 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"headwater/graph"
 	"headwater/internal/testkit/graphtest"
@@ -163,4 +166,25 @@ func TestIndexOfAUserIsExplainedWhenTheModelIsDropped(t *testing.T) {
 	if err == nil || !strings.Contains(err.Error(), "drop TAG "+tag) || !strings.Contains(err.Error(), "SHOW TAG INDEXES") {
 		t.Errorf("got %v", err)
 	}
+}
+
+func TestModelStopsYieldingWhenBatchesEnd(t *testing.T) {
+	var e engine
+	synctest.Test(t, func(t *testing.T) {
+		const batches, interval = 20, restingAfter / 2
+		var writing sync.WaitGroup
+		defer writing.Wait()
+		writing.Go(func() {
+			for range batches {
+				time.Sleep(interval)
+				e.rowsWritten.Add(1)
+			}
+		})
+
+		began := time.Now()
+		e.yieldToBatches(t.Context(), time.Hour)
+		if waited := time.Since(began); waited < batches*interval || waited > batches*interval+2*restingAfter {
+			t.Errorf("waited %s for batches that ended after %s", waited, batches*interval)
+		}
+	})
 }
