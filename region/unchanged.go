@@ -101,16 +101,19 @@ func (n *Node) confirmations(ctx context.Context, deltas []*graph.Delta) (_ map[
 			confirming[d] = true
 		}
 	}
-	err = eachCorrection(ctx, v, repeated, func(d *graph.Delta) { delete(confirming, d) })
+	correcting, err := corrections(ctx, v, stored, repeated)
 	if err != nil {
 		return nil, err
+	}
+	for _, d := range correcting {
+		delete(confirming, d)
 	}
 	return confirming, n.removeNewlyObserved(ctx, confirming)
 }
 
-// eachCorrection calls f with the descriptions of tables whose columns a statement has changed since their last report.
-// Repeating one shows that the change has failed, or has been undone.
-func eachCorrection(ctx context.Context, v view.View, deltas []*graph.Delta, f func(*graph.Delta)) error {
+// corrections returns those of some repeated descriptions whose tables a log has altered since their last report. They
+// show that the change has failed, or has been undone.
+func corrections(ctx context.Context, v view.View, stored *plan.State, deltas []*graph.Delta) ([]*graph.Delta, error) {
 	descriptions := map[graph.ID][]*graph.Delta{}
 	for _, d := range deltas {
 		if graph.AuthorityOf(d.Origin, d.Content.Facts.Kind) == graph.ByDefinition {
@@ -120,21 +123,28 @@ func eachCorrection(ctx context.Context, v view.View, deltas []*graph.Delta, f f
 			if w := &d.Content.Writes[i]; len(w.Facts.Schema()) > 0 {
 				node, err := v.Resolve(ctx, w.Name.ID())
 				if err != nil {
-					return err
+					return nil, err
 				}
 				descriptions[node] = append(descriptions[node], d)
 			}
 		}
 	}
-	_, err := v.Nodes(ctx, slices.Collect(maps.Keys(descriptions)), 0, func(n view.Node) error {
-		if n.Facts.IsAltered() {
-			for _, d := range descriptions[n.ID] {
-				f(d)
+
+	var found []*graph.Delta
+	_, err := v.Nodes(ctx, slices.Collect(maps.Keys(descriptions)), view.WantReports, func(n view.Node) error {
+		for _, d := range descriptions[n.ID] {
+			runs := stored.Contribution(d.Key()).Record.Runs
+			altersLater := func(p view.ReportedFacts) bool {
+				isLogged := p.Contribution.Origin == graph.LoggedSchemaOrigin
+				return isLogged && p.Facts.IsAltered() && p.From > runs[len(runs)-1].Start
+			}
+			if slices.ContainsFunc(n.Reports.Facts, altersLater) {
+				found = append(found, d)
 			}
 		}
 		return nil
 	})
-	return err
+	return found, err
 }
 
 // loadRecords returns a state with the records of some contributions. It modifies keys.

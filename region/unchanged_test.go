@@ -30,8 +30,8 @@ func TestAppendChanges(t *testing.T) {
 		"retired":        {other: func(d *graph.Delta) { d.Task = graph.Retire }, logged: true},
 		"altered in a log": {logged: true, other: func(d *graph.Delta) {
 			f := &d.Content.Writes[0].Facts
-			f.Columns, f.Deleted = append(f.Columns, graph.Field{Path: "added", Ordinal: 2}), []string{graph.FactAltered}
-			d.Origin = graph.LoggedSchemaOrigin
+			f.Columns = append(f.Columns, graph.Field{Path: "added", Ordinal: 2})
+			d.Origin, f.Deleted = graph.LoggedSchemaOrigin, []string{graph.FactAltered}
 		}},
 		"dropped": {logged: true, other: func(d *graph.Delta) {
 			d.Origin, d.Content.Writes[0].Lifecycle = "atlas", graph.LifecycleDrop
@@ -40,6 +40,7 @@ func TestAppendChanges(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			r := start(t, vfs.NewMem(), "data", examining())
 			logs := func(minute int, edit func(*graph.Delta)) bool {
+				r.settle() // conclusions are logged too
 				d, before := listed(minute), r.node.Receipt()
 				if edit != nil {
 					edit(&d)
@@ -55,7 +56,6 @@ func TestAppendChanges(t *testing.T) {
 			if got := logs(3, c.next); got != c.logged {
 				t.Errorf("the second listing was logged: %v, want %v", got, c.logged)
 			}
-			r.settle()
 			if logs(4, c.next) {
 				t.Error("the third listing was logged")
 			}

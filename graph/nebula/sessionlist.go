@@ -9,7 +9,8 @@ import (
 	"headwater/graph/pebble"
 )
 
-// A sessionList has the IDs of sessions for each of Options.Addresses. It is stored as one JSON list, with a 0 between two graphds.
+// A sessionList has the IDs of sessions for each of Options.Addresses. It is stored as one JSON list,
+// with a 0 between two graphds.
 type sessionList [][]int64
 
 func (l sessionList) String() string {

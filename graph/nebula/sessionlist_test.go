@@ -20,5 +20,7 @@ func TestRestartEndsSessionsOpenedAfterTheLastBatch(t *testing.T) {
 	})
 
 	p.Reopen(t, 0)
-	waitFor(t, "the end of the session", func() bool { return p.server.Sessions() == len(p.store.e.pool.sessionIDs()[0]) })
+	waitFor(t, "the end of the session", func() bool {
+		return p.server.Sessions() == len(p.store.e.pool.sessionIDs()[0])
+	})
 }

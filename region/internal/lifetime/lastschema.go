@@ -11,12 +11,13 @@ import (
 	"headwater/graph/plan"
 )
 
-// preferLastSchema dates the facts of writers by their last write, if they disagree about the schema. A definition that is read again
-// has written nothing, and neither has a second source of one job.
+// preferLastSchema dates the facts of writers by their last write, if they disagree about the schema. A definition that
+// is read again has written nothing, and neither has a second source of one job.
 func (c *Conclusion) preferLastSchema(writers []*user) {
 	writers = slices.DeleteFunc(writers, func(u *user) bool { return len(u.lastWrite().columns) == 0 || u.defined })
-	if !slices.ContainsFunc(writers, func(u *user) bool { return u.job != writers[0].job }) ||
-		!slices.ContainsFunc(writers, func(u *user) bool { return !sameColumns(u.lastWrite().columns, writers[0].lastWrite().columns) }) {
+	isOtherJob := func(u *user) bool { return u.job != writers[0].job }
+	disagrees := func(u *user) bool { return !sameColumns(u.lastWrite().columns, writers[0].lastWrite().columns) }
+	if !slices.ContainsFunc(writers, isOtherJob) || !slices.ContainsFunc(writers, disagrees) {
 		return
 	}
 	for _, u := range writers {
@@ -46,8 +47,8 @@ func (c *Conclusion) dateAfter(u *user, rival, last int64) {
 	})
 }
 
-// lastLoggedAlteration returns when a query log has changed the columns, if that is the last schema it shows, or else 0.
-// Such a change outranks earlier descriptions. It may have failed, so one that is repeated afterwards needs a new date.
+// lastLoggedAlteration returns when a query log has changed the columns, if that is its last schema, or else 0.
+// Such a change outranks earlier descriptions. It may have failed, so one that is repeated after it needs a new date.
 func (t *timeline) lastLoggedAlteration() (at int64) {
 	for _, u := range t.users {
 		if u.record().Origin == graph.LoggedSchemaOrigin && u.last.isAltered {
@@ -60,8 +61,8 @@ func (t *timeline) lastLoggedAlteration() (at int64) {
 // describesState reports whether a user tells which columns the table has, and not what a job writes or a file intends.
 func (u *user) describesState() bool {
 	by := graph.AuthorityOf(u.record().Origin, u.kind)
-	isOfTable := u.record().Subject.Kind == graph.DataStoreKind
-	return len(u.last.columns) > 0 && (by == graph.ByState || by == graph.ByRun && isOfTable)
+	isDescription := by == graph.ByRun && u.record().Subject.Kind == graph.DataStoreKind
+	return len(u.last.columns) > 0 && (by == graph.ByState || isDescription)
 }
 
 // sameColumns compares names only, since each engine has its own words for types.
