@@ -135,7 +135,7 @@ func writeFile(t testing.TB, fs vfs.FS, name string, b []byte) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err = f.Write(b); err == nil {
+	if _, err = f.Write(slices.Clone(b)); err == nil { // a vfs.File may modify what it is given
 		err = f.Close()
 	}
 	if err != nil {
