@@ -28,7 +28,8 @@ var clusterFaults = []struct{ verb, daemon string }{
 const (
 	// A fault lasts for faultTime, which is longer than applying may stand still. The cluster then gets restTime.
 	maxStandstill, faultTime, restTime = 15 * time.Second, 20 * time.Second, 8 * time.Second
-	// In each tick a new job begins to read one of the hubs, and three of the first jobs switch to their other input.
+	// In each tick a new job begins to read one of the hubs, and the first three jobs may switch to a new input. An input
+	// that came back would make a variant, and stay in the lineage.
 	tickTime            = 100 * time.Millisecond
 	hubs, switchingJobs = 16, 3
 )
@@ -145,7 +146,7 @@ func faultTable(format string, n int) string {
 	return graph.Name{Kind: graph.DataStoreKind, Region: "local", Namespace: "faults", Name: fmt.Sprintf(format, n)}.ID().String()
 }
 
-// tickEvents returns the events of a tick. Job n reads a hub and one of two tables, and writes out_n.
+// tickEvents returns the events of a tick. Job n reads a hub and a table of its own, and writes out_n.
 func tickEvents(tick int) []byte {
 	at := time.Date(2026, 1, 1, 0, 0, tick, 0, time.UTC).Format(time.RFC3339)
 	var events []string
@@ -157,7 +158,7 @@ func tickEvents(tick int) []byte {
 		events = append(events, fmt.Sprintf(`{"eventType":"COMPLETE","eventTime":%q,"producer":"bench",`+
 			`"run":{"runId":"00000000-0000-4000-8000-%06d%06d"},"job":{"namespace":"faults","name":"job_%d"},`+
 			`"inputs":[{"namespace":"faults","name":"hub_%d"},{"namespace":"faults","name":"in_%[4]d_%[6]d"}],`+
-			`"outputs":[{"namespace":"faults","name":"out_%[4]d"}]}`, at, tick, i, job, job%hubs, tick/3%2))
+			`"outputs":[{"namespace":"faults","name":"out_%[4]d"}]}`, at, tick, i, job, job%hubs, tick/3))
 	}
 	return []byte("[" + strings.Join(events, ",") + "]")
 }
