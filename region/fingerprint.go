@@ -102,7 +102,7 @@ func (n *Node) findUnchanged(ctx context.Context, outlines []*graph.Delta, hashe
 		if !matches || n.names.AwaitsAlias(d.Subject) {
 			continue
 		}
-		matters, err := timeMatters(ctx, v, d)
+		matters, err := n.timeMatters(ctx, v, d, &stored.Contribution(keys[i]).Record)
 		if err != nil {
 			return err
 		}

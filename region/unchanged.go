@@ -3,7 +3,6 @@ package region
 import (
 	"context"
 	"errors"
-	"maps"
 	"slices"
 
 	"headwater/graph"
@@ -87,64 +86,20 @@ func (n *Node) confirmations(ctx context.Context, deltas []*graph.Delta) (_ map[
 	defer func() { err = errors.Join(err, v.Close()) }()
 
 	confirming := map[*graph.Delta]bool{}
-	var repeated []*graph.Delta // with a later time
 	for _, d := range deltas {
 		confirms, exact := stored.Confirms(d)
 		if confirms && !exact {
-			matters, err := timeMatters(ctx, v, d)
+			matters, err := n.timeMatters(ctx, v, d, &stored.Contribution(d.Key()).Record)
 			if err != nil {
 				return nil, err
 			}
-			confirms, repeated = !matters, append(repeated, d)
+			confirms = !matters
 		}
 		if confirms {
 			confirming[d] = true
 		}
 	}
-	correcting, err := corrections(ctx, v, stored, repeated)
-	if err != nil {
-		return nil, err
-	}
-	for _, d := range correcting {
-		delete(confirming, d)
-	}
 	return confirming, n.removeNewlyObserved(ctx, confirming)
-}
-
-// corrections returns those of some repeated descriptions whose tables a log has altered since their last report. They
-// show that the change has failed, or has been undone.
-func corrections(ctx context.Context, v view.View, stored *plan.State, deltas []*graph.Delta) ([]*graph.Delta, error) {
-	descriptions := map[graph.ID][]*graph.Delta{}
-	for _, d := range deltas {
-		if graph.AuthorityOf(d.Origin, d.Content.Facts.Kind) == graph.ByDefinition {
-			continue
-		}
-		for i := range d.Content.Writes {
-			if w := &d.Content.Writes[i]; len(w.Facts.Schema()) > 0 {
-				node, err := v.Resolve(ctx, w.Name.ID())
-				if err != nil {
-					return nil, err
-				}
-				descriptions[node] = append(descriptions[node], d)
-			}
-		}
-	}
-
-	var found []*graph.Delta
-	_, err := v.Nodes(ctx, slices.Collect(maps.Keys(descriptions)), view.WantReports, func(n view.Node) error {
-		for _, d := range descriptions[n.ID] {
-			runs := stored.Contribution(d.Key()).Record.Runs
-			altersLater := func(p view.ReportedFacts) bool {
-				isLogged := p.Contribution.Origin == graph.LoggedSchemaOrigin
-				return isLogged && p.Facts.IsAltered() && p.From > runs[len(runs)-1].Start
-			}
-			if slices.ContainsFunc(n.Reports.Facts, altersLater) {
-				found = append(found, d)
-			}
-		}
-		return nil
-	})
-	return found, err
 }
 
 // loadRecords returns a state with the records of some contributions. It modifies keys.
@@ -155,7 +110,7 @@ func (n *Node) loadRecords(ctx context.Context, keys []graph.Key) (*plan.State, 
 }
 
 // timeMatters reports whether a stored report has an effect if it is repeated with a later time.
-func timeMatters(ctx context.Context, v view.View, d *graph.Delta) (bool, error) {
+func (n *Node) timeMatters(ctx context.Context, v view.View, d *graph.Delta, stored *plan.Record) (bool, error) {
 	switch {
 	case d.Origin == "openlineage": // an event has its own time, which the history of writes and tests shows
 		return true, nil
@@ -178,5 +133,5 @@ func timeMatters(ctx context.Context, v view.View, d *graph.Delta) (bool, error)
 			}
 		}
 	}
-	return false, nil
+	return n.reconciler.AwaitsCorrection(ctx, v, stored)
 }

@@ -15,24 +15,26 @@ func TestAppendChanges(t *testing.T) {
 		d.Observed = []graph.Observation{{Name: d.Subject, Facets: []byte(`{"size":1}`), Partitions: []string{"p=1"}}}
 		return d
 	}
+	alter := func(d *graph.Delta) {
+		f := &d.Content.Writes[0].Facts
+		f.Columns = append(f.Columns, graph.Field{Path: "added", Ordinal: 2})
+		d.Origin, f.Deleted = graph.LoggedSchemaOrigin, []string{graph.FactAltered}
+	}
 	for name, c := range map[string]struct {
 		// other changes a report that arrives between two listings, and next the second listing.
-		other, next func(*graph.Delta)
-		logged      bool
+		other, next            func(*graph.Delta)
+		logged, hasFingerprint bool
 	}{
-		"unchanged":      {},
-		"other origin":   {other: func(d *graph.Delta) { d.Origin = "atlas" }},
-		"edited":         {next: func(d *graph.Delta) { d.Content.Writes[0].Facts.URL = "u" }, logged: true},
-		"new partition":  {next: func(d *graph.Delta) { d.Observed[0].Partitions[0] = "p=2" }, logged: true},
-		"overwritten":    {other: func(d *graph.Delta) { d.Content.Writes[0].Facts.URL = "u" }, logged: true},
-		"facet replaced": {other: func(d *graph.Delta) { d.Observed[0].Facets = []byte(`{"size":2}`) }, logged: true},
-		"withdrawn":      {other: func(d *graph.Delta) { d.State = graph.Deleting }, logged: true},
-		"retired":        {other: func(d *graph.Delta) { d.Task = graph.Retire }, logged: true},
-		"altered in a log": {logged: true, other: func(d *graph.Delta) {
-			f := &d.Content.Writes[0].Facts
-			f.Columns = append(f.Columns, graph.Field{Path: "added", Ordinal: 2})
-			d.Origin, f.Deleted = graph.LoggedSchemaOrigin, []string{graph.FactAltered}
-		}},
+		"unchanged":                            {},
+		"other origin":                         {other: func(d *graph.Delta) { d.Origin = "atlas" }},
+		"edited":                               {next: func(d *graph.Delta) { d.Content.Writes[0].Facts.URL = "u" }, logged: true},
+		"new partition":                        {next: func(d *graph.Delta) { d.Observed[0].Partitions[0] = "p=2" }, logged: true},
+		"overwritten":                          {other: func(d *graph.Delta) { d.Content.Writes[0].Facts.URL = "u" }, logged: true},
+		"facet replaced":                       {other: func(d *graph.Delta) { d.Observed[0].Facets = []byte(`{"size":2}`) }, logged: true},
+		"withdrawn":                            {other: func(d *graph.Delta) { d.State = graph.Deleting }, logged: true},
+		"retired":                              {other: func(d *graph.Delta) { d.Task = graph.Retire }, logged: true},
+		"altered in a log":                     {logged: true, other: alter},
+		"altered in a log, with a fingerprint": {logged: true, other: alter, hasFingerprint: true},
 		"dropped": {logged: true, other: func(d *graph.Delta) {
 			d.Origin, d.Content.Writes[0].Lifecycle = "atlas", graph.LifecycleDrop
 		}},
@@ -42,8 +44,16 @@ func TestAppendChanges(t *testing.T) {
 			logs := func(minute int, edit func(*graph.Delta)) bool {
 				r.settle() // conclusions are logged too
 				d, before := listed(minute), r.node.Receipt()
+				if c.hasFingerprint {
+					d.Observed = nil
+				}
 				if edit != nil {
 					edit(&d)
+				}
+				outline := d
+				outline.Content.Writes = []graph.Dataset{{Name: d.Subject}}
+				if r.node.Unchanged(t.Context(), []*graph.Delta{&outline}, []uint64{r.node.Fingerprint(d)})[0] {
+					return false
 				}
 				after, err := r.node.AppendChanges(t.Context(), [][]graph.Delta{{d}})
 				if err != nil {

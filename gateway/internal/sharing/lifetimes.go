@@ -66,7 +66,7 @@ func (s *Sharer) shareLifetimes(ctx context.Context, index *border.Index, names 
 func add(a, b shared.Lifetimes) shared.Lifetimes {
 	return shared.Lifetimes{
 		Earlier: slices.Concat(a.Earlier, b.Earlier), Snapshots: slices.Concat(a.Snapshots, b.Snapshots),
-		Table: cmp.Or(a.Table, b.Table),
+		Altered: max(a.Altered, b.Altered), Table: cmp.Or(a.Table, b.Table),
 	}
 }
 

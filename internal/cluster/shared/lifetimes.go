@@ -23,11 +23,16 @@ type Lifetimes struct {
 	Earlier []Earlier `json:",omitempty"`
 	// Snapshots are the times at which jobs that have run only once have read the name.
 	Snapshots []int64 `json:",omitempty"`
+	// Altered is when a query log has last changed the columns, or 0. A description that is repeated after that counts.
+	Altered int64 `json:",omitempty"`
 	// Table is the name that the region has for it, in an answer.
 	Table graph.Name `json:",omitzero"`
 	// HasLearned is set in an answer if the region has learned something about the name.
 	HasLearned bool `json:",omitempty"`
 }
+
+// IsEmpty reports whether nothing has been seen.
+func (l *Lifetimes) IsEmpty() bool { return len(l.Earlier)+len(l.Snapshots) == 0 && l.Altered == 0 }
 
 // An Earlier is a table or a column that a name has meant in [From, Until); see lifetime.Earlier.
 type Earlier struct {

@@ -160,7 +160,7 @@ func (t *timeline) needsOwnLineage(h view.NameHistory, o Options) (bool, error) 
 
 // bindUsers gives each user the bindings for the table and the columns that it means.
 func (c *Conclusion) bindUsers(t *timeline) {
-	replacements, altered := t.replacements(), t.lastLoggedAlteration()
+	replacements, altered := t.replacements(), max(t.lastLoggedAlteration(), t.elsewhere.Altered)
 	var writers []*user // of the present table
 	for _, u := range t.users {
 		if c.follow(t, u) {

@@ -25,6 +25,8 @@ type Summary struct {
 	Earlier []Earlier
 	// Snapshots are the times at which snapshots have read the name.
 	Snapshots []int64
+	// Altered is when a query log has changed the columns, if that is its last schema, or else 0.
+	Altered int64
 }
 
 // Summarize returns what the region's own reports say about a name.
@@ -59,7 +61,7 @@ func (t *timeline) summary() (s Summary) {
 			s.Snapshots = append(s.Snapshots, u.last.readAt)
 		}
 	}
-	s.Snapshots = slices.Compact(slices.Sorted(slices.Values(s.Snapshots)))
+	s.Snapshots, s.Altered = slices.Compact(slices.Sorted(slices.Values(s.Snapshots))), t.lastLoggedAlteration()
 	return s
 }
 

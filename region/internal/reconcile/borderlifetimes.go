@@ -44,6 +44,7 @@ func (l *lifetimes) learnedAbout(names []graph.ID) (s lifetime.Summary) {
 			s.Earlier = append(s.Earlier, lifetime.Earlier(e))
 		}
 		s.Snapshots = append(s.Snapshots, l.elsewhere[name].Snapshots...)
+		s.Altered = max(s.Altered, l.elsewhere[name].Altered)
 	}
 	return s
 }
@@ -71,7 +72,8 @@ func (r *Reconciler) Lifetimes(ctx context.Context, names []graph.ID, all bool) 
 			if err != nil && !errors.Is(err, view.ErrNoHistory) && !fault.IsDamaged(err) {
 				return err
 			}
-			if isReused := own.HasLearned || len(own.Earlier) > 0; isReused || all && len(own.Snapshots) > 0 {
+			isReused := own.HasLearned || len(own.Earlier) > 0 || own.Altered > 0
+			if isReused || all && len(own.Snapshots) > 0 {
 				found = append(found, own)
 			}
 		}
@@ -84,7 +86,7 @@ func (r *Reconciler) Lifetimes(ctx context.Context, names []graph.ID, all bool) 
 // to have reused.
 func (x *examination) summarize(ctx context.Context, name graph.ID, always bool) (own shared.Lifetimes, err error) {
 	learned := x.learnedAbout([]graph.ID{name})
-	own = shared.Lifetimes{Name: name, HasLearned: len(learned.Earlier)+len(learned.Snapshots) > 0}
+	own = shared.Lifetimes{Name: name, HasLearned: len(learned.Earlier)+len(learned.Snapshots) > 0 || learned.Altered > 0}
 	if !always && !own.HasLearned {
 		if may, err := x.mayBeReused(ctx, name); !may || err != nil {
 			return own, err
@@ -98,12 +100,12 @@ func (x *examination) summarize(ctx context.Context, name graph.ID, always bool)
 	for _, e := range s.Earlier {
 		own.Earlier = append(own.Earlier, shared.Earlier(e))
 	}
-	own.Table, own.Snapshots = h.Name, s.Snapshots
+	own.Table, own.Snapshots, own.Altered = h.Name, s.Snapshots, s.Altered
 	return own, err
 }
 
-// mayBeReused reports whether a name has been dropped, or has several writers, or one that has changed what it writes.
-// Unlike isContested, it does not depend on an examination that may be pending.
+// mayBeReused reports whether a name has been dropped, or has a logged schema, several writers, or one that has changed
+// what it writes. Unlike isContested, it does not depend on an examination that may be pending.
 func (x *examination) mayBeReused(ctx context.Context, name graph.ID) (may bool, err error) {
 	if may, err = x.matters(ctx, x.view, item{name, newWriter}); may || err != nil {
 		return may, err
@@ -116,7 +118,7 @@ func (x *examination) mayBeReused(ctx context.Context, name graph.ID) (may bool,
 		if err := view.StoredHeads(ctx, x.view, k.Subject, func(r *plan.Record) error {
 			isLogged := graph.System(r.Origin) == "querylog"
 			isRedefined := isLogged && hasSeveralContents(r)
-			may = may || len(r.Bindings) > 0 || isRedefined
+			may = may || len(r.Bindings) > 0 || isRedefined || r.Origin == graph.LoggedSchemaOrigin
 			return nil
 		}); may || err != nil {
 			return may, err
@@ -134,7 +136,8 @@ func (r *Reconciler) LearnLifetimes(lessons []shared.Lifetimes, store func(log.D
 	l.mu.Lock()
 	lessons = slices.DeleteFunc(lessons, func(next shared.Lifetimes) bool {
 		known := l.elsewhere[next.Name]
-		return slices.Equal(known.Earlier, next.Earlier) && slices.Equal(known.Snapshots, next.Snapshots)
+		isKnown := slices.Equal(known.Earlier, next.Earlier) && slices.Equal(known.Snapshots, next.Snapshots)
+		return isKnown && known.Altered == next.Altered
 	})
 	l.mu.Unlock()
 	if len(lessons) == 0 {
@@ -144,7 +147,7 @@ func (r *Reconciler) LearnLifetimes(lessons []shared.Lifetimes, store func(log.D
 	d := log.Delivery{State: r.options.Log.BeginBeside()}
 	for _, next := range lessons {
 		var value []byte
-		if len(next.Earlier)+len(next.Snapshots) > 0 {
+		if !next.IsEmpty() {
 			value, _ = json.Marshal(next) // it has only names and numbers
 		}
 		d.State.Set(elsewherePrefix+next.Name.String(), value)
@@ -156,7 +159,7 @@ func (r *Reconciler) LearnLifetimes(lessons []shared.Lifetimes, store func(log.D
 	for _, next := range lessons {
 		l.mu.Lock()
 		l.elsewhere[next.Name] = next
-		if len(next.Earlier)+len(next.Snapshots) == 0 {
+		if next.IsEmpty() {
 			delete(l.elsewhere, next.Name)
 		}
 		l.mu.Unlock()
