@@ -17,11 +17,11 @@ const (
 	Known     Share = 64 << 20  // names that the graph's writer knows to be stored
 	Log       Share = 160 << 20 // the log's block cache and its newest entries
 	LogState  Share = 32 << 20  // values that the log's transactions have read
-	Histories Share = 192 << 20 // run histories
+	Histories Share = 176 << 20 // run histories
 	RunSums   Share = 64 << 20  // what the runs of each job have cost
 
 	// Intake.
-	Statements Share = 128 << 20 // analyzed statements from query logs
+	Statements Share = 112 << 20 // analyzed statements from query logs
 	LogTables  Share = 64 << 20  // the tables that those statements use
 	Sessions   Share = 16 << 20  // parsed statements from traces
 	Coverage   Share = 16 << 20  // which outputs of an event its SQL explains
@@ -34,10 +34,11 @@ const (
 	Expressions    Share = 32 << 20 // the expressions of edges
 	Operators      Share = 32 << 20 // the operators of edges
 	Contributors   Share = 8 << 20  // where these two have the details of each contribution
+	Columns        Share = 32 << 20 // the columns of answers, as JSON
 
 	// Total is the budget of a region, which has more caches than a gateway.
 	Total = Blocks + Facts + Known + Log + LogState + Histories + RunSums + Statements + LogTables + Sessions +
-		Coverage + Timelines + Answers + Summaries + Expressions + Operators + Contributors
+		Coverage + Timelines + Answers + Summaries + Expressions + Operators + Contributors + Columns
 )
 
 const (

@@ -262,15 +262,16 @@ type api struct {
 	// checkInterval is the constant, except in tests.
 	checkInterval time.Duration
 
-	details   detailsCache
-	curations curationCache
-	backlogs  backlogChecks
-	memory    sync.Pool // of *requestMemory
+	details     detailsCache
+	fieldCaches graphql.Cache[*fieldCache]
+	curations   curationCache
+	backlogs    backlogChecks
+	memory      sync.Pool // of *requestMemory
 }
 
 func newAPI(o Options, walk walkFunc) *api {
 	a := &api{options: o, walk: walk, checkInterval: checkInterval, large: newAdmission(o.Concurrency), small: newAdmission(smallPerLarge * o.Concurrency)}
-	a.settings = settingsFrom(&o)
+	a.settings, a.fieldCaches = settingsFrom(&o), lru.New[*fieldCache](maxFieldCaches)
 	a.memory.New = func() any { return &requestMemory{} }
 	schema := costedSchema{NewExecutableSchema(Config{Resolvers: a})}
 	srv := handler.New(schema)

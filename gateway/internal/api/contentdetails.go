@@ -104,7 +104,7 @@ func eachAlias(edge *walk.Edge, fromAliases, toAliases []graph.ID, f func(flowEn
 	}
 }
 
-// A detailsCache caches the details of edges that are expensive to compute.
+// A detailsCache caches the details of edges and nodes that are expensive to compute.
 type detailsCache struct {
 	// The key of contents is an address, because views share the contents that did not change. The weak pointer neither
 	// keeps a content in memory nor equals that of a later content at the same address.
@@ -114,6 +114,7 @@ type detailsCache struct {
 	// lastSchemasID is the last tracedFlows.schemasID that was given out.
 	lastSchemasID atomic.Uint64
 	contributors  memory.Cache[graph.Key, *knownContributor]
+	columns       memory.Cache[columnKey, encodedColumn]
 }
 
 // get returns the details in a content, or nil if it has none.

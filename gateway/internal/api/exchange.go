@@ -27,7 +27,7 @@ func (s *session) Execute(ctx context.Context, r transport.Request, op *graphql.
 		s.releaseWaiters = done
 	}
 
-	s.splice = true
+	s.splice, s.fieldCache = true, fieldCacheOf(ctx, s.fieldCaches, op)
 	result := run()
 	response := transport.NewResponse(result, s.parts...)
 	if s.overloaded {

@@ -77,7 +77,26 @@ func writeChecked[T, V any](ctx context.Context, f graphql.CollectedField, get f
 func writeBuffered[T any](f graphql.CollectedField, get func(T, *nodeBuffer) node,
 	write func(*jsonWriter, node)) fieldWriter[T] {
 	buffer := new(nodeBuffer)
-	return writeField(f, func(object T) node { return get(object, buffer) }, write)
+	writeNode := writeField(f, func(object T) node { return get(object, buffer) }, write)
+	if _, caches := any(*new(T)).(cachingObject); !caches {
+		return writeNode
+	}
+	return func(w *jsonWriter, object T) {
+		cache, start := any(object).(cachingObject), len(w.buf)
+		if json := cache.cachedJSON(); json != "" {
+			w.raw(json)
+			return
+		}
+		writeNode(w, object)
+		cache.cacheJSON(w.buf[start:])
+	}
+}
+
+// A cachingObject may have the JSON of its node from an earlier answer.
+type cachingObject interface {
+	// cachedJSON returns it, or an empty string. In that case cacheJSON is called with what has been written.
+	cachedJSON() string
+	cacheJSON(json []byte)
 }
 
 // orNull returns a writer that writes null where write fails.

@@ -20,6 +20,7 @@ type lineage struct {
 	Roots       []node
 	answerNodes []walk.AnswerNode
 	nodeList    *nodeList // of the answer nodes
+	columns     *answerColumns
 	edgeList    *edgeList
 	Complete    bool
 	Doubts      []*Doubt
@@ -37,8 +38,8 @@ func (l *lineage) Nodes() []lineageNode { return collect(l.nodes()) }
 // nodes yields the nodes. Each is valid until the next one.
 func (l *lineage) nodes() iter.Seq[*lineageNode] {
 	return func(yield func(*lineageNode) bool) {
-		n := &lineageNode{list: l.nodeList}
-		for _, n.AnswerNode = range l.answerNodes {
+		n := &lineageNode{list: l.nodeList, columns: l.columns}
+		for n.index, n.AnswerNode = range l.answerNodes {
 			if !yield(n) {
 				return
 			}
@@ -62,7 +63,9 @@ func collect[T any](values iter.Seq[*T]) []T {
 
 // A lineageNode implements the GraphQL type LineageNode.
 type lineageNode struct {
-	list *nodeList
+	list    *nodeList
+	columns *answerColumns
+	index   int // in the answer
 	walk.AnswerNode
 }
 
@@ -77,6 +80,12 @@ type nodeBuffer struct {
 
 // node builds the node in b, where it is valid until the next call.
 func (n *lineageNode) node(b *nodeBuffer) node { return b.typed.set(n.list.get(n.ID, &b.node)) }
+
+// cachedJSON implements cachingObject.
+func (n *lineageNode) cachedJSON() string { return n.columns.json(n.index) }
+
+// cacheJSON implements cachingObject.
+func (n *lineageNode) cacheJSON(json []byte) { n.columns.keep(n.list, n.ID, json) }
 
 // Upstream implements the GraphQL field LineageNode.upstream.
 func (n *lineageNode) Upstream() *int { return distance(n.AnswerNode.Upstream) }
@@ -254,9 +263,15 @@ func (l *lineage) loadDetails(ctx context.Context, s *session, v *sharedView, an
 	defer cancel()
 	sel := selected(ctx)
 	roots := append([]graph.ID{answer.Root}, answer.OtherRoots...)
+	if each := sel.at("nodes", "node"); granularity == graph.Columns && !sel.has("groups") {
+		l.columns = newAnswerColumns(s, v, each)
+		l.columns.find(ctx, s, v, answer.Nodes, each.has("tags"))
+	}
 	ids := s.memory.allocIDs(len(answer.Nodes) + len(roots))
-	for _, n := range answer.Nodes {
-		ids = append(ids, n.ID)
+	for i, n := range answer.Nodes {
+		if l.columns.json(i) == "" {
+			ids = append(ids, n.ID)
+		}
 	}
 	for _, root := range roots {
 		if !slices.Contains(ids, root) { // a root is on one page only

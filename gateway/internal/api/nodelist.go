@@ -85,6 +85,9 @@ func newNodeList(ctx context.Context, s *session, v *sharedView, sel selection, 
 	if len(extra) > 0 {
 		want &^= view.WantBrief
 	}
+	if !slices.ContainsFunc(ids, func(id graph.ID) bool { return !id.IsColumn() }) { // only extra nodes would have these
+		want &^= view.WantObserved | view.WantPartitions
+	}
 	var gaps []view.Gap
 	if len(needed) > 0 {
 		nodes := s.memory.allocNodes(len(needed))

@@ -30,7 +30,7 @@ type fieldWriter[T any] func(w *jsonWriter, object T)
 // the writer of one of its fields. The writer can be used until the field of Query that ctx belongs to is done.
 func newObjectWriter[T any](ctx context.Context, selected ast.SelectionSet, types []string,
 	field func(context.Context, graphql.CollectedField) fieldWriter[T]) objectWriter[T] {
-	fields := graphql.CollectFields(graphql.GetOperationContext(ctx), selected, types)
+	fields := collectorOf(ctx).collect(selected, types)
 	object := make(objectWriter[T], 0, len(fields))
 	for i, f := range fields {
 		if slices.ContainsFunc(fields[:i], func(o graphql.CollectedField) bool { return o.Alias == f.Alias }) {

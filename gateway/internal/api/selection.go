@@ -14,20 +14,19 @@ import (
 // resolvers what to load. It ignores the type conditions of fragments, so in a list of several types it can contain
 // more fields than one object needs, but never fewer.
 type selection struct {
-	op   *graphql.OperationContext
+	collector
 	sets []ast.SelectionSet
 }
 
 // selected returns what is selected of the value of the current field.
 func selected(ctx context.Context) selection {
-	return selection{op: graphql.GetOperationContext(ctx),
-		sets: []ast.SelectionSet{graphql.GetFieldContext(ctx).Field.Selections}}
+	return selection{collectorOf(ctx), []ast.SelectionSet{graphql.GetFieldContext(ctx).Field.Selections}}
 }
 
 // contains reports whether f returns true for one of the selected fields.
 func (s selection) contains(f func(graphql.CollectedField) bool) bool {
 	for _, set := range s.sets {
-		if slices.ContainsFunc(graphql.CollectFields(s.op, set, nil), f) {
+		if slices.ContainsFunc(s.collect(set, nil), f) {
 			return true
 		}
 	}
@@ -42,7 +41,7 @@ func (s selection) has(names ...string) bool {
 // hasAtAnyDepth reports whether a field is selected here, or anywhere below.
 func (s selection) hasAtAnyDepth(name string) bool {
 	return s.contains(func(f graphql.CollectedField) bool {
-		return f.Name == name || len(f.Selections) > 0 && selection{s.op, []ast.SelectionSet{f.Selections}}.hasAtAnyDepth(name)
+		return f.Name == name || len(f.Selections) > 0 && selection{s.collector, []ast.SelectionSet{f.Selections}}.hasAtAnyDepth(name)
 	})
 }
 
@@ -54,9 +53,9 @@ func (s selection) hasOtherThan(names ...string) bool {
 // at returns what is selected at the end of a path of fields.
 func (s selection) at(path ...string) selection {
 	for _, name := range path {
-		next := selection{op: s.op}
+		next := selection{collector: s.collector}
 		for _, set := range s.sets {
-			for _, f := range graphql.CollectFields(s.op, set, nil) {
+			for _, f := range s.collect(set, nil) {
 				if f.Name == name && len(f.Selections) > 0 {
 					next.sets = append(next.sets, f.Selections)
 				}
@@ -72,7 +71,7 @@ func (s selection) elements() selection { return s.at("nodes").union(s.at("edges
 
 // union returns what s or o selects.
 func (s selection) union(o selection) selection {
-	return selection{op: s.op, sets: slices.Concat(s.sets, o.sets)}
+	return selection{s.collector, slices.Concat(s.sets, o.sets)}
 }
 
 // columnFields are the fields of a data store that need all its columns, also those that only flows refer to.

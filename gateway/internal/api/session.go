@@ -14,6 +14,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/99designs/gqlgen/graphql"
+
 	"headwater/analysis/tags"
 	"headwater/gateway/internal/transport"
 	"headwater/gateway/policy"
@@ -35,9 +37,12 @@ type session struct {
 	backlogs *backlogChecks
 	details  *detailsCache
 	memory   *requestMemory
-	arrived  time.Time
-	deadline time.Time // for reading
-	client   string    // see clientOf
+	// fieldCache is one of fieldCaches, or nil. Execute sets it.
+	fieldCaches graphql.Cache[*fieldCache]
+	fieldCache  *fieldCache
+	arrived     time.Time
+	deadline    time.Time // for reading
+	client      string    // see clientOf
 	// denied has the restricted tags that the client may not see; see restrict.
 	denied []string
 	// fields has an element for each field of Query that is being resolved.
@@ -72,7 +77,7 @@ func (a *api) newSession(memory *requestMemory) *session {
 	o, now := &a.options, time.Now()
 	s := &session{options: a.settings, sources: o, allSources: o, details: &a.details, small: a.small, backlogs: &a.backlogs,
 		memory: memory, arrived: now, deadline: now.Add(o.Timeout), views: map[string]*sharedView{}, fields: make(chan struct{}, maxFields),
-		curation: a.curations.get(o.Catalog, now), tagIndex: o.Tags.Current()}
+		curation: a.curations.get(o.Catalog, now), tagIndex: o.Tags.Current(), fieldCaches: a.fieldCaches}
 	if o.ReadIndex != nil {
 		s.readIndex = o.ReadIndex.Begin()
 	}
