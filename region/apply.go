@@ -86,6 +86,7 @@ func (n *Node) apply(ctx context.Context) error {
 		if last >= from {
 			wait = always // there are entries, so this does not block
 		}
+		n.yieldToBurst(ctx, from)
 		most := batchEntries
 		if w.throttled = n.throttled(); w.throttled {
 			most = throttledEntries

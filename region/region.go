@@ -75,6 +75,7 @@ type Node struct {
 
 	inFlight  atomic.Int64
 	lastQuery atomic.Int64 // when a view was last opened, in nanoseconds since 1970
+	awaiting  atomic.Int64 // counts the calls of WaitApplied in progress
 	free      freeSpace
 	listings  listings
 	touched   touched.Log
@@ -195,6 +196,8 @@ func (n *Node) WaitApplied(ctx context.Context, r ingest.Receipt) error {
 	if err := n.log.Check(r.LogPosition); err != nil {
 		return err
 	}
+	n.awaiting.Add(1)
+	defer n.awaiting.Add(-1)
 	for {
 		n.mu.Lock()
 		applied, moved, finished := n.applied.Position, n.moved, n.finished

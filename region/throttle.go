@@ -17,9 +17,12 @@ const (
 // hasFewCores reports whether the process has few cores. In a container that is its quota, whatever the host has.
 func hasFewCores() bool { return runtime.GOMAXPROCS(0) <= fewCores }
 
+// isQueried reports whether a query has just arrived.
+func (n *Node) isQueried() bool { return time.Since(time.Unix(0, n.lastQuery.Load())) <= recentQuery }
+
 // throttled reports whether applying should leave room for queries.
 func (n *Node) throttled() bool {
-	if !hasFewCores() || time.Since(time.Unix(0, n.lastQuery.Load())) > recentQuery {
+	if !hasFewCores() || !n.isQueried() {
 		return false
 	}
 	_, last := n.log.Bounds()

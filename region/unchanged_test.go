@@ -25,16 +25,18 @@ func TestAppendChanges(t *testing.T) {
 		other, next            func(*graph.Delta)
 		logged, hasFingerprint bool
 	}{
-		"unchanged":                            {},
-		"other origin":                         {other: func(d *graph.Delta) { d.Origin = "atlas" }},
-		"edited":                               {next: func(d *graph.Delta) { d.Content.Writes[0].Facts.URL = "u" }, logged: true},
-		"new partition":                        {next: func(d *graph.Delta) { d.Observed[0].Partitions[0] = "p=2" }, logged: true},
-		"overwritten":                          {other: func(d *graph.Delta) { d.Content.Writes[0].Facts.URL = "u" }, logged: true},
-		"facet replaced":                       {other: func(d *graph.Delta) { d.Observed[0].Facets = []byte(`{"size":2}`) }, logged: true},
-		"withdrawn":                            {other: func(d *graph.Delta) { d.State = graph.Deleting }, logged: true},
-		"retired":                              {other: func(d *graph.Delta) { d.Task = graph.Retire }, logged: true},
+		"unchanged":      {},
+		"other origin":   {other: func(d *graph.Delta) { d.Origin = "atlas" }},
+		"edited":         {next: func(d *graph.Delta) { d.Content.Writes[0].Facts.URL = "u" }, logged: true},
+		"new partition":  {next: func(d *graph.Delta) { d.Observed[0].Partitions[0] = "p=2" }, logged: true},
+		"overwritten":    {other: func(d *graph.Delta) { d.Content.Writes[0].Facts.URL = "u" }, logged: true},
+		"facet replaced": {other: func(d *graph.Delta) { d.Observed[0].Facets = []byte(`{"size":2}`) }, logged: true},
+		"withdrawn":      {other: func(d *graph.Delta) { d.State = graph.Deleting }, logged: true},
+		"retired":        {other: func(d *graph.Delta) { d.Task = graph.Retire }, logged: true},
+
 		"altered in a log":                     {logged: true, other: alter},
 		"altered in a log, with a fingerprint": {logged: true, other: alter, hasFingerprint: true},
+
 		"dropped": {logged: true, other: func(d *graph.Delta) {
 			d.Origin, d.Content.Writes[0].Lifecycle = "atlas", graph.LifecycleDrop
 		}},

@@ -182,6 +182,7 @@ var layout = map[string][]string{
 	"internal/retry":                {},
 	"internal/cluster/call":         {},
 	"internal/cachefile":            {},
+	"internal/cputime":              {},
 	"gateway/internal/crossaliases": {"graph", "graph/plan", "graph/view", "internal/cluster/shared"},
 	"gateway/internal/crossjobs":    {"gateway/border", "graph", "graph/plan", "graph/view", "internal/jobs", "internal/cluster/shared"},
 	"internal/cluster/readindex":    {"graph/view", "internal/cluster/call", "internal/cluster/touched"},
@@ -228,7 +229,7 @@ var layout = map[string][]string{
 	"internal/identity/environment": {"graph"},
 
 	// A region.
-	"region":                    {"internal/service/fresh", "internal/cluster/readindex", "graph", "graph/plan", "graph/view", "ingest", "ingest/declared", "ingest/naming", "ingest/redact", "internal/arrival", "internal/bounds", "internal/cluster/call", "internal/cluster/shared", "internal/cluster/touched", "internal/cluster/undo", "internal/doubt", "internal/identity/dated", "internal/retry", "internal/service/scrub", "region/bus", "region/internal/derivation", "region/internal/fault", "region/internal/forget", "region/internal/index", "region/internal/journal", "region/internal/kepttags", "region/internal/leads", "region/internal/learning", "region/internal/namer", "region/internal/reconcile", "region/internal/retract", "region/log"},
+	"region":                    {"internal/service/fresh", "internal/cluster/readindex", "graph", "graph/plan", "graph/view", "ingest", "ingest/declared", "ingest/naming", "ingest/redact", "internal/arrival", "internal/bounds", "internal/cluster/call", "internal/cluster/shared", "internal/cluster/touched", "internal/cluster/undo", "internal/cputime", "internal/doubt", "internal/identity/dated", "internal/retry", "internal/service/scrub", "region/bus", "region/internal/derivation", "region/internal/fault", "region/internal/forget", "region/internal/index", "region/internal/journal", "region/internal/kepttags", "region/internal/leads", "region/internal/learning", "region/internal/namer", "region/internal/reconcile", "region/internal/retract", "region/log"},
 	"region/internal/reconcile": {"internal/service/fresh", "graph", "graph/plan", "graph/view", "ingest/declared", "internal/cluster/shared", "internal/doubt", "internal/identity/dated", "internal/identity/reported", "internal/jobs", "internal/jobs/calendar", "internal/jobs/skipped", "internal/jobs/variation", "internal/retry", "region/internal/activity", "region/internal/fault", "region/internal/index", "region/internal/variants", "region/internal/lifetime", "region/log"},
 	"region/internal/lifetime":  {"internal/jobs", "internal/identity/earlier", "ingest/sql", "graph", "graph/plan", "graph/view"},
 	"region/lifetime":           {"graph", "graph/view", "region/internal/lifetime"},

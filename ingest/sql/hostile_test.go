@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"headwater/internal/problem"
+	"headwater/internal/cputime"
 	"headwater/internal/testkit/longtest"
 )
 
@@ -22,9 +23,9 @@ func analyzeWithin(t *testing.T, limit time.Duration, q string, o Options) *Anal
 	var a *Analysis
 	best := time.Hour
 	for range 3 {
-		start := longtest.ProcessorTime()
+		start := cputime.Used()
 		a = Analyze(q, o)
-		if best = min(best, longtest.ProcessorTime()-start); best <= limit {
+		if best = min(best, cputime.Used()-start); best <= limit {
 			break
 		}
 	}
@@ -272,9 +273,9 @@ func FuzzAnalyze(f *testing.F) {
 	}
 	known := testCatalog{"t": {"a", "b", "b.c"}, "s": {"a", "x"}}
 	f.Fuzz(func(t *testing.T, q string, d uint8) {
-		start := longtest.ProcessorTime()
+		start := cputime.Used()
 		a := Analyze(q, Options{Dialect: dialects[int(d)%len(dialects)], Catalog: known})
-		if took := longtest.ProcessorTime() - start; took > 2*time.Second {
+		if took := cputime.Used() - start; took > 2*time.Second {
 			t.Errorf("took %s", took)
 		}
 		for _, u := range a.Unresolved {

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"headwater/internal/testkit/longtest"
+	"headwater/internal/cputime"
 )
 
 // A recorder is a Host that knows the program run, and records its arguments and the problems.
@@ -173,9 +173,9 @@ func FuzzRun(f *testing.F) {
 		}
 	}
 	f.Fuzz(func(t *testing.T, script string) {
-		start := longtest.ProcessorTime()
+		start := cputime.Used()
 		evaluate(script)
-		if took := longtest.ProcessorTime() - start; took > 20*time.Second {
+		if took := cputime.Used() - start; took > 20*time.Second {
 			t.Errorf("it took %v", took)
 		}
 	})

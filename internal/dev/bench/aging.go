@@ -20,6 +20,7 @@ import (
 	"headwater/graph/pebble/disk"
 	"headwater/ingest"
 	"headwater/ingest/runs"
+	"headwater/internal/cputime"
 	"headwater/internal/testkit/simyear"
 	"headwater/server"
 )
@@ -86,7 +87,7 @@ func (r *suite) age(ctx context.Context, jobs, days int) (costs agingCosts, err 
 			r.log("%d jobs, day %d", jobs, day)
 		}
 		if day == days-timedDays {
-			began = processorTime()
+			began = cputime.Used()
 		}
 		if err := p.passDay(ctx); err != nil {
 			return costs, err
@@ -127,7 +128,7 @@ func heapWithoutPebble() (mib float64) {
 }
 
 func millisecondsSince(began time.Duration) float64 {
-	return (processorTime() - began).Seconds() * 1000
+	return (cputime.Used() - began).Seconds() * 1000
 }
 
 // start starts a server whose own clock expires nothing of the simulated year.
@@ -241,7 +242,7 @@ func (p *agingPlatform) timeQueries(ctx context.Context, rounds int) (float64, e
 
 	best := math.Inf(1)
 	for range rounds {
-		began := processorTime()
+		began := cputime.Used()
 		for i := range queries {
 			query := fmt.Sprintf(format, simyear.Namespace, tables[i*len(tables)/queries])
 			if err := c.ask(ctx, query, nil, new(any)); err != nil {
@@ -273,7 +274,7 @@ func (p *agingPlatform) restart(ctx context.Context, rounds int) (size, start fl
 		}
 		size = float64(dataSize(p.dir)) / (1 << 20)
 		runtime.GC()
-		began := processorTime()
+		began := cputime.Used()
 		if err := p.start(); err != nil {
 			return 0, 0, err
 		}

@@ -86,7 +86,8 @@ func (r *Reconciler) Lifetimes(ctx context.Context, names []graph.ID, all bool) 
 // to have reused.
 func (x *examination) summarize(ctx context.Context, name graph.ID, always bool) (own shared.Lifetimes, err error) {
 	learned := x.learnedAbout([]graph.ID{name})
-	own = shared.Lifetimes{Name: name, HasLearned: len(learned.Earlier)+len(learned.Snapshots) > 0 || learned.Altered > 0}
+	own = shared.Lifetimes{Name: name, HasLearned: len(learned.Earlier)+len(learned.Snapshots) > 0}
+	own.HasLearned = own.HasLearned || learned.Altered > 0
 	if !always && !own.HasLearned {
 		if may, err := x.mayBeReused(ctx, name); !may || err != nil {
 			return own, err
@@ -117,8 +118,8 @@ func (x *examination) mayBeReused(ctx context.Context, name graph.ID) (may bool,
 	for k := range state.Writers(name) {
 		if err := view.StoredHeads(ctx, x.view, k.Subject, func(r *plan.Record) error {
 			isLogged := graph.System(r.Origin) == "querylog"
-			isRedefined := isLogged && hasSeveralContents(r)
-			may = may || len(r.Bindings) > 0 || isRedefined || r.Origin == graph.LoggedSchemaOrigin
+			isRedefined := isLogged && hasSeveralContents(r) || r.Origin == graph.LoggedSchemaOrigin
+			may = may || len(r.Bindings) > 0 || isRedefined
 			return nil
 		}); may || err != nil {
 			return may, err
