@@ -86,7 +86,9 @@ func (n *Node) apply(ctx context.Context) error {
 		if last >= from {
 			wait = always // there are entries, so this does not block
 		}
-		n.yieldToBurst(ctx, from)
+		if w.mostlyChanges {
+			n.yieldToBurst(ctx, from)
+		}
 		most := batchEntries
 		if w.throttled = n.throttled(); w.throttled {
 			most = throttledEntries
@@ -125,6 +127,8 @@ type pendingWrite struct {
 	state     *plan.State
 	batches   int
 	throttled bool
+	// mostlyChanges is set if most deltas of the batch have changed the graph.
+	mostlyChanges bool
 }
 
 // wait waits until the batch has been written.
@@ -166,6 +170,7 @@ func (n *Node) planNext(ctx context.Context, w *pendingWrite, entries []log.Entr
 		return err
 	}
 	w.batches++
+	w.mostlyChanges = len(b.Changes) > b.unchanged
 	before := w.mark
 	w.mark, w.cursor, w.done = b.Mark, b.cursor, make(chan error, 1)
 	go func(done chan<- error) {

@@ -11,6 +11,9 @@ import (
 
 // A sender waits for its acknowledgement, and seldom for more. So while a burst of events keeps a machine with few
 // cores busy, applying leaves them to intake. That changes the order of the work, and not its amount.
+//
+// Runs that change nothing get no pause. They are applied about as fast as they arrive, and a pause would leave a core
+// idle afterwards.
 const (
 	// burstTick is how often applying looks whether the burst goes on.
 	burstTick = 50 * time.Millisecond
