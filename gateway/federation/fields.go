@@ -63,7 +63,7 @@ func (w readingAhead) Nodes(
 ) ([]view.Gap, error) {
 	w.mu.Lock()
 	var ahead []graph.ID
-	if len(w.detailRequests(ids, want)) > 0 {
+	if len(w.detailRequests(ids, want, want)) > 0 {
 		n := min(len(w.walkedStores), maxReadAhead)
 		ahead, w.walkedStores = slices.Concat(ids, w.walkedStores[:n]), w.walkedStores[n:]
 	}

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"headwater/gateway/internal/readahead"
 	"headwater/graph"
 	"headwater/graph/view"
 	"headwater/graph/walk"
@@ -34,7 +35,7 @@ func (v *federatedView) storedNodes(
 		var contested []graph.ID
 		var requests map[*region]*walk.PartialRequest
 		if nodes, contested, gaps, pending = v.describe(ids, want, rounds < maxDetailRounds); nodes == nil {
-			requests = v.detailRequests(ids, want)
+			requests = v.detailRequests(ids, want, readahead.Parts(ctx, ids, want))
 		}
 		v.mu.Unlock()
 		switch {
@@ -69,8 +70,9 @@ func (v *federatedView) storedNodes(
 }
 
 // detailRequests returns a request for each region that has some of the nodes and has not sent their details, unless
-// they are in flight. If a node is the root of the expected walk the request includes that.
-func (v *federatedView) detailRequests(ids []graph.ID, want view.Want) map[*region]*walk.PartialRequest {
+// they are in flight. It asks for ahead, which covers want. If a node is the root of the expected walk the request
+// includes that.
+func (v *federatedView) detailRequests(ids []graph.ID, want, ahead view.Want) map[*region]*walk.PartialRequest {
 	requests := map[*region]*walk.PartialRequest{}
 	requested := map[*regionNode]bool{}
 	roots := map[graph.ID]bool{}
@@ -92,7 +94,7 @@ func (v *federatedView) detailRequests(ids []graph.ID, want view.Want) map[*regi
 			requested[n] = true
 			req := requests[n.region]
 			if req == nil {
-				req = &walk.PartialRequest{Details: true, Want: want}
+				req = &walk.PartialRequest{Details: true, Want: ahead}
 				requests[n.region] = req
 			}
 			if roots[node.id] && req.Root.IsZero() && !v.baseNode(n).resolved {

@@ -48,6 +48,9 @@ func (v *View) Nodes(ctx context.Context, ids []graph.ID, want view.Want, emit f
 				n.Column = &graph.Field{Path: n.Column.Path, Type: n.Column.Type, Ordinal: n.Column.Ordinal}
 			}
 		}
+		if want&view.WantObserved == 0 { // searching them for secrets would take reads
+			n.Observed = nil
+		}
 		n.Observed = withoutDependents(withoutTestReads(n.Observed))
 		n.Stamp = 0 // this view may withhold a part of the contributions
 		if !v.hides(n.ID) && (anyText(n, func(text string) bool { return text != "" }) || len(n.Declared) > 0 || v.hasHiddenColumns(n.ID.Base()) ||

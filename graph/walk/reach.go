@@ -31,6 +31,8 @@ const (
 	maxReachVisits = 2_000_000
 	// maxReachPrefetch is the number of nodes up to which the flows of all searches are fetched together.
 	maxReachPrefetch = 100_000
+	// nearHops is how far regions are asked to look first.
+	nearHops = 2
 )
 
 // Reach runs many searches over any view. Each takes no further hop once it has visited more than limit nodes. If ctx
@@ -38,16 +40,11 @@ const (
 func Reach(ctx context.Context, v view.View, queries []ReachQuery, o WalkOptions, limit int) ([]ReachAnswer, error) {
 	prefetch := min(len(queries)*min(limit, pathPrefetch), maxReachPrefetch)
 	if remote, ok := v.(RemoteView); ok {
-		v = remote.StartWalk(PartialRequest{
-			Granularity: o.Granularity, Depth: o.Depth, Kinds: o.Kinds, Origins: o.Origins, Limit: prefetch,
-		})
-
-		// One search from all beginnings fetches what the single searches need, in as few rounds as one of them.
-		var all ReachQuery
-		for _, q := range queries {
-			all.From = append(all.From, q.From...)
+		far, err := distantQueries(ctx, remote, queries, o, prefetch)
+		if err != nil {
+			return nil, err
 		}
-		if _, err := fetchAndReach(ctx, v, all, o, prefetch); err != nil {
+		if v, err = fetchTogether(ctx, remote, far, o, prefetch); err != nil {
 			return nil, err
 		}
 	}
@@ -74,6 +71,47 @@ func Reach(ctx context.Context, v view.View, queries []ReachQuery, o WalkOptions
 		answers[i] = a
 	}
 	return answers, nil
+}
+
+// fetchTogether runs one search from the beginnings of all queries. That fetches what the single searches need, in as
+// few rounds as one of them.
+func fetchTogether(ctx context.Context, v RemoteView, queries []ReachQuery, o WalkOptions,
+	limit int) (view.View, error) {
+	w := v.StartWalk(PartialRequest{
+		Granularity: o.Granularity, Depth: o.Depth, Kinds: o.Kinds, Origins: o.Origins, Limit: limit,
+	})
+	var all ReachQuery
+	for _, q := range queries {
+		all.From = append(all.From, q.From...)
+	}
+	_, err := fetchAndReach(ctx, w, all, o, limit)
+	return w, err
+}
+
+// distantQueries leaves out the queries whose targets are at most nearHops away. Regions would otherwise send all that
+// lies beyond these, and a cached answer would depend on it.
+func distantQueries(ctx context.Context, v RemoteView, queries []ReachQuery, o WalkOptions,
+	limit int) (far []ReachQuery, _ error) {
+	if o.Depth <= nearHops || !slices.ContainsFunc(queries, func(q ReachQuery) bool { return len(q.To) > 0 }) {
+		return queries, nil
+	}
+	o.Depth = nearHops
+	near, err := fetchTogether(ctx, v, queries, o, limit)
+	if err != nil {
+		return nil, err
+	}
+	for _, q := range queries {
+		a, err := withHandles(near, q.From, func(g view.HandleGraph) (reachResult, error) {
+			return reachOver(ctx, g, q, o, limit)
+		})
+		if err != nil {
+			return nil, err
+		}
+		if len(q.To) == 0 || slices.ContainsFunc(q.To, a.lacks) {
+			far = append(far, q)
+		}
+	}
+	return far, nil
 }
 
 // A reachResult is an answer before fields are considered.

@@ -101,7 +101,7 @@ func (q *query) Impact(ctx context.Context, of NodeRef, change affected.Change, 
 	}
 	analysisCtx, cancel := s.readContextFor(ctx, walkShare)
 	defer cancel()
-	result, err := affected.Analyze(analysisCtx, analyzed, o)
+	result, err := affected.Analyze(s.prefetchImpact(analysisCtx, v, root.ID, limit), analyzed, o)
 	if err != nil {
 		return nil, fmt.Errorf("impact of %s: %w", root.Name, err)
 	}
