@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
-	"headwater/internal/problem"
 	"headwater/internal/cputime"
+	"headwater/internal/problem"
 	"headwater/internal/testkit/longtest"
 )
 

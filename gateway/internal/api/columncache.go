@@ -108,8 +108,8 @@ func (c *answerColumns) json(i int) string {
 	return c.known[i]
 }
 
-// keep caches the JSON of a node of a list, if that is a column without tags in the schema of its data store. What an
-// answer says of other columns may depend on the walk.
+// keep caches the JSON of a node of a list, if that is a column without tags in the schema of its data store. How
+// other columns are shown may depend on the walk.
 func (c *answerColumns) keep(l *nodeList, id graph.ID, json []byte) {
 	if c == nil || !id.IsColumn() {
 		return

@@ -7,22 +7,12 @@ import (
 
 	"headwater/gateway/cache"
 	"headwater/graph"
-	"headwater/graph/pebble"
 	"headwater/graph/view"
 	"headwater/internal/testkit/graphtest"
 )
 
 func TestCachedColumnsFollowTheGraph(t *testing.T) {
-	store, err := pebble.Open(t.TempDir(), pebble.Options{Region: "eu"})
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer func() { _ = store.Close() }()
-	responses, err := cache.New(1 << 20)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer responses.Close()
+	store, responses := storeAndResponses(t)
 	read := &columnCounter{Reader: store}
 	newServer := func(r view.Reader, responses *cache.Cache) *testServer {
 		h, err := New(Options{Reader: r, Cache: responses})

@@ -12,18 +12,23 @@ import (
 	"headwater/internal/testkit/graphtest"
 )
 
-// The model has no versions of nodes, so this test needs a store.
-func TestCachedContributorsFollowTheGraph(t *testing.T) {
+// storeAndResponses returns an empty store, which unlike the model has versions of nodes, and a cache of responses.
+func storeAndResponses(t *testing.T) (*pebble.Store, *cache.Cache) {
 	store, err := pebble.Open(t.TempDir(), pebble.Options{Region: "eu"})
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer func() { _ = store.Close() }()
+	t.Cleanup(func() { _ = store.Close() })
 	responses, err := cache.New(1 << 20)
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer responses.Close()
+	t.Cleanup(responses.Close)
+	return store, responses
+}
+
+func TestCachedContributorsFollowTheGraph(t *testing.T) {
+	store, responses := storeAndResponses(t)
 	deriver, source, target := &derive.Deriver{}, table(hive, "ods.src"), table(hive, "mart.dst")
 	newServer := func(responses *cache.Cache) *testServer {
 		h, err := New(Options{Reader: store, SQL: deriver, Cache: responses})
