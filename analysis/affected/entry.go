@@ -44,6 +44,16 @@ type step struct {
 	doubted *state
 }
 
+// before returns the previous step of a path. If that changes all of its node and has lost a tie, it returns the
+// winner, so that a path begins with that of the node before.
+func (s *step) before() *step {
+	p := s.prev
+	if p != nil && p.node.rank > 0 && slices.Contains(p.node.ties, p) {
+		return p.node.step
+	}
+	return p
+}
+
 // Cause returns why the node is affected.
 func (e *Entry) Cause() Cause { return e.step.cause }
 
@@ -57,7 +67,7 @@ func (e *Entry) Task() graph.ID {
 
 // Distance returns the length of Path in hops.
 func (e *Entry) Distance() (hops int) {
-	for s := e.step; s.prev != nil; s = s.prev {
+	for s := e.step; s.prev != nil; s = s.before() {
 		if !s.node.deleted {
 			hops++
 		}
@@ -68,7 +78,7 @@ func (e *Entry) Distance() (hops int) {
 // Path returns the nodes from the root's data store or process to this one, without those that are deleted.
 func (e *Entry) Path() []graph.ID {
 	path := make([]graph.ID, 0, e.step.depth+1)
-	for s := e.step; s != nil; s = s.prev {
+	for s := e.step; s != nil; s = s.before() {
 		if !s.node.deleted || s.prev == nil {
 			path = append(path, s.node.ID)
 		}

@@ -34,3 +34,16 @@ func TestTiesGoByNameAndAllOwnersAreTold(t *testing.T) {
 		t.Errorf("got %q", got)
 	}
 }
+
+func TestAPathBeginsWithThatOfTheNodeBefore(t *testing.T) {
+	for i := range 8 { // the search meets the two middle tables in the order of their IDs
+		m := newModel(t, tables,
+			fmt.Sprintf("CREATE VIEW a%d AS SELECT c FROM t", i), fmt.Sprintf("CREATE VIEW b%d AS SELECT c FROM t", i),
+			fmt.Sprintf("CREATE VIEW m AS SELECT c FROM a%d UNION SELECT c FROM b%[1]d", i),
+			"CREATE VIEW n AS SELECT c FROM m")
+		entries := m.analyze(t.Context(), t, "t", Options{Change: Data}).Entries
+		if before, last := entries[2].Path(), entries[3].Path(); !slices.Equal(before, last[:3]) {
+			t.Errorf("with a%d, the path to m is %v, and that to n is %v", i, before, last)
+		}
+	}
+}
