@@ -24,6 +24,8 @@ type table struct {
 	columns []string
 	// schema has the columns with their types, unless only some are known.
 	schema []graph.Field
+	// updated is view.Node.Updated.
+	updated int64
 	// tags are those for which reads are kept.
 	tags []string
 	// behind are the tables that a view stands on.
@@ -141,6 +143,27 @@ func (c *catalog) read(t *table) error {
 	})
 }
 
+// description returns the columns that a database or a person has last listed for a known table, and since when they
+// count. Those of jobs and files are left out, since they may be only some, or not deployed.
+func (c *catalog) description(name graph.Name) (columns []graph.Field, since int64) {
+	id := c.table(name).id
+	if c.err != nil {
+		return nil, 0
+	}
+	_, c.err = c.view.Nodes(context.Background(), []graph.ID{id}, view.WantReports, func(n view.Node) error {
+		for _, r := range n.Reports.Facts {
+			by := graph.AuthorityOf(r.Contribution.Origin, r.Facts.Kind)
+			isOwn := r.Contribution.Subject.Kind() == graph.DataStoreKind && by == graph.ByRun
+			isDescription := by == graph.ByState || isOwn
+			if isDescription && len(r.Facts.Schema()) > 0 && r.From > since {
+				columns, since = r.Facts.Schema(), r.From
+			}
+		}
+		return nil
+	})
+	return columns, since
+}
+
 // maxNamesakes is how many search results inOtherSchema looks at.
 const maxNamesakes = 50
 
@@ -187,7 +210,7 @@ func (d *Decoder) keptTags(t *table) []string {
 
 func (c *catalog) tableOf(n view.Node) *table {
 	t := &table{known: true, isDeleted: n.Deleted != 0, isView: n.Facts.Kind == "VIEW", name: n.Name, id: n.ID, tags: c.options.Tags.Of(&n.Facts)}
-	t.schema = n.Facts.Schema()
+	t.schema, t.updated = n.Facts.Schema(), n.Updated
 	for _, column := range n.Facts.Columns {
 		t.columns = append(t.columns, column.Path)
 	}

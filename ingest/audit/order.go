@@ -70,8 +70,13 @@ type columnStep struct {
 const maxColumnSteps = 20
 
 // isLate reports whether the history has a change after a time.
-func (h tableHistory) isLate(at int64) bool {
-	return at < h.Since || len(h.Steps) > 0 && at < h.Steps[len(h.Steps)-1].At
+func (h tableHistory) isLate(at int64) bool { return at < h.lastChange() }
+
+func (h tableHistory) lastChange() int64 {
+	if len(h.Steps) == 0 {
+		return h.Since
+	}
+	return max(h.Since, h.Steps[len(h.Steps)-1].At)
 }
 
 // with returns the history after a step that has found some columns.

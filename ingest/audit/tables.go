@@ -83,10 +83,23 @@ func (x sessionCatalog) recent(n graph.Name) (table recentTable, ok bool) {
 	for ago := range recentDays + 1 {
 		value := x.state.Get(x.tableKey(x.scopeOf(x.query), n, ago))
 		if value != nil && json.Unmarshal(value, &table) == nil {
-			return table, true
+			return x.asDescribed(table), true
 		}
 	}
 	return recentTable{}, false
+}
+
+// asDescribed gives a table the columns of a description from between its last logged change and the query, if there is
+// one. A logged statement may have failed, or have been undone where no log shows it.
+func (x sessionCatalog) asDescribed(table recentTable) recentTable {
+	changed := table.History.lastChange()
+	if len(table.Columns) == 0 || x.graph.table(table.Name).updated <= changed {
+		return table
+	}
+	if columns, at := x.graph.description(table.Name); changed < at && at <= x.query.Time.UnixNano() {
+		table.Columns, table.History = columns, tableHistory{Since: at}
+	}
+	return table
 }
 
 // fields returns the schema of a table, or nil if it is not known.

@@ -51,11 +51,15 @@ func (c *Conclusion) dateAfter(u *user, rival, last int64) {
 // Such a change outranks earlier descriptions. It may have failed, so one that is repeated after it needs a new date.
 func (t *timeline) lastLoggedAlteration() (at int64) {
 	for _, u := range t.users {
-		if u.record().Origin == graph.LoggedSchemaOrigin && u.last.isAltered {
+		if u.isLoggedAlteration() {
 			at = max(at, u.last.end)
 		}
 	}
 	return at
+}
+
+func (u *user) isLoggedAlteration() bool {
+	return u.record().Origin == graph.LoggedSchemaOrigin && u.last.isAltered
 }
 
 // describesState reports whether a user tells which columns the table has, and not what a job writes or a file intends.

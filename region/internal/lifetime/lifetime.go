@@ -175,6 +175,9 @@ func (c *Conclusion) bindUsers(t *timeline) {
 			continue
 		}
 		c.bindElsewhere(t, u)
+		if u.isLoggedAlteration() { // a statement that is tried again leaves the same columns, but counts anew
+			c.dateAfter(u, u.last.end, u.last.end)
+		}
 		if altered > 0 && u.describesState() {
 			c.dateAfter(u, altered, u.last.end)
 		} else if len(u.writes) > 0 {

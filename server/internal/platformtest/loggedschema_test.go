@@ -1,6 +1,7 @@
 package platformtest
 
 import (
+	"strings"
 	"testing"
 	"time"
 )
@@ -23,5 +24,30 @@ func TestADescriptionCorrectsTheLogOfAnotherRegion(t *testing.T) {
 
 		eu.send(described)
 		g.expectAt(g.url, "nodes:[map[path:mail] map[path:phone]]", columnsQuery, riders)
+	}
+}
+
+func TestALoggedChangeStartsFromTheLastDescription(t *testing.T) {
+	t.Parallel()
+	s, p := newSite(t), newPlatform("db")
+	for _, step := range []struct{ report, want string }{
+		{"a b", "a b"},
+		{"add column ghost int", "a b ghost"},
+		{"a b", "a b"},
+		{"add column ghost int", "a b ghost"}, // the migration is tried again
+		{"a b", "a b"},
+		{"drop column b", "a"},
+		{"a b c", "a b c"},
+		{"add column d int", "a b c d"},
+		{"add column e int", "a b c d e"},
+	} {
+		if strings.Contains(step.report, "column") {
+			s.send(batch(p.query(time.Now(), "ann", "alter table app.riders "+step.report)))
+		} else {
+			s.send(batch(p.described("app.riders", "catalog", "text", "backend", strings.Fields(step.report))))
+		}
+		s.settle()
+		want := "nodes:[map[path:" + strings.ReplaceAll(step.want, " ", "] map[path:") + "]]"
+		s.expect(want, columnsQuery, refTo(p.namespace, "ferry.app.riders"))
 	}
 }
