@@ -19,6 +19,8 @@ type schema struct {
 	columns []graph.Field
 	// isAltered is set if it results from a change of columns. isDefined is set if a definition has made that change.
 	isAltered, isDefined bool
+	// isState is set if it tells which columns the table had.
+	isState bool
 }
 
 // A freedColumn is one that has been dropped or renamed.
@@ -69,6 +71,12 @@ func freedColumns(schemas []schema, lifetimeAt func(int64) int) (freed []freedCo
 	for i, s := range schemas {
 		if i > 0 && lifetimeAt(s.at) != lifetimeAt(schemas[i-1].at) {
 			known, isKnown = nil, map[string]bool{}
+		}
+		if s.isState && !s.isAltered && len(freed) > 0 { // a column that is still there shows that a change has failed
+			listed := pathsOf(s.columns)
+			freed = slices.DeleteFunc(freed, func(c freedColumn) bool {
+				return c.retaken == 0 && lifetimeAt(c.at) == lifetimeAt(s.at) && listed[strings.ToLower(c.path)]
+			})
 		}
 		if !s.isAltered { // a writer may report only some columns
 			for _, f := range s.columns {

@@ -66,7 +66,7 @@ func (u *user) isLoggedAlteration() bool {
 func (u *user) describesState() bool {
 	by := graph.AuthorityOf(u.record().Origin, u.kind)
 	isDescription := by == graph.ByRun && u.record().Subject.Kind == graph.DataStoreKind
-	return len(u.last.columns) > 0 && (by == graph.ByState || isDescription)
+	return by == graph.ByState || isDescription
 }
 
 // sameColumns compares names only, since each engine has its own words for types.

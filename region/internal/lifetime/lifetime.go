@@ -178,7 +178,7 @@ func (c *Conclusion) bindUsers(t *timeline) {
 		if u.isLoggedAlteration() { // a statement that is tried again leaves the same columns, but counts anew
 			c.dateAfter(u, u.last.end, u.last.end)
 		}
-		if altered > 0 && u.describesState() {
+		if altered > 0 && len(u.last.columns) > 0 && u.describesState() {
 			c.dateAfter(u, altered, u.last.end)
 		} else if len(u.writes) > 0 {
 			writers = append(writers, u)

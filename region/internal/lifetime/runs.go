@@ -130,7 +130,7 @@ func (t *timeline) readRun(u *user, r *run, replacedBySQL func() bool) {
 		t.ends = append(t.ends, end{at: x.start, by: u, finished: after})
 	}
 	if len(x.columns) > 0 {
-		t.schemas = append(t.schemas, schema{x.end, x.columns, x.isAltered, u.defined})
+		t.schemas = append(t.schemas, schema{x.end, x.columns, x.isAltered, u.defined, u.describesState()})
 	} else if columns := writtenColumns(x.datasets); len(columns) > 0 {
 		t.schemas = append(t.schemas, schema{at: x.end, columns: columns})
 	}

@@ -51,3 +51,28 @@ func TestALoggedChangeStartsFromTheLastDescription(t *testing.T) {
 		s.expect(want, columnsQuery, refTo(p.namespace, "ferry.app.riders"))
 	}
 }
+
+func TestAColumnKeepsItsLineageAfterAFailedChange(t *testing.T) {
+	t.Parallel()
+	for _, failed := range []string{"drop column mail", "rename column mail to address"} {
+		s, p := newSite(t), newPlatform("db")
+		describe := func(columns ...string) {
+			s.send(batch(p.described("far.riders", "catalog", "text", "backend", columns)))
+			s.settle()
+		}
+		log := func(statement string) {
+			s.send(batch(p.query(time.Now(), "ann", statement)))
+			s.settle()
+		}
+		const upstream = `{ lineage(of: {namespace: %q, name: "ferry.far.riders", column: "mail"}, granularity: COLUMN,
+			direction: UPSTREAM) { nodes { node { name } } } }`
+		describe("id", "mail")
+		log("insert into far.riders (id, mail) select id, mail from app.riders")
+		log("alter table far.riders " + failed)
+		describe("id", "mail")
+		log("alter table far.riders add column note text")
+		s.expect("name:ferry.app.riders", upstream, p.namespace)
+		describe("id", "mail", "note")
+		s.expect("name:ferry.app.riders", upstream, p.namespace)
+	}
+}
