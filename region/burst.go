@@ -17,10 +17,12 @@ import (
 const (
 	// burstTick is how often applying looks whether the burst goes on.
 	burstTick = 50 * time.Millisecond
+	// maxBurstGap is how long no entry may arrive. Senders of large batches are often acknowledged together.
+	maxBurstGap = 5 * burstTick
 	// maxBurstPause is the longest pause between two batches.
 	maxBurstPause = time.Second
 	// maxBurstLag is the lag at which a burst counts as overload, and applying no longer pauses.
-	maxBurstLag = 5 * time.Second
+	maxBurstLag = 10 * time.Second
 )
 
 // A burstGate makes the pauses. Its functions are those of a node, and of the process.
@@ -52,13 +54,16 @@ func (n *Node) yieldToBurst(ctx context.Context, from uint64) {
 // the process uses half of its cores.
 func (g burstGate) pause(ctx context.Context) {
 	entries, lag := g.pending()
-	for end := time.Now().Add(maxBurstPause); entries > batchEntries && time.Now().Before(end); {
+	arrived := time.Now()
+	for end := arrived.Add(maxBurstPause); entries > batchEntries && time.Now().Before(end); {
 		before, used := entries, g.used()
 		if lag >= maxBurstLag || g.isAwaited() || !retry.Sleep(ctx, burstTick) {
 			return
 		}
-		entries, lag = g.pending()
-		if entries == before || g.used()-used < burstTick*time.Duration(g.cores)/2 {
+		if entries, lag = g.pending(); entries > before {
+			arrived = time.Now()
+		}
+		if time.Since(arrived) >= maxBurstGap || g.used()-used < burstTick*time.Duration(g.cores)/2 {
 			return
 		}
 	}

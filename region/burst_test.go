@@ -16,7 +16,7 @@ func TestApplyingYieldsToABurst(t *testing.T) {
 	}{
 		"less than a batch":      {batchEntries, long, long, long, 0, 0},
 		"a long burst":           {batchEntries + 1, long, long, long, 0, maxBurstPause},
-		"the burst ends":         {batchEntries + 1, 3 * burstTick, long, long, 0, 4 * burstTick},
+		"the burst ends":         {batchEntries + 1, 3 * burstTick, long, long, 0, 3*burstTick + maxBurstGap},
 		"a trickle follows":      {batchEntries + 1, long, 3 * burstTick, long, 0, 4 * burstTick},
 		"somebody waits":         {batchEntries + 1, long, long, 0, 0, 0},
 		"a query arrives":        {batchEntries + 1, long, long, 2 * burstTick, 0, 2 * burstTick},
