@@ -148,7 +148,9 @@ func (r *Revision) unread(ctx context.Context, report *impact.Report, o Options)
 	}
 	others := maps.Clone(r.texts)
 	maps.DeleteFunc(others, func(file, _ string) bool { return isOfDbt(file) || path.Base(file) == dbt.ProjectFile })
-	list, err := scan.Unread(ctx, scanned(others), o.ofScan())
+	options := o.ofScan()
+	options.Cache = &r.analyses
+	list, err := scan.Unread(ctx, scanned(others), options)
 	for _, p := range report.Problems {
 		if isOfDbt(p.Path) {
 			list = append(list, ingest.Unread{Where: p.Path, Reason: p.Text, Mentions: mention.Find(r.texts[p.Path], mention.BrokenSQL)})

@@ -62,6 +62,8 @@ type Revision struct {
 	broken map[string]impact.File
 	// transfers has the tables that materializations read in unknown ways.
 	transfers []ingest.Unread
+	// analyses saves the scan for doubts from analyzing the scripts again.
+	analyses scan.Cache
 	// steps identifies the migrations of tools, by File.Step from 1.
 	steps [][3]string
 	// migrated has the files that the steps stand for.

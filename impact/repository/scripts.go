@@ -33,7 +33,9 @@ func (o Options) ofScan() scan.Options {
 // addScripts adds the files outside of dbt projects. other are those of the other revision.
 // folder is the working tree, which has the packages of Dataform.
 func (r *Revision) addScripts(ctx context.Context, folder string, files, other map[string]string, o Options) error {
-	scripts, err := scan.Scripts(ctx, scan.WithPackages(scanned(files), folder), o.ofScan())
+	options := o.ofScan()
+	options.Cache = &r.analyses
+	scripts, err := scan.Scripts(ctx, scan.WithPackages(scanned(files), folder), options)
 	for _, s := range scripts {
 		if s.IsFragment {
 			r.addCheck(s)

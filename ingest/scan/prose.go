@@ -18,6 +18,9 @@ var messageCall = regexp.MustCompile(
 // withoutMessages blanks the strings that a template logs or raises, and keeps its lines. The arguments of other
 // calls within a message stay, since these may run them.
 func withoutMessages(text string) string {
+	if !strings.Contains(text, "{") { // the pattern is slow, and only a template can match it
+		return text
+	}
 	var blanked []byte
 	done := 0
 	for _, call := range messageCall.FindAllStringIndex(text, -1) {

@@ -94,9 +94,8 @@ type scanner struct {
 	// onlyTexts is set if the caller analyzes the SQL itself. skipsHistory is set if nothing else needs the schemas that
 	// result from migrations. Computing them takes up to two more analyses of each migration.
 	onlyTexts, skipsHistory bool
-	// summaries caches what is known of scripts without schemas.
-	summaries sync.Map
-	// sequences does the same for numbered files, by the summaries that they have on their own.
+	cache                   *Cache
+	// sequences caches the summaries of numbered files, by the summaries that they have on their own.
 	sequences []cachedSequence
 	// sqlProjects are those of SQL Server, and sqlProjectIn has them by folder. remainders are those of the steps of each file.
 	sqlProjects  []*sqlProject
@@ -175,7 +174,7 @@ func newScanner(ctx context.Context, files Files, o Options) (*scanner, error) {
 	}
 	s := &scanner{ctx: ctx, all: files, name: o.Name, progress: o.Progress, repeated: o.Repeated, byName: map[string][]string{}, catalog: newCatalog(o.Known)}
 	s.guessedNames, s.documented = map[string]*ingest.Unread{}, map[graph.Name]models.Model{}
-	s.guessedQualifiers = map[string]*ingest.Unread{}
+	s.guessedQualifiers, s.cache = map[string]*ingest.Unread{}, cmp.Or(o.Cache, &Cache{})
 	if s.settings, err = parseSettings(text); err != nil {
 		return nil, err
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"sync"
 
 	"headwater/graph"
 	"headwater/ingest"
@@ -71,6 +72,9 @@ type change struct {
 	location  string
 }
 
+// A Cache has what is known of scripts without schemas. Its zero value is empty.
+type Cache struct{ summaries sync.Map }
+
 // joinScripts sets the scripts of jobs.
 func (s *scanner) joinScripts(jobs []*job) {
 	type key struct {
@@ -82,10 +86,12 @@ func (s *scanner) joinScripts(jobs []*job) {
 		j.scripts = nil
 		for _, step := range task.Scripts(j.steps) {
 			k := key{step.File, step.SQL, step.Dialect, step.Database}
-			known, ok := s.summaries.Load(k)
+			known, ok := s.cache.summaries.Load(k)
 			if !ok || len(step.Outputs) > 0 {
 				known = summarize(analyzeScript(&script{Step: step}, s.name, nil))
-				s.summaries.Store(k, known)
+			}
+			if !ok && len(step.Outputs) == 0 {
+				s.cache.summaries.Store(k, known)
 			}
 			j.scripts = append(j.scripts, &script{Step: step, summary: known.(*summary)})
 		}

@@ -43,6 +43,8 @@ type Options struct {
 	Repeated bool
 	// Known, unless nil, has data stores that other sources describe. It counts where no file does, and is called concurrently.
 	Known parser.Catalog
+	// Cache, unless nil, lets scans of the same files with the same options share their analyses of SQL.
+	Cache *Cache
 	// Progress, unless nil, is called as the files are read and analyzed. It is called concurrently.
 	Progress func(step string, done, total int)
 }
