@@ -121,6 +121,9 @@ func NewPlan(ctx context.Context, v view.View, o Options) (*Plan, error) {
 	if err := p.addSuppliers(ctx); err != nil {
 		return nil, err
 	}
+	if err := p.doubtSideEffects(ctx); err != nil {
+		return nil, err
+	}
 	p.joinStagedSteps()
 	plan := &Plan{Cut: result.Cut}
 	if err := p.order(ctx, plan); err != nil {

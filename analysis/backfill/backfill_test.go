@@ -94,6 +94,21 @@ func TestPlans(t *testing.T) {
 	}
 }
 
+func TestOutputsThatDoNotChange(t *testing.T) {
+	const today = " WHERE dt = '${ds}'"
+	changing, replaces := daily("x", "src"+today)+"; ", daily("side", "other"+today)
+	const adds = "INSERT INTO side PARTITION (dt = '${ds}') SELECT amount FROM extra" + today
+	for want, jobs := range map[string][]string{
+		"": {changing + replaces},
+		"this job may overwrite what b writes to side":                             {changing + replaces, adds},
+		"this job appends to side, so delete the rows from its earlier runs first": {changing + adds},
+	} {
+		if steps := planFor(t, Options{}, jobs...).Steps; len(steps) != 1 || steps[0].Doubt != want {
+			t.Errorf("%q: got %+v, want one step with the doubt %q", jobs, *steps[0], want)
+		}
+	}
+}
+
 func TestPartOfAPlan(t *testing.T) {
 	const today = " WHERE dt = '${ds}'"
 	y := []view.Node{{ID: jobtest.Table("y").ID(), Name: jobtest.Table("y")}}

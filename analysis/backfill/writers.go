@@ -75,9 +75,24 @@ func (p *planner) addWriters(ctx context.Context) error {
 		}
 	}
 	sorted := slices.SortedFunc(maps.Keys(stores), graph.ID.Compare)
-	uses, gaps, err := view.Uses(ctx, p.view, sorted, graph.Upstream)
-	if p.gaps = append(p.gaps, gaps...); err != nil {
+	writers, err := p.writersOf(ctx, sorted)
+	if err != nil {
 		return err
+	}
+	for _, store := range sorted {
+		for _, w := range writers[store] {
+			w.days, w.planned = written[output{w.task, store}]
+		}
+		p.planWriters(store, writers[store])
+	}
+	return nil
+}
+
+// writersOf returns the tasks that write the rows of each of some data stores, sorted by role.
+func (p *planner) writersOf(ctx context.Context, stores []graph.ID) (map[graph.ID][]*writer, error) {
+	uses, gaps, err := view.Uses(ctx, p.view, stores, graph.Upstream)
+	if p.gaps = append(p.gaps, gaps...); err != nil {
+		return nil, err
 	}
 	tasks, names := slices.Concat(slices.Collect(maps.Values(uses))...), map[graph.ID]graph.Name{}
 	gaps, err = p.view.Nodes(ctx, tasks, view.WantBrief, func(n view.Node) error {
@@ -85,27 +100,27 @@ func (p *planner) addWriters(ctx context.Context) error {
 		return nil
 	})
 	if p.gaps = append(p.gaps, gaps...); err != nil {
-		return err
+		return nil, err
 	}
 	if err := cmp.Or(p.scripts.Load(ctx, tasks), p.jobs.Load(ctx, tasks)); err != nil {
-		return err
+		return nil, err
 	}
-	for _, store := range sorted {
-		var writers []*writer
+	writers := map[graph.ID][]*writer{}
+	for _, store := range stores {
 		for _, task := range uses[store] {
 			w := &writer{task: task, name: names[task]}
 			if w.code, err = p.scripts.Script(ctx, task); err != nil {
-				return err
+				return nil, err
 			}
-			w.days, w.planned = written[output{task, store}]
 			if w.role = roleOf(w.code, store); w.role != defines {
-				writers = append(writers, w)
+				writers[store] = append(writers[store], w)
 			}
 		}
-		slices.SortFunc(writers, func(a, b *writer) int { return cmp.Or(cmp.Compare(a.role, b.role), a.name.Compare(b.name)) })
-		p.planWriters(store, writers)
+		slices.SortFunc(writers[store], func(a, b *writer) int {
+			return cmp.Or(cmp.Compare(a.role, b.role), a.name.Compare(b.name))
+		})
 	}
-	return nil
+	return writers, nil
 }
 
 // planWriters adds and orders the steps for the writers of a data store, which are sorted by role.
@@ -141,17 +156,25 @@ func (p *planner) planWriters(store graph.ID, writers []*writer) {
 		}
 		for _, other := range writers {
 			if other != w && !other.planned && w.role <= replaces && !apart(w, other, store) && (other.role <= replaces || w.role == unknownRole && other.role != edits) {
-				step.doubt("this job may overwrite what " + other.name.Name + " writes to " + p.name(store))
+				step.doubt(mayOverwrite(other, p.name(store)))
 			}
 		}
 		switch {
 		case cleared != Range{} && cleared.union(w.days) == cleared:
 		case w.role == appends:
-			step.doubt("this job appends to " + p.name(store) + ", so delete the rows from its earlier runs first")
+			step.doubt(appendsAgain(p.name(store)))
 		case w.role == edits && slices.ContainsFunc(w.code.Writes(store), func(t *sql.Target) bool { return len(w.code.Scans(t, store)) > 0 }):
 			step.doubt("this job may update rows of " + p.name(store) + " a second time")
 		}
 	}
+}
+
+func mayOverwrite(other *writer, store string) string {
+	return "this job may overwrite what " + other.name.Name + " writes to " + store
+}
+
+func appendsAgain(store string) string {
+	return "this job appends to " + store + ", so delete the rows from its earlier runs first"
 }
 
 // apart reports whether two tasks write partitions that differ in a constant other than the day, such as a country.
