@@ -143,6 +143,12 @@ func (a *applier) describe(c *change) {
 		return // it would replace the whole description
 	}
 	t, follows := a.order(c, d)
+	made := t
+	if !follows && c.partial && !renamed {
+		if rest := d.remainderOf(c, t); rest != nil {
+			c, t, follows = rest, d.Time+1, true
+		}
+	}
 	switch {
 	case follows:
 		before := d.placement
@@ -154,6 +160,7 @@ func (a *applier) describe(c *change) {
 			return
 		}
 		a.place(c, d, before)
+		d.noteChange(c, made)
 		d.Undated = a.created == 0 && !a.imported || d.Undated && t > a.timeOfChange(c)
 	case a.imported:
 		// Hooks have been faster than the export, but they know nothing of what people have added in Atlas.

@@ -196,6 +196,14 @@ func TestMessages(t *testing.T) {
 		"partial_update": {
 			[]string{table, at(2, update("hive_table", "db.t@c", `"owner": "bob"`))}, "db.t: " + strings.Replace(described, "ann", "bob", 1),
 		},
+		"late_partial_update_of_another_attribute": {
+			[]string{table, at(3, remove("hive_column", "db.t.mail@c")), at(2, update("hive_table", "db.t@c", `"owner": "bob"`))},
+			"db.t: TABLE owners=[bob] id:int day:date at hdfs://nn:8020 /w/t",
+		},
+		"late_partial_update_of_the_same_attribute": {
+			[]string{table, at(3, update("hive_table", "db.t@c", `"owner": "ann"`)), at(2, update("hive_table", "db.t@c", `"owner": "bob"`))},
+			"db.t: " + described,
+		},
 		"version_1_partial_update": {
 			[]string{v1, `{"type": "ENTITY_PARTIAL_UPDATE", ` + v1Target + `,
 				"entity": {"typeName": "hive_table", "values": {"owner": "bob"}}}`},

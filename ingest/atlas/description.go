@@ -27,6 +27,8 @@ type description struct {
 	Time int64
 	// Undated is set if Time is when a message arrived, so that it can't be compared with the times in other messages.
 	Undated bool
+	// Changed has when partial updates have set each attribute, if any has come since the last whole description.
+	Changed map[string]int64 `json:",omitempty"`
 	// Seen is when a process first referred to a data store without a description.
 	Seen int64
 	// Input is set if there is a report with inputOrigin.
