@@ -63,6 +63,27 @@ func TestObjectsInFilesNeedColumns(t *testing.T) {
 	})
 }
 
+func TestAScanEndsALoggedKeyThatItLacks(t *testing.T) {
+	t.Parallel()
+	forEachDeployment(t, func(t *testing.T, c *policyCluster) {
+		log := func(at time.Time, statement string) {
+			const format = `{"query": {"namespace": "postgres://db:5432", "time": %q, "statement": %q}}`
+			c.report("admin", fmt.Sprintf(format, at.Format(time.RFC3339Nano), statement))
+		}
+		const query = `{ needs(of: {namespace: "postgres://db:5432", name: "lib.public.loans", column: "id"}) {
+			needs { name } } }`
+		log(time.Now().Add(-time.Hour), "create table lib.public.fines (loan int references lib.public.loans (id))")
+		c.report("admin", `{"dataStore": {"namespace": "postgres://db:5432", "name": "lib.public.loans",
+			"columns": [{"name": "id"}]}}`)
+		c.as("reader").await(query, `"needs":[{"name":"fines_loan_fkey on table fines"}]`)
+		c.report("admin", `{"dataStore": {"namespace": "postgres://db:5432", "name": "lib.public.loans",
+			"reporter": "catalog", "columns": [{"name": "id"}]}}`)
+		c.as("reader").await(query, `"needs":[]`)
+		log(time.Now().Add(time.Minute), "create table lib.public.fees (loan int references lib.public.loans (id))")
+		c.as("reader").await(query, `"needs":[{"name":"fees_loan_fkey on table fees"}]`)
+	})
+}
+
 func TestTagsReachLoggedGeneratedColumns(t *testing.T) {
 	t.Parallel()
 	forEachDeployment(t, func(t *testing.T, c *policyCluster) {

@@ -31,6 +31,8 @@ type dependent struct {
 	Owner, Table        graph.Name
 	OwnColumns, Columns []string `json:",omitempty"`
 	Clause, Definition  string   `json:",omitempty"`
+	// Since is the time of the statement that has defined it.
+	Since int64 `json:",omitempty"`
 }
 
 // A dependentList has the dependents that belong to a table or need it, as of a time.
@@ -42,7 +44,7 @@ type dependentList struct {
 
 // A dependentsFacet is the value of metadata.LoggedDependentsFacet.
 type dependentsFacet struct {
-	metadata.DependentList
+	metadata.LoggedDependents
 	Logged dependentList `json:"logged"`
 }
 
@@ -100,8 +102,8 @@ type dependentChange struct {
 	newNames map[graph.Name]graph.Name
 }
 
-// changeOf returns that of a statement.
-func (x sessionCatalog) changeOf(r reading) dependentChange {
+// changeOf returns that of a statement of a time.
+func (x sessionCatalog) changeOf(r reading, at int64) dependentChange {
 	c := dependentChange{renamedColumns: r.renamedColumns}
 	c.droppedColumns, c.newNames = map[graph.Name][]string{}, map[graph.Name]graph.Name{}
 	for _, change := range r.changes {
@@ -139,7 +141,7 @@ func (x sessionCatalog) changeOf(r reading) dependentChange {
 		owner, table := nameOf(d.Owner), nameOf(d.Table)
 		if !owner.IsZero() && !table.IsZero() {
 			c.added = append(c.added,
-				dependent{d.Kind, d.Name, owner, table, d.OwnColumns, d.Columns, d.Clause, d.Definition})
+				dependent{d.Kind, d.Name, owner, table, d.OwnColumns, d.Columns, d.Clause, d.Definition, at})
 		}
 	}
 	for _, e := range a.DependentEdits() {
@@ -220,7 +222,7 @@ func (x sessionCatalog) reportDependents(r reading, at int64) (changed []depende
 	if len(r.changes) == 0 && !r.hasDependents {
 		return nil
 	}
-	c := x.changeOf(r)
+	c := x.changeOf(r, at)
 	own := slices.AppendSeq(slices.Clone(c.owners), maps.Keys(c.newNames))
 	own = slices.AppendSeq(own, maps.Keys(c.droppedColumns))
 	for _, d := range c.added {
@@ -297,7 +299,7 @@ func (x sessionCatalog) afterChange(c *dependentChange, before []dependent) (aft
 		for n := 2; isNumbered && slices.ContainsFunc(earlier, isTaken); n++ {
 			d.Name = prefix + "_ibfk_" + strconv.Itoa(n)
 		}
-		isReplaced := func(o dependent) bool { return isTaken(o) && hasDependent(earlier, o) }
+		isReplaced := func(o dependent) bool { return d.isOf(&o) && hasDependent(earlier, o) }
 		after = append(slices.DeleteFunc(after, isReplaced), d)
 	}
 	return after
@@ -309,7 +311,7 @@ func (t *turn) reportList(old, list dependentList) {
 	d := graph.Delta{Subject: list.Table, Origin: graph.LoggedDependentsOrigin, Time: list.Time}
 	switch {
 	case slices.ContainsFunc(list.All, isNeed):
-		facet := dependentsFacet{metadata.DependentList{Objects: list.objects()}, list}
+		facet := dependentsFacet{list.objects(), list}
 		d.Content.Writes = []graph.Dataset{{Name: list.Table}}
 		facets := ingest.Marshal(metadata.LoggedDependentsFacet, facet)
 		d.Observed = []graph.Observation{{Name: list.Table, Facets: facets}}
@@ -322,7 +324,9 @@ func (t *turn) reportList(old, list dependentList) {
 }
 
 // objects returns those that need the table, named as a scan of the database would name them.
-func (l *dependentList) objects() (objects []metadata.Dependent) {
+func (l *dependentList) objects() metadata.LoggedDependents {
+	var objects []metadata.Dependent
+	var times []int64
 	for _, d := range l.All {
 		if d.Table != l.Table || d.Kind == sql.PrimaryKey {
 			continue
@@ -334,9 +338,9 @@ func (l *dependentList) objects() (objects []metadata.Dependent) {
 		at := slices.IndexFunc(objects, func(o metadata.Dependent) bool { return o.Kind == d.Kind && o.Name == d.Name })
 		if at < 0 {
 			o := metadata.Dependent{Kind: d.Kind, Name: d.Name, Own: d.Owner == d.Table, Definition: d.Definition}
-			at, objects = len(objects), append(objects, o)
+			at, objects, times = len(objects), append(objects, o), append(times, d.Since)
 		}
 		objects[at].Columns = slices.Compact(slices.Sorted(slices.Values(append(objects[at].Columns, d.Columns...))))
 	}
-	return objects
+	return metadata.LoggedDependents{DependentList: metadata.DependentList{Objects: objects}, Times: times}
 }

@@ -170,6 +170,13 @@ type DependentList struct {
 	UniqueKeys []UniqueKey `json:"uniqueKeys,omitempty"`
 }
 
+// LoggedDependents is the value of a LoggedDependentsFacet.
+type LoggedDependents struct {
+	DependentList
+	// Times has when each object was defined.
+	Times []int64 `json:"times,omitempty"`
+}
+
 // A UniqueKey is a constraint that an upsert can name. It is dropped with any of its columns, and so needs none.
 type UniqueKey struct {
 	Name    string   `json:"name"`
@@ -179,6 +186,9 @@ type UniqueKey struct {
 // CatalogReporter is the Reporter of scans of databases. Their descriptions list all dependents, so one without any
 // removes them.
 const CatalogReporter = "catalog"
+
+// CatalogOrigin is the origin of these descriptions.
+var CatalogOrigin = reporterOrigin(CatalogReporter)
 
 // Message returns the message that reports the data store.
 func (s *DataStore) Message() []byte {

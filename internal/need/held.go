@@ -12,6 +12,7 @@ import (
 	"headwater/graph/plan"
 	"headwater/graph/view"
 	"headwater/ingest/metadata"
+	"headwater/ingest/naming"
 	"headwater/ingest/sql"
 	"headwater/internal/phrase"
 )
@@ -69,10 +70,11 @@ func hasFileDependents(n *view.Node) bool {
 func (f *Finder) dependentsOf(
 	ctx context.Context, v view.View, stores []graph.ID,
 ) (map[graph.ID]metadata.DependentList, error) {
-	described := map[graph.Key]bool{}
+	described := map[graph.Key]int64{} // with the time of the last report
 	gaps, err := v.Contributions(ctx, graph.SortedSet(slices.Clone(stores)), func(c plan.Version) error {
 		if c.Content != nil {
-			described[graph.Key{Subject: c.Record.Subject.ID(), Origin: c.Record.Key().AsReported().Origin}] = true
+			key := graph.Key{Subject: c.Record.Subject.ID(), Origin: c.Record.Key().AsReported().Origin}
+			described[key], _ = c.Record.LastEvents()
 		}
 		return nil
 	})
@@ -89,15 +91,30 @@ func (f *Finder) dependentsOf(
 			return slices.ContainsFunc(all.Objects, func(o metadata.Dependent) bool { return isSameObject(d, o) })
 		}
 		for _, facet := range slices.Sorted(maps.Keys(n.Observed)) {
-			var list metadata.DependentList
+			var list metadata.LoggedDependents
 			origin, ok := metadata.OriginOfDependents(facet)
-			isCurrent := ok && described[graph.Key{Subject: n.ID, Origin: origin}]
-			if isCurrent && json.Unmarshal(n.Observed[facet], &list) == nil {
-				all.Objects = append(all.Objects, slices.DeleteFunc(list.Objects, isListed)...)
+			_, isCurrent := described[graph.Key{Subject: n.ID, Origin: origin}]
+			if ok && isCurrent && json.Unmarshal(n.Observed[facet], &list) == nil {
+				scanned := described[graph.Key{Subject: n.ID, Origin: metadata.CatalogOrigin}]
+				objects := withoutDropped(list, n.Name, scanned)
+				all.Objects = append(all.Objects, slices.DeleteFunc(objects, isListed)...)
 			}
 		}
 		lists[n.ID] = all
 	})
+}
+
+// withoutDropped returns the objects of a table that were logged after the last scan of its database. That scan has
+// listed the others, unless they had been dropped.
+func withoutDropped(list metadata.LoggedDependents, table graph.Name, scanned int64) (objects []metadata.Dependent) {
+	isScanWhole := slices.Contains([]string{"postgres", "mysql"}, naming.PlatformOf(table.Namespace).Scheme)
+	for i, d := range list.Objects {
+		isOlder := i < len(list.Times) && list.Times[i] != 0 && list.Times[i] < scanned
+		if !isScanWhole || !isOlder {
+			objects = append(objects, d)
+		}
+	}
+	return objects
 }
 
 // isSameObject reports whether two sources list the same object. They may qualify the table in its name differently.
