@@ -93,7 +93,8 @@ const (
 	// SetVariants replaces the variation of what Origin reports for Subject by Variation. Time is that of the first difference
 	// between their spans, or 0.
 	SetVariants
-	// SetActivity gives what Origin reports for Subject an Activity, from Time on.
+	// SetActivity gives what Origin reports for Subject an Activity, from Time on. Active with a Time of 0 revokes
+	// the last conclusion.
 	SetActivity
 	// Explain replaces the explanations of what Origin reports for Subject by Explanations.
 	Explain

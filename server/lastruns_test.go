@@ -107,3 +107,46 @@ func TestAHiddenCauseOfThePastIsAPlaceholder(t *testing.T) {
 		}
 	})
 }
+
+func TestThePastHasItsOwnScheduleAndLineage(t *testing.T) {
+	s, _ := startRegion(t, regionConfigForTest(t))
+	send := func(job, from, to, state, schedule string, daysAgo int) {
+		facets := fmt.Sprintf(`"run": {"facets": {"airflow": {"dag": {"schedule_interval": %q}}}, `, schedule)
+		s.send(strings.Replace(pastRun(job, from, to, state, daysAgo), `"run": {`, facets, 1))
+	}
+	for day := 20; day >= 12; day-- {
+		send("load", "raw", "first", "COMPLETE", "@daily", day)
+		send("sum", "first", "totals", "COMPLETE", "@daily", day)
+	}
+	send("load", "raw", "first", "FAIL", "@daily", 11)
+	send("sum", "other", "totals", "COMPLETE", "@yearly", 2)
+	if err := s.region.Node.Settle(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	query := fmt.Sprintf(`{ incidents(at: %q, filter: {kinds: FAILED_RUN}) {
+		nodes { consequences { kind node { name } } } } }`, time.Now().AddDate(0, 0, -8).Format(time.RFC3339))
+	s.wantAnswer(query, `{"kind":"MISSING_RUN","node":{"name":"sum"}}`)
+}
+
+func TestThePastShowsAPauseThatHasEnded(t *testing.T) {
+	s, _ := startRegion(t, regionConfigForTest(t))
+	settle := func() {
+		if err := s.region.Node.Settle(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for day := 50; day >= 0; day-- {
+		if day >= 40 {
+			s.send(pastRun("load", "a", "b", "COMPLETE", day))
+		}
+		s.send(pastRun("other", "x", "y", "COMPLETE", day))
+	}
+	settle()
+	s.send(pastRun("load", "a", "b", "COMPLETE", 2))
+	settle()
+	for daysAgo, want := range map[int]string{42: "ACTIVE", 10: "DORMANT", 1: "ACTIVE"} {
+		const query = `{ lineage(of: {namespace: "db", name: "b"}, direction: UPSTREAM, asOf: %q) {
+			edges { activity } } }`
+		s.wantAnswer(fmt.Sprintf(query, time.Now().AddDate(0, 0, -daysAgo).Format(time.RFC3339)), want)
+	}
+}

@@ -1,6 +1,7 @@
 package cause
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 
@@ -44,5 +45,19 @@ func TestSearchReachesBackToTheLastGoodRun(t *testing.T) {
 				t.Errorf("got %q, %v; want %q", got, err, c.want)
 			}
 		})
+	}
+}
+
+func TestTooManyNewNodesAreAGap(t *testing.T) {
+	for jobs, want := range map[int]int{40: 0, 101: 1} {
+		n := newNight(t)
+		n.Time = hour(3)
+		for i := range jobs {
+			n.Define(fmt.Sprint("feed", i), "INSERT INTO staged SELECT id, amount FROM raw")
+		}
+		a, err := Find(t.Context(), n.sources(), Query{Root: jobtest.Table("mart").ID(), At: hour(6)})
+		if len(a.Gaps) != want || err != nil {
+			t.Errorf("with %d new jobs: got %v, %v; want %d gaps", jobs, a.Gaps, err, want)
+		}
 	}
 }

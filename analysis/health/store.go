@@ -202,13 +202,16 @@ func (s *Store) Answer(ctx context.Context, state State, q Question, now time.Ti
 	return a, nil
 }
 
-// entryFor returns an entry of a name that has the time of a question, which may be older than the cached events.
+// entryFor returns an entry of a name that has the time of a question, which may precede the cached events or plan.
 func (s *Store) entryFor(ctx context.Context, state State, id graph.ID, now time.Time, q *Question) (*entry, error) {
 	e, err := s.entry(ctx, state, id, now)
-	if err != nil || !e.history.Cut {
-		return e, err
+	if err != nil {
+		return nil, err
 	}
-	if q.isPast(now) || !q.WholeFrom.IsZero() && q.WholeFrom.Before(timeOf(e.history.WholeFrom)) {
+	h := e.history
+	hadOtherPlan := q.isPast(now) && q.Through.UnixNano() < h.PlanSince
+	needsOlder := q.isPast(now) || !q.WholeFrom.IsZero() && q.WholeFrom.Before(timeOf(h.WholeFrom))
+	if hadOtherPlan || h.Cut && needsOlder {
 		return s.read(ctx, state, id, now, q)
 	}
 	return e, nil

@@ -22,17 +22,35 @@ func (r *Record) RunDays() calendar.Days {
 	return days
 }
 
+// A Pause is a time [From, To) in which a job was dormant or a one-off, and after which it ran again.
+type Pause struct {
+	Activity graph.Activity
+	From, To int64
+}
+
 // IsIrregular reports whether the job has variants, or is not active.
 func (r *Record) IsIrregular() bool { return r.Activity != graph.Active || len(r.Variants()) > 0 }
 
-// shownAt returns the record as a view of a time shows it. Only the present variants are described, and a pause that
-// has ended is not remembered.
+// PauseAt returns the pause that has a time, or nil.
+func (r *Record) PauseAt(at int64) *Pause {
+	for i, p := range r.Pauses {
+		if p.From <= at && at < p.To {
+			return &r.Pauses[i]
+		}
+	}
+	return nil
+}
+
+// shownAt returns the record as a view of a time shows it. Only the present variants are described.
 func (r *Record) shownAt(at int64) Record {
 	shown := *r
+	shown.Pauses = nil
 	if at != Forever {
 		shown.Variation = nil
 	}
-	if at < r.InactiveSince {
+	if p := r.PauseAt(at); p != nil {
+		shown.Activity, shown.InactiveSince = p.Activity, p.From
+	} else if at < r.InactiveSince {
 		shown.Activity, shown.InactiveSince = graph.Active, 0
 	}
 	return shown
@@ -40,12 +58,19 @@ func (r *Record) shownAt(at int64) Record {
 
 // planActivity plans a task graph.SetActivity. It changes no row, but readers see it.
 func (s *State) planActivity(old *Contribution, d *graph.Delta) Planned {
+	since := d.Time
+	if d.Activity == graph.Active {
+		since = 0
+	}
 	if old == nil || len(old.Record.Runs) == 0 ||
-		old.Record.Activity == d.Activity && old.Record.InactiveSince == d.Time {
+		old.Record.Activity == d.Activity && old.Record.InactiveSince == since {
 		return Planned{}
 	}
 	next, key := *old, old.Record.Key()
-	next.Record.Activity, next.Record.InactiveSince = d.Activity, d.Time
+	if r := &old.Record; d.Activity == graph.Active && d.Time > r.InactiveSince {
+		next.Record.Pauses = append(slices.Clip(r.Pauses), Pause{r.Activity, r.InactiveSince, d.Time})
+	}
+	next.Record.Activity, next.Record.InactiveSince = d.Activity, since
 	s.commit(key, &next, nil)
 	return Planned{Change: &Change{Key: key, History: true}, Refresh: Refresh{Key: key, Record: &next.Record}}
 }

@@ -85,6 +85,14 @@ func codeRecord(c *codec.Coder, r *Record) {
 		c.Bool(&r.Archived.HasSpans)
 		coded++
 	}
+	if continues(6) {
+		codec.List(c, &r.Pauses, 3, func(c *codec.Coder, p *Pause) {
+			codec.Small(c, &p.Activity)
+			c.Int64(&p.From)
+			c.Near(&p.To, p.From)
+		})
+		coded++
+	}
 	if coded != r.sections() {
 		c.Fail()
 	}
@@ -93,6 +101,8 @@ func codeRecord(c *codec.Coder, r *Record) {
 // sections returns how many of the optional sections the binary form of the record has.
 func (r *Record) sections() int {
 	switch {
+	case len(r.Pauses) > 0:
+		return 6
 	case r.IsHead() && r.Archived.HasSpans:
 		return 5
 	case r.IsHead():

@@ -32,6 +32,8 @@ type Record struct {
 	Variation     *graph.Variation `json:",omitempty"`
 	Activity      graph.Activity   `json:",omitzero"`
 	InactiveSince int64            `json:",omitzero"`
+	// Pauses are the earlier times in which the job was not active, the oldest first.
+	Pauses []Pause `json:",omitempty"`
 	// Archived is set if this is only the head of a long record (see head.go). Views return whole records.
 	Archived Archived `json:"-"`
 }

@@ -34,7 +34,7 @@ func (v *rowView) lifeOf(ctx context.Context, engine RowReader, base graph.ID, n
 			at := r.DeletedAt()
 			l.deleted = max(l.deleted, at)
 			l.isCurrent = l.isCurrent || at == 0 || at > v.at
-			l.isIrregular = l.isIrregular || r.IsIrregular()
+			l.isIrregular = l.isIrregular || r.IsIrregular() || r.PauseAt(v.at) != nil
 			return nil
 		})
 		if err != nil {

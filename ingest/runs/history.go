@@ -39,6 +39,8 @@ type History struct {
 	// Checks are sorted by time.
 	Checks []Check `json:",omitempty"`
 	Plan   Plan    `json:",omitzero"`
+	// PlanSince, unless 0, is when Plan began. A history that is read through an earlier time has another.
+	PlanSince int64 `json:"-"`
 	// Cut is set if older events are left out, because there are more than MaxEvents.
 	Cut bool `json:",omitempty"`
 	// WholeFrom, unless 0, is a time before which the history has only the last events, because of that or of the
@@ -211,7 +213,7 @@ func (h *History) Settled(writers map[graph.ID]*History) *History {
 			continue
 		}
 		if settled.Writes = append(settled.Writes, w); writer != nil {
-			settled.Plan = writer.Plan
+			settled.Plan, settled.PlanSince = writer.Plan, max(settled.PlanSince, writer.PlanSince)
 		}
 	}
 	slices.SortStableFunc(settled.Writes, func(a, b Write) int { return cmp.Compare(a.Time, b.Time) })
@@ -252,7 +254,7 @@ func (h *History) addEvents(kind graph.Kind, events []event) {
 				if h.Plan.Schedule != "" {
 					h.Plan.Changed = e.time
 				}
-				h.Plan.Schedule, h.Plan.TimeZone = e.schedule, e.zone
+				h.Plan.Schedule, h.Plan.TimeZone, h.PlanSince = e.schedule, e.zone, e.time
 			}
 		case len(e.partitions) > 0 || e.rows != NoRows:
 			if !known || e.run == "" {

@@ -58,8 +58,11 @@ func Read(s ingest.StateReader, id graph.ID, span Span) (h *History, err error) 
 	}
 	if p, ok := readPlan(s, id); ok {
 		reported := h.Plan
-		if h.Plan = p.Plan; p.Schedule == "" && reported.Schedule != "" {
-			h.Plan.Schedule, h.Plan.TimeZone, h.Plan.Changed = reported.Schedule, cmp.Or(p.TimeZone, reported.TimeZone), reported.Changed
+		defined, since := p.at(span.Through)
+		h.Plan, h.PlanSince = defined, max(h.PlanSince, since)
+		if defined.Schedule == "" && reported.Schedule != "" {
+			h.Plan.Schedule, h.Plan.Changed = reported.Schedule, reported.Changed
+			h.Plan.TimeZone = cmp.Or(defined.TimeZone, reported.TimeZone)
 		}
 		for i := range h.Runs {
 			h.Runs[i].Cost = cmp.Or(h.Runs[i].Cost, p.Cost)

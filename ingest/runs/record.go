@@ -163,6 +163,24 @@ type storedPlan struct {
 	// Origin and Time are those of the definition.
 	Origin string `json:",omitempty"`
 	Time   int64
+	// Former has the plans that others have replaced within the retention, the oldest first.
+	Former []formerPlan `json:",omitempty"`
+}
+
+type formerPlan struct {
+	Plan
+	Until int64
+}
+
+// at returns the plan of a time, and when it replaced another, or 0. The first also holds before it was reported.
+func (p *storedPlan) at(t int64) (_ Plan, since int64) {
+	for _, former := range p.Former {
+		if t < former.Until {
+			return former.Plan, since
+		}
+		since = former.Until
+	}
+	return p.Plan, since
 }
 
 func readPlan(s ingest.StateReader, id graph.ID) (p storedPlan, ok bool) {
@@ -174,12 +192,16 @@ func readPlan(s ingest.StateReader, id graph.ID) (p storedPlan, ok bool) {
 func (r *Recorder) recordPlan(d *graph.Delta, id graph.ID, facet []byte) {
 	next := decode[storedPlan](facet)
 	stored, known := readPlan(r.State, id)
-	if known && stored.Time > d.Time || !known && next == (storedPlan{}) {
+	if known && stored.Time > d.Time || !known && next.Plan == (Plan{}) && next.Cost == 0 {
 		return
 	}
 	next.Origin, next.Time, next.Changed = d.Origin, d.Time, stored.Changed
 	if known && (stored.Schedule != next.Schedule || stored.TimeZone != next.TimeZone) {
 		next.Changed = d.Time
+	}
+	next.Former = slices.DeleteFunc(stored.Former, func(p formerPlan) bool { return p.Until < r.Oldest.UnixNano() })
+	if known && stored.Plan != next.Plan {
+		next.Former = append(next.Former, formerPlan{stored.Plan, d.Time})
 	}
 	r.setPlan(d, id, &next)
 }

@@ -128,6 +128,10 @@ func (a *runAnalysis) loadIncidents(ctx context.Context, incidents []incident) e
 // findIncidents returns the open incidents, the most urgent first, and then those that have ended after a time, the
 // latest first. It records in b what they rest on.
 func (a *runAnalysis) findIncidents(ctx context.Context, from time.Time, all *extent, b *basis) ([]incident, error) {
+	lineage, err := a.lineage(ctx)
+	if err != nil {
+		return nil, err
+	}
 	readCtx, cancel := a.readContext(ctx)
 	defer cancel()
 	declared, err := a.declaredDeadlines(readCtx, a.view)
@@ -138,7 +142,7 @@ func (a *runAnalysis) findIncidents(ctx context.Context, from time.Time, all *ex
 	if err != nil || all.pending {
 		return nil, err
 	}
-	sources, err := a.causeSources(readCtx, declared)
+	sources, err := a.causeSources(readCtx, lineage, declared)
 	if err != nil {
 		return nil, err
 	}

@@ -55,6 +55,15 @@ func (a *runAnalysis) noteRemovedRuns(ctx context.Context, since time.Time) erro
 	return err
 }
 
+// lineage returns the view whose flows lead from causes to their consequences at the time of the analysis.
+func (a *runAnalysis) lineage(ctx context.Context) (view.View, error) {
+	if !a.isPast {
+		return a.view.View, nil
+	}
+	then, err := a.session.view(ctx, view.At{AsOf: a.at})
+	return pastLineage{View: a.view.View, then: then, now: a.view}, err
+}
+
 // A pastLineage has the nodes and flows of an earlier time. Where that has none it has today's: a job may have been
 // running before its lineage was reported, and one that had only failed had none. All else is read from today's graph.
 type pastLineage struct {

@@ -28,7 +28,7 @@ func (q *query) RootCause(ctx context.Context, of NodeRef, symptom *Symptom, at,
 	if err != nil {
 		return nil, err
 	}
-	question := cause.Query{At: a.at, Past: at != nil, Limit: limit}
+	question := cause.Query{At: a.at, Past: a.isPast, Limit: limit}
 	if symptom != nil {
 		question.Symptom = cause.Symptom(*symptom)
 	}
@@ -89,13 +89,9 @@ func (q *query) RootCause(ctx context.Context, of NodeRef, symptom *Symptom, at,
 }
 
 func (a *runAnalysis) findCauses(ctx context.Context, q cause.Query) (cause.Answer, error) {
-	lineage := a.view.View
-	if q.Past {
-		then, err := a.session.view(ctx, view.At{AsOf: q.At})
-		if err != nil {
-			return cause.Answer{}, err
-		}
-		lineage = pastLineage{View: lineage, then: then, now: a.view}
+	lineage, err := a.lineage(ctx)
+	if err != nil {
+		return cause.Answer{}, err
 	}
 	ctx, cancel := a.readContext(ctx)
 	defer cancel()
@@ -103,17 +99,18 @@ func (a *runAnalysis) findCauses(ctx context.Context, q cause.Query) (cause.Answ
 	if err != nil {
 		return cause.Answer{}, err
 	}
-	sources, err := a.causeSources(ctx, declared)
+	sources, err := a.causeSources(ctx, lineage, declared)
 	if err != nil {
 		return cause.Answer{}, err
 	}
-	sources.View = lineage
 	return cause.Find(ctx, sources, q)
 }
 
 // causeSources returns what a search for causes reads, including the jobs that have only failed.
-func (a *runAnalysis) causeSources(ctx context.Context, declared health.Declarations) (cause.Sources, error) {
-	s := cause.Sources{View: a.view.View, Reader: a.untracked().Reader, Runs: a.untracked().Runs, Declared: declared}
+func (a *runAnalysis) causeSources(
+	ctx context.Context, lineage view.View, declared health.Declarations,
+) (cause.Sources, error) {
+	s := cause.Sources{View: lineage, Reader: a.untracked().Reader, Runs: a.untracked().Runs, Declared: declared}
 	s.Attempts = upstream.Attempts{}
 	for _, lead := range a.knowledge(ctx).FailedJobs() {
 		ids, err := a.view.restricted.Conceal(ctx, slices.Concat([]graph.ID{lead.Job}, lead.Writes, lead.TriedReads)...)

@@ -17,6 +17,8 @@ type runAnalysis struct {
 	*session
 	view *sharedView
 	at   time.Time
+	// isPast is set if the time was given.
+	isPast bool
 	// nodes is set by load.
 	nodes *nodeList
 	gaps  []view.Gap
@@ -24,7 +26,7 @@ type runAnalysis struct {
 
 // newRunAnalysis begins an analysis for the time in the argument at, or for now.
 func newRunAnalysis(ctx context.Context, at *string) (a *runAnalysis, err error) {
-	a = &runAnalysis{session: sessionOf(ctx), at: sessionOf(ctx).now()}
+	a = &runAnalysis{session: sessionOf(ctx), at: sessionOf(ctx).now(), isPast: at != nil}
 	if at != nil {
 		if a.at, err = parseTime("at", *at); err != nil {
 			return nil, err

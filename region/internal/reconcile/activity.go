@@ -151,11 +151,26 @@ func (a *activities) conclude(g *jobGraph, job graph.ID) (deltas []graph.Delta) 
 				a.agenda.Postpone(r, calendar.DayOf(since)+calendar.DayOf(after), false)
 			}
 		}
-		if d.Activity != r.Activity || d.Time != r.InactiveSince {
-			deltas = append(deltas, d)
+		if d.Activity == r.Activity && d.Time == r.InactiveSince {
+			continue
 		}
+		if d.Task == graph.SetActivity && d.Activity == graph.Active {
+			d.Time = firstStartAfter(records, r.InactiveSince)
+		}
+		deltas = append(deltas, d)
 	}
 	return deltas
+}
+
+// firstStartAfter returns the start of the first run after a time in any of some records, or 0.
+func firstStartAfter(records []*plan.Record, t int64) (first int64) {
+	for _, r := range records {
+		i := slices.IndexFunc(r.Runs, func(run plan.Run) bool { return run.Start > t && !run.Deletes })
+		if i >= 0 && (first == 0 || r.Runs[i].Start < first) {
+			first = r.Runs[i].Start
+		}
+	}
+	return first
 }
 
 // isStanding reports whether what a record has reported last needs no further run: a definition, or an open stream.
