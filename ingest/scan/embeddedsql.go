@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 
 	"headwater/ingest/internal/program"
 )
@@ -39,6 +40,7 @@ func EmbeddedSQL(files, other map[string]string, o Options) (checks []Script) {
 		if len(mentionsOf(file, text).Mentions.Tables) == 0 { // those of a test do not count
 			continue
 		}
+		hasObjectQueries := sync.OnceValue(func() bool { return objectQueries.MatchString(text) })
 		for _, c := range stringsOf(file, program.Code(file, text)) {
 			start := c.SQL[len(leadingComments.FindString(c.SQL)):]
 			isProse := len(start) > 1 && start[0] < 'a' && start[1] >= 'a' // as in "Select a file from the list"
@@ -51,7 +53,7 @@ func EmbeddedSQL(files, other map[string]string, o Options) (checks []Script) {
 				c.IsProblemMinor = onlyAddsTables(start)
 				c.SQL = "-- " + strings.Join(strings.Fields(start), " ")
 			case strings.Contains(start, ";") && writingSQL.MatchString(start): // a script
-			case !rowStatement.MatchString(start) || objectQueries.MatchString(text):
+			case !rowStatement.MatchString(start) || hasObjectQueries():
 				continue
 			default:
 				c.assemble(file, c.isContinued)

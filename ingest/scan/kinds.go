@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"headwater/ingest/dashboard/tool"
+	"headwater/ingest/internal/sqlsearch"
 	"headwater/ingest/task/parser"
 	"headwater/internal/usertext"
 )
@@ -79,8 +80,11 @@ func IsExpected(file string) bool {
 
 var (
 	// writingSQL matches the beginning of a statement within a program that changes a table, and readingSQL that of a query.
-	writingSQL = regexp.MustCompile(`(?i)\b(insert\s+(into|overwrite)|merge\s+into|(create|alter|drop)\s+(\w+\s+){0,3}(table|view))\s`)
+	writingSQL = sqlsearch.MustCompile("insert merge create alter drop",
+		`(insert\s+(into|overwrite)|merge\s+into|(create|alter|drop)\s+(\w+\s+){0,3}(table|view))\s`)
 	readingSQL = regexp.MustCompile(`(?i)(?m:^|["'])\s*select\s[^;]*\sfrom\s`)
+	// selectFrom matches wherever readingSQL does, and is much faster.
+	selectFrom = sqlsearch.MustCompile("select", `select\s[^;]*\sfrom\s`)
 	// leadingSQL matches a text that begins with a statement.
 	leadingSQL = regexp.MustCompile(`(?i)\A(\s|--.*|/\*(?s:.*?)\*/|(begin|start)(\s+transaction)?\s*;|` +
 		`(use|set|add\s+jar|(create|drop)\s+(database|schema|temporary\s+function))\s[^;]*;)*` +
@@ -91,7 +95,9 @@ var (
 )
 
 // HasSQL reports whether a program has statements in it.
-func HasSQL(text string) bool { return writingSQL.MatchString(text) || readingSQL.MatchString(text) }
+func HasSQL(text string) bool {
+	return writingSQL.MatchString(text) || selectFrom.MatchString(text) && readingSQL.MatchString(text)
+}
 
 // The kinds of files. Package parser recognizes further types of tasks.
 const (

@@ -168,6 +168,8 @@ type reader struct {
 	m       *eval.Machine
 	program Program
 	result  *Result
+	// roles caches the results of roleOf.
+	roles map[string]nameRole
 	// secrets are the values of the variables that are named like one.
 	secrets map[string]bool
 	// work receives what the program does: it is that of the result, or of the task that is being followed.

@@ -55,6 +55,22 @@ var (
 		`(?i:^(notify|alert)(_|$)|^(send|post)_(\w+_)?(slack|alert|notification|e?mail)(_|$))`)
 )
 
+// A nameRole is what the name of a function says about it.
+type nameRole struct{ isTelemetry, onlyLooks bool }
+
+// roleOf returns that of a name. Without the cache, the patterns take half the time of evaluating a program in Java.
+func (r *reader) roleOf(name string) nameRole {
+	role, isKnown := r.roles[name]
+	if !isKnown {
+		if r.roles == nil {
+			r.roles = map[string]nameRole{}
+		}
+		role = nameRole{telemetryMethod.MatchString(name), lookingFunction.MatchString(name)}
+		r.roles[name] = role
+	}
+	return role
+}
+
 // Reported implements eval.Wrappers. A table in a field of a log is not used there, but SQL may be logged and run.
 func (w wrappers) Reported(a eval.Args) {
 	isSQL := func(k eval.Keyword) bool { return isStatement(k.Value) }
@@ -76,12 +92,13 @@ func (r *reader) accountFor(a eval.Args) {
 // noteUnknownFunction records a call of a function that is neither in the repository nor known.
 func (r *reader) noteUnknownFunction(callee *eval.Unknown, a eval.Args) {
 	top, _, _ := strings.Cut(callee.Library(), ".")
-	isTelemetry := slices.Contains(telemetryPackages, top) || telemetryMethod.MatchString(a.Name)
+	role := r.roleOf(a.Name)
+	isTelemetry := slices.Contains(telemetryPackages, top) || role.isTelemetry
 	if isTelemetry && !slices.ContainsFunc(a.Values(), isStatement) {
 		r.accountFor(a)
 		return
 	}
-	if callee.Rows != nil || lookingFunction.MatchString(a.Name) || slices.Contains(publicPackages, top) {
+	if callee.Rows != nil || role.onlyLooks || slices.Contains(publicPackages, top) {
 		return
 	}
 	name := callee.QualifiedName()
