@@ -1,7 +1,6 @@
 package migration
 
 import (
-	"cmp"
 	"strings"
 
 	"headwater/ingest/internal/program/eval"
@@ -126,6 +125,9 @@ func (p *project) related(h *host, v eval.Value) string {
 	return h.text(v)
 }
 
+// inheritedType stands for the result of db_type in a class of Django, which a subclass may pass on.
+const inheritedType = "(inherited type)"
+
 // fieldType returns the type in PostgreSQL for a field that is no relation, and whether that is only a guess.
 func (h *host) fieldType(v eval.Value, depth int) (typ string, isGuessed bool) {
 	const deepest = 5
@@ -140,7 +142,12 @@ func (h *host) fieldType(v eval.Value, depth int) (typ string, isGuessed bool) {
 		name = instance.ClassName()
 		if h.m.HasMember(instance, "db_type") {
 			typ = h.resultOf(instance, "db_type", h.connection)
-			return cmp.Or(typ, strings.ToLower(name)), typ == ""
+			if typ != inheritedType {
+				if typ == "" || strings.Contains(typ, inheritedType) {
+					return strings.ToLower(name), true
+				}
+				return typ, false
+			}
 		}
 		if h.m.HasMember(instance, "get_internal_type") {
 			class = h.resultOf(instance, "get_internal_type")

@@ -254,6 +254,9 @@ func (h *host) Call(callee *eval.Unknown, a eval.Args) (eval.Value, bool) {
 	if callee.Callee != nil && strings.HasSuffix(callee.Name, "Field") { // a class that a setting has chosen
 		return &object{class: callee.Name, args: a, line: h.m.Line()}, true
 	}
+	if name == "db_type" && objectOf(callee.Of) != nil {
+		return inheritedType, true
+	}
 	const keepText = "bindparams params columns execution_options"
 	if receiver := objectOf(callee.Of); receiver != nil && isAmong(name, keepText) {
 		return receiver, true
