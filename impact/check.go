@@ -114,6 +114,7 @@ func (c *Change) Removes() bool {
 func (r *Report) AddRisk(c *Change, cause Cause, gap string) {
 	r.AddGap(gap)
 	canBreak := c.Removes() || c.Kind == TypeChanged || c.Kind == ColumnRequired
+	canBreak = canBreak || c.MayLoseColumns
 	if canBreak && !slices.Contains(r.KnownDoubts, gap) {
 		r.risks = append(r.risks, risk{cause, c.Name(), gap})
 	}

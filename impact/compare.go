@@ -11,11 +11,31 @@ import (
 // Compare returns the changes from one revision to another.
 func Compare(before, after *Revision) *Report {
 	before = followMoves(before, after)
-	after = withSecondDatabaseApart(before, withoutCopiedHistories(before, after))
+	after = withoutCopiedHistories(before, after)
+	databases := databasesOf(before, after)
+	report := databases[0].compare(before, after)
+	for _, d := range databases[1:] {
+		report.merge(d.compare(before, after))
+	}
+	report.databases = databases
+	report.count()
+	report.Sort()
+	return report
+}
+
+// compare returns the changes to one database.
+func (d *database) compare(before, after *Revision) *Report {
+	// Analyze both revisions. Each query is new to a database that has not been tried.
+	before, after = d.only(before), d.only(after)
 	e := editsBetween(before, after)
+	for i := 0; d.isUntried && i < len(after.Files); i++ {
+		if f := &after.Files[i]; !f.runsOnce() {
+			e.files[f.Path] = true
+		}
+	}
 	old := analyze(before, e, nil)
 	c := comparison{changes: []Change{}, old: old, new: analyze(after, e, old), renamed: make(map[string]string), tableWas: make(map[string]*table)}
-	c.readers = c.new.readers()
+	c.readers, c.database = c.new.readers(), d
 	c.addReadersOfGone()
 	edited := c.editedFiles()
 	c.models = slices.DeleteFunc(slices.Clone(c.new.files), func(f *analyzed) bool { return !f.Inserts })
@@ -25,26 +45,30 @@ func Compare(before, after *Revision) *Report {
 		r.order = slices.DeleteFunc(r.order, func(t *table) bool { return t.check })
 		r.files = slices.DeleteFunc(r.files, func(f *analyzed) bool { return f.Check })
 	}
+
+	// Find the changes, and then what they break.
 	c.compareTables()
 	c.compareMigrations()
 	c.compareSettings()
+	c.addChangedValues()
+	repaired := c.addRepairs()
 	for i := range c.changes {
 		c.follow(&c.changes[i])
 	}
 	c.findMissing(edited)
+	c.findUnfilled(edited)
 	suspect := slices.Concat(c.findFaults(), c.compareObjects(), c.refusals, ofEdited, c.findMisuses(edited))
-	report := &Report{Changes: c.changes, Files: len(c.new.files), Tables: len(c.new.order), Problems: suspect, revision: c.new}
-	report.replaces = replaces
-	c.addContext(report)
+	report := &Report{Changes: c.changes, Problems: suspect, revisions: []*revision{c.new}, replaces: replaces}
+	c.addContext(report, repaired)
 	c.addRoutineRisks(report)
 	c.addTypeRisks(report)
-	report.Sort()
 	return report
 }
 
 // A comparison of two revisions.
 type comparison struct {
 	old, new *revision
+	database *database
 	changes  []Change
 	// renamed maps a column of the new revision, as key returns it, to its name at the old one.
 	renamed map[string]string
@@ -161,6 +185,15 @@ func (c *comparison) compareTables() {
 	}
 }
 
+// addChangedValues adds a change for each model whose code, which is no SQL, computes other values.
+func (c *comparison) addChangedValues() {
+	for _, f := range c.new.files {
+		if f.ChangesValues {
+			c.add(Change{Kind: RowsChanged, Table: f.Table, Now: "computed with other numbers", Path: f.Path, Line: 1})
+		}
+	}
+}
+
 func (c *comparison) add(change Change) {
 	change.Was, change.Now = sql.Spell(change.Was, change.Now, c.definers...)
 	c.changes = append(c.changes, change)
@@ -259,7 +292,10 @@ func (c *comparison) compareTable(was, now *table) {
 	for _, j := range added {
 		col := &now.columns[j]
 		if filled && !col.declared && len(col.outputs) > 0 && !now.open && namesColumns(now.writes[col.outputs[0].write]) {
-			c.add(Change{Kind: InsertMisfit, Table: now.name, Column: col.name, Path: col.path, Line: col.line})
+			isNew := func(w Reader) bool { return !c.old.fillsUndeclared(w.Path, was.name, col.name) }
+			if slices.ContainsFunc(now.writers(col), isNew) {
+				c.add(Change{Kind: InsertMisfit, Table: now.name, Column: col.name, Path: col.path, Line: col.line})
+			}
 			continue
 		}
 		c.add(Change{Kind: ColumnAdded, Table: now.name, Column: col.name, Now: b.columns[j].shown(), Path: col.path, Line: col.line, Through: through})

@@ -170,7 +170,8 @@ func (c *comparison) downstream(from []Reader) []Affected {
 }
 
 // addContext adds the owners and uses of what the changes mention, and the problems of the analysis.
-func (c *comparison) addContext(report *Report) {
+// repaired has the files whose old problems do not matter.
+func (c *comparison) addContext(report *Report, repaired map[string]bool) {
 	report.Owners = make(map[string][]string)
 	own := func(name string) {
 		for _, r := range []*revision{c.new, c.old} {
@@ -199,7 +200,7 @@ func (c *comparison) addContext(report *Report) {
 		report.Problems = append(report.Problems, f.problemsSince(c.old)...)
 	}
 	for _, f := range c.old.files {
-		if f.Step > 0 || slices.ContainsFunc(report.Problems, func(p Problem) bool { return p.Path == f.Path && p.Changed }) {
+		if f.Step > 0 || repaired[f.Path] || slices.ContainsFunc(report.Problems, func(p Problem) bool { return p.Path == f.Path && p.Changed }) {
 			continue
 		}
 		isDeletedModel := f.Table != "" && c.old.tables[c.old.resolve(f.Table)] != nil && len(c.new.byPath[f.Path]) == 0

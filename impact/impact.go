@@ -27,6 +27,8 @@ type Revision struct {
 	Uses []Use
 	// Names maps other names of tables, in lower case, to those that files and tables have.
 	Names map[string]string
+	// Databases has a dialect for each file whose path names one, whether or not the file is among Files.
+	Databases map[string]string
 	// Options are for the analysis of the SQL. Catalog supplies the columns of tables that the revision does not define.
 	Options sql.Options
 	// Existing, unless nil, returns a table as the database has it before the change, or nil if that is not known.
@@ -57,6 +59,8 @@ type File struct {
 	Fault string
 	// Same is set if the file has not changed. Its SQL can be another one nevertheless, if a macro or a variable has changed.
 	Same bool
+	// ChangesValues is set, with Same, for a model without SQL that has the same columns as before, but other values.
+	ChangesValues bool
 	// Copies is set if SQL was made from the configuration of a job that copies data.
 	Copies bool
 	// MissingMacros are functions in SQL that stand for macros which were not available.
@@ -128,6 +132,8 @@ const (
 	// ColumnRequired is a column that is added as NOT NULL without a default, becomes NOT NULL, or is NOT NULL and
 	// loses its default. Change.Broken has the INSERT statements that leave it out.
 	ColumnRequired Kind = "column required"
+	// ColumnOmitted is a column that still requires a value, but that the model of an ORM no longer has.
+	ColumnOmitted Kind = "column omitted"
 	// ColumnReplaced is a column that is dropped and then added again. Statements still run, but its values are lost.
 	ColumnReplaced Kind = "column replaced"
 	// ColumnMissing is a name in SQL that has changed, for which none of its tables has a column.
@@ -155,6 +161,8 @@ type Change struct {
 	Inferred bool `json:"inferred,omitempty"`
 	// New is set for a required column that did not exist before. There is no ColumnAdded for it.
 	New bool `json:"new,omitempty"`
+	// MayLoseColumns is set if the old columns of the table are not known. No SQL that was understood needs a lost one.
+	MayLoseColumns bool `json:"-"`
 	// Was and Now are the old and new expression, type or rule about rows. One of them is empty for a rule that was added or
 	// removed.
 	Was string `json:"was,omitempty"`
@@ -223,18 +231,19 @@ type Report struct {
 	Files  int `json:"files"`
 	Tables int `json:"tables"`
 
-	revision *revision // the new one
-	risks    []risk
-	replaces func(statement string) bool
+	// databases have been compared one by one, and revisions has the new revision of each.
+	databases []*database
+	revisions []*revision
+	risks     []risk
+	replaces  func(statement string) bool
 }
 
 // Defines returns the name that a table of the database has in the repository, if the repository defines it.
 func (r *Report) Defines(stored string) (table string, ok bool) {
-	t := r.revision.tables[r.revision.resolve(stored)]
-	if t == nil {
-		return "", false
+	if tables := r.tablesNamed(stored); len(tables) > 0 {
+		return tables[0].name, true
 	}
-	return t.name, true
+	return "", false
 }
 
 // NotUnderstood returns the number of files that have changed and were not understood, so that Changes may lack something.

@@ -32,6 +32,12 @@ func (f *File) runsOnce() bool {
 	return containsAny(start, "+goose up", "+migrate up", "migrate:up")
 }
 
+// isNumbered reports whether a file is a migration whose name says when it runs.
+func (f *File) isNumbered() bool {
+	isInSeries := f.Step == 0 && series(f.Path) != ""
+	return isInSeries && f.runsOnce() && !f.isRollback()
+}
+
 func (r *revision) isMigration(file string) bool {
 	return slices.ContainsFunc(r.byPath[file], func(f *analyzed) bool { return f.isMigration })
 }
@@ -49,8 +55,9 @@ func (f *analyzed) hasRun() bool { return f.Step > 0 && f.Same }
 
 // HasRun reports whether a file is a migration, or the rollback of one, that the change leaves as it is.
 func (r *Report) HasRun(file string) bool {
-	return !r.revision.edits.files[file] && slices.ContainsFunc(r.revision.byPath[file], func(f *analyzed) bool {
-		return f.Step == 0 && (f.isMigration || f.isRollback())
+	isSpent := func(f *analyzed) bool { return f.Step == 0 && (f.isMigration || f.isRollback()) }
+	return slices.ContainsFunc(r.revisions, func(rev *revision) bool {
+		return !rev.edits.files[file] && slices.ContainsFunc(rev.byPath[file], isSpent)
 	})
 }
 

@@ -29,6 +29,8 @@ func (c *comparison) editedFiles() (edited []editedFile) {
 		isSame := f.Check && checks[f.SQL+f.Problem] || slices.ContainsFunc(old[f.Path], func(was *analyzed) bool { return !was.Check && was.SQL == f.SQL })
 		if !isSame {
 			edited = append(edited, editedFile{f, old[f.Path]})
+		} else if c.database.isUntried && !f.Check && !f.isMigration {
+			edited = append(edited, editedFile{analyzed: f})
 		}
 	}
 	return edited
@@ -109,7 +111,7 @@ func (c *comparison) addUndeclared(f *analyzed) {
 	for _, target := range f.Targets {
 		t := c.new.tables[c.new.resolve(f.nameOf(target.Table))]
 		isDeclared := t != nil && t.declared && !t.open
-		if !isDeclared || !c.isAdded[target.Statement] {
+		if !isDeclared || !c.isAdded[target.Statement] && !c.database.isUntried {
 			continue
 		}
 		var names []string
@@ -127,7 +129,8 @@ func (c *comparison) addUndeclared(f *analyzed) {
 			})
 			isUndeclared := t.column(name) == nil || !t.column(name).declared
 			change, isNamed := undeclaredIn(write{f, target}, t.name, name)
-			if isUndeclared && !isExplained && isNamed {
+			isOld := isExplained || c.old.fillsUndeclared(f.Path, t.name, name)
+			if isUndeclared && !isOld && isNamed {
 				c.changes = slices.DeleteFunc(c.changes, func(x Change) bool {
 					return x.Kind == ColumnAdded && key(x.Table, x.Column) == key(t.name, name)
 				})
@@ -135,6 +138,20 @@ func (c *comparison) addUndeclared(f *analyzed) {
 			}
 		}
 	}
+}
+
+// fillsUndeclared reports whether a file fills a column that the DDL of its table lacks.
+func (r *revision) fillsUndeclared(file, table, column string) bool {
+	t := r.tables[r.resolve(table)]
+	isDeclared := t != nil && t.declared && !t.open
+	if !isDeclared || t.column(column) != nil && t.column(column).declared {
+		return false
+	}
+	return slices.ContainsFunc(r.byPath[file], func(f *analyzed) bool {
+		return slices.ContainsFunc(f.Targets, func(target *sql.Target) bool {
+			return r.resolve(f.nameOf(target.Table)) == r.resolve(table) && write{f, target}.fills(column)
+		})
+	})
 }
 
 // addWrites adds the rows that a new statement of a program writes, and the columns that their table does not have.

@@ -53,21 +53,20 @@ func (r *Report) Builds(stored string) bool {
 	isRemoved := slices.ContainsFunc(r.Changes, func(c Change) bool {
 		return c.Kind == TableRemoved && strings.HasSuffix(name, "."+strings.ToLower(c.Table))
 	})
-	t := r.revision.tables[r.revision.resolve(stored)]
-	if isRemoved || t == nil {
-		return isRemoved
-	}
-	return t.unknown || slices.ContainsFunc(t.writes, func(w write) bool { return !w.file.isMigration || !t.declared })
+	return isRemoved || slices.ContainsFunc(r.tablesNamed(stored), func(t *table) bool {
+		fills := func(w write) bool { return !w.file.isMigration || !t.declared }
+		return t.unknown || slices.ContainsFunc(t.writes, fills)
+	})
 }
 
 // HasColumn reports whether a table that the repository defines has a column, or may have it.
 func (r *Report) HasColumn(stored, column string) bool {
-	t := r.revision.tables[r.revision.resolve(stored)]
-	if t == nil {
-		return false
+	lacks := func(t *table) bool {
+		_, ok := t.index[strings.ToLower(column)]
+		return !ok && !t.open && !t.unknown
 	}
-	_, ok := t.index[strings.ToLower(column)]
-	return ok || t.open || t.unknown
+	tables := r.tablesNamed(stored)
+	return len(tables) > 0 && !slices.ContainsFunc(tables, lacks)
 }
 
 // changedStatements yields the words of each statement in the files of some changes.
@@ -77,7 +76,7 @@ func (r *Report) changedStatements(changes ...Change) iter.Seq[[]string] {
 		isChanged[changes[i].Path] = true
 	}
 	return func(yield func([]string) bool) {
-		for _, f := range r.revision.files {
+		for _, f := range r.files() {
 			if !isChanged[f.Path] {
 				continue
 			}

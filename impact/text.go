@@ -32,6 +32,8 @@ func (c *Change) Describe(quote func(string) string) string {
 		if c.New {
 			text = "new column " + quote(c.Column) + " requires a value"
 		}
+	case ColumnOmitted:
+		text = quote(c.Column) + " is gone from its model, but still requires a value"
 	case ColumnReplaced:
 		text = quote(c.Column) + " dropped and added again, which loses its values"
 	case ExpressionChanged:
@@ -149,7 +151,7 @@ func (r *Report) summary() (first, rest string) {
 			return "The effect is not known", unknown
 		}
 		isNewStep := func(f *analyzed) bool { return f.Step > 0 && !f.Same }
-		if r.revision != nil && slices.ContainsFunc(r.revision.files, isNewStep) { // its code may change rows
+		if slices.ContainsFunc(r.files(), isNewStep) { // its code may change rows
 			return "No table or column changes", ""
 		}
 		return "No table, column or row changes", ""

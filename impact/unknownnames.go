@@ -5,6 +5,7 @@ package impact
 
 import (
 	"maps"
+	"path"
 	"slices"
 	"strings"
 
@@ -95,12 +96,13 @@ func (v *vocabulary) addDefinitions(f *analyzed) {
 	}
 }
 
-// doubtAbout returns why a name that a dialect is not known to have may be wrong, or an empty string.
-func (v *vocabulary) doubtAbout(dialect, name string) string {
+// doubtAbout returns why a name that a dialect is not known to have may be wrong, or an empty string. mayBeOther is
+// set if the SQL may be meant for another kind of database.
+func (v *vocabulary) doubtAbout(dialect, name string, mayBeOther bool) string {
 	if v.used[name] || v.defined[name] {
 		return ""
 	}
-	if builtin.IsListed(dialect) && !v.isExtended[dialect] {
+	if builtin.IsListed(dialect) && !v.isExtended[dialect] && !mayBeOther {
 		return "it uses " + name + ", which " + dialect + " does not have and no file defines"
 	}
 	if builtin.Has("", name) { // the dialect may have been guessed
@@ -123,12 +125,13 @@ func (c *comparison) findUnknownNames(edited []editedFile) (problems []Problem) 
 			continue
 		}
 		names, dialect := f.functionsAndTypes(), f.Script.Dialect.Name
+		mayBeOther := c.database.shares(f.Path) && path.Ext(f.Path) != ".sql" // a program can choose its statements
 		maps.DeleteFunc(names, func(name string, _ int32) bool { return builtin.Has(dialect, name) })
 		for _, name := range slices.Sorted(maps.Keys(names)) {
 			if v == nil {
 				v = c.vocabulary()
 			}
-			if text := v.doubtAbout(dialect, name); text != "" {
+			if text := v.doubtAbout(dialect, name, mayBeOther); text != "" {
 				problems = append(problems, Problem{Path: f.Path, Line: f.line(names[name]), Text: text, Changed: true})
 			}
 		}

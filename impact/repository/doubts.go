@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -43,7 +44,7 @@ func (r *Revision) AddDoubts(ctx context.Context, report *impact.Report, o Optio
 		if listed[u.Where] || isModelsOnly {
 			continue
 		}
-		d := doubtOf(&u, r.texts[u.Where], parts)
+		d := doubtOf(report, &u, r.texts[u.Where], parts)
 		if d.message == "" || r.isSpent(report, u.Where) {
 			continue
 		}
@@ -101,18 +102,19 @@ func (r *Revision) isSpent(report *impact.Report, file string) bool {
 type part struct {
 	name    string
 	columns []string
-	// change is nil for a table that is only downstream of one.
-	change *impact.Change
+	// change is that of the table, or of another one if isDownstream is set.
+	change       *impact.Change
+	isDownstream bool
 }
 
 // changedParts returns the tables that the changes concern, by each word that SQL may name them with, and the files that the report
 // lists already.
 func (r *Revision) changedParts(report *impact.Report) (parts map[mention.Word][]part, listed map[string]bool) {
 	parts, listed = map[mention.Word][]part{}, map[string]bool{}
-	add := func(c *impact.Change, table string, columns ...string) {
+	add := func(c *impact.Change, isDownstream bool, table string, columns ...string) {
 		for _, name := range slices.Compact([]string{table, r.Stored[table]}) {
 			if word := mention.Named(name, 0).Name; word != 0 {
-				parts[word] = append(parts[word], part{table, columns, c})
+				parts[word] = append(parts[word], part{table, columns, c, isDownstream})
 			}
 		}
 	}
@@ -122,13 +124,14 @@ func (r *Revision) changedParts(report *impact.Report) (parts map[mention.Word][
 			continue
 		}
 		if c.Kind == impact.TableRenamed {
-			add(c, c.Was, "")
+			add(c, false, c.Was, "")
 		} else {
-			add(c, c.Table, c.Column)
+			add(c, false, c.Table, c.Column)
 		}
 		for _, a := range c.Affected {
-			if add(nil, a.Table, a.Columns...); a.Rows {
-				add(nil, a.Table, "")
+			add(c, true, a.Table, a.Columns...)
+			if a.Rows {
+				add(c, true, a.Table, "")
 			}
 		}
 		for _, b := range c.Broken {
@@ -160,13 +163,14 @@ func (r *Revision) unread(ctx context.Context, report *impact.Report, o Options)
 }
 
 // doubtOf returns the doubt about a part of a file with some text. It has no message if that uses none of the parts.
-func doubtOf(u *ingest.Unread, text string, parts map[mention.Word][]part) (d fileDoubt) {
+func doubtOf(report *impact.Report, u *ingest.Unread, text string, parts map[mention.Word][]part) (d fileDoubt) {
 	var names []string
 	line, verb := int32(0), "write"
 	for _, t := range u.Mentions.Tables {
 		for _, p := range parts[t.Name] {
 			schema := mention.Named(p.name, 0).Schema
-			if t.Schema != 0 && schema != 0 && t.Schema != schema {
+			isElsewhere := t.Schema != 0 && schema != 0 && t.Schema != schema
+			if isElsewhere || !report.Concerns(p.change, u.Where) {
 				continue
 			}
 			isUsed := func(column string) bool { return column == "" || u.Mentions.MayUse(column) }
@@ -174,7 +178,7 @@ func doubtOf(u *ingest.Unread, text string, parts map[mention.Word][]part) (d fi
 			if reads {
 				verb = "read"
 			}
-			if p.change != nil && mayBreak(p.change, t, &u.Mentions, text) {
+			if reads && p.change.MayLoseColumns || !p.isDownstream && mayBreak(p.change, t, &u.Mentions, text) {
 				d.endangered = append(d.endangered, p.change)
 			} else if !reads {
 				continue
@@ -205,8 +209,11 @@ func mayBreak(c *impact.Change, t mention.Table, all *mention.Set, text string) 
 	if !c.Removes() || t.Use&(mention.Reads|mention.Writes) == 0 {
 		return false
 	}
-	return c.Column == "" || all.MayUse(c.Column) && hasWord(text, c.Column)
+	return c.Column == "" || all.MayUse(c.Column) && hasWord(commentLine.ReplaceAllString(text, ""), c.Column)
 }
+
+// commentLine matches a line of a program that has only a comment. Comments in blocks may have annotations of an ORM.
+var commentLine = regexp.MustCompile(`(?m)^[ \t]*(//|#[ \t]).*`)
 
 // hasWord reports whether a text has a name, also in another case style: lateFee matches late_fee.
 func hasWord(text, name string) bool {

@@ -105,6 +105,7 @@ func (g *Git) readRevision(ctx context.Context, files, other map[string]string, 
 	r.Options, r.Names, r.databases, r.stated = o.SQL, map[string]string{}, map[string]string{}, map[string]bool{}
 	r.broken, r.profiled, r.readSources = map[string]impact.File{}, map[string]string{}, map[string]source{}
 	r.all, other = files, withMoved(other, files)
+	r.Databases = scan.NamedDatabases(slices.Sorted(maps.Keys(files)))
 	files = r.addMigrations(ctx, files, other, o)
 	paths := slices.Sorted(maps.Keys(files))
 	projects := dbt.Roots(paths)

@@ -29,6 +29,10 @@ func TestApplications(t *testing.T) { runEdits(t, "testdata/applications.txt") }
 
 func TestModels(t *testing.T) { runEdits(t, "testdata/models.txt") }
 
+func TestDatabases(t *testing.T) { runEdits(t, "testdata/databases.txt") }
+
+func TestRepairs(t *testing.T) { runEdits(t, "testdata/repairs.txt") }
+
 func runEdits(t *testing.T, file string) {
 	var before map[string]string
 	var dialect string

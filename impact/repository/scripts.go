@@ -101,6 +101,9 @@ func (r *Revision) markOldProblems(other *Revision, isOld bool) {
 		if f.Problem == "" || f.Same || f.Step > 0 || f.Copies || !scan.HasOnlyEmbeddedSQL(f.Path, r.texts[f.Path]) {
 			continue
 		}
+		if f.Table != "" && !f.Check { // the code of a model decides about its columns
+			continue
+		}
 		_, isBroken := r.broken[f.Path]
 		hasSame := func(x impact.File) bool { return x.Path == f.Path && x.Problem == f.Problem }
 		f.Same = !isBroken && (isOld || slices.ContainsFunc(other.Files, hasSame))
@@ -110,6 +113,7 @@ func (r *Revision) markOldProblems(other *Revision, isOld bool) {
 // align makes two revisions comparable.
 func align(before, after *Revision) {
 	after.addMoves(before)
+	after.markPythonModels(before)
 	after.keepBrokenPrograms(before)
 	before.markOldProblems(after, true)
 	after.markOldProblems(before, false)

@@ -145,6 +145,11 @@ func namedDialect(p string, b *ballot) string {
 		return map[string]string{".hql": "hive", ".hiveql": "hive", ".psql": "postgres", ".pgsql": "postgres", ".bqsql": "bigquery",
 			".tsql": "tsql"}[extension]
 	}
+	return dialectInName(name)
+}
+
+// dialectInName returns the one dialect that the words of a name in lower case tell, or an empty string.
+func dialectInName(name string) string {
 	found := ""
 	for _, word := range strings.FieldsFunc(name, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }) {
 		if strings.HasSuffix(word, "sqlite") { // the names of Go's packages have no separators
