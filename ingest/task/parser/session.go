@@ -26,8 +26,11 @@ type session struct {
 	searchPath string
 	// choices are the statements that have chosen a schema in a way that db does not show, and those after them.
 	choices string
-	// branches is the number of psql's \if that are open.
-	branches int
+	// branches are those of psql's \if that are open. last is the latest statement, and hasQuit is set from \q to the
+	// end of its file.
+	branches []*conditional
+	last     string
+	hasQuit  bool
 	// lead precedes the next query.
 	lead string
 	// client is nil unless the client has commands that take a line, other than those of psql.
@@ -93,14 +96,21 @@ func (s *session) run(r *reader, text string) {
 		s.print(r, &b)
 		b = stepBuilder{}
 	}
-	for text != "" {
+	// A conditional ends with its file.
+	depth := len(s.branches)
+	for text != "" && !s.hasQuit {
 		space := leadingComments.FindString(text)
 		keep(space, space)
 		text = text[len(space):]
 		at := *r
 		at.line = r.fileLine(line)
 		original := text[:statementEnd(text, s.dialect, psql)]
-		if command := s.client.command(text); command != "" {
+		if s.skips() {
+			if words := psqlWords(s.psqlVariables(values.expand(original))); strings.HasPrefix(text, `\`) {
+				s.branch(words[0], strings.Join(words[1:], " "))
+			}
+			skip(original)
+		} else if command := s.client.command(text); command != "" {
 			original = command
 			s.client.run(s, &at, s.client.expand(s, values.expand(strings.TrimSpace(command))), flush)
 			skip(original)
@@ -138,16 +148,20 @@ func (s *session) run(r *reader, text string) {
 			if sqlshape.IsQuery(statement) {
 				b.line = cmp.Or(b.line, at.line)
 			}
-			if s.branches > 0 && !namescope.EffectOf("postgres", statement).IsHarmless() {
+			if s.mayNotRun() && !namescope.EffectOf("postgres", statement).IsHarmless() {
 				r.problem(line, problem.ConditionalSetting.New())
 			}
 			keep(statement, original)
+			s.last = statement
 			if s.note(statement); s.once {
 				flush()
 				s.output, s.once = "", false
 			}
 		}
 		text = text[len(original):]
+	}
+	for s.hasQuit = false; len(s.branches) > depth; {
+		s.branch(`\endif`, "")
 	}
 	flush()
 }
@@ -194,13 +208,22 @@ func (s *session) note(statement string) {
 // psqlWord matches a command of psql or one of its arguments, which may have spaces within quotes.
 var psqlWord = regexp.MustCompile(`(?:'[^']*'|"[^"]*"|\S)+`)
 
-// psqlCommand carries out a command of psql, and returns false if it ends a statement instead. flush ends the current step.
-func (s *session) psqlCommand(r *reader, command string, flush func()) bool {
-	words := psqlWord.FindAllString(strings.TrimRight(s.psqlVariables(command), "; \t\r"), -1)
+// psqlWords returns a command of psql and its arguments, without single quotes.
+func psqlWords(command string) []string {
+	words := psqlWord.FindAllString(strings.TrimRight(command, "; \t\r"), -1)
 	for i, w := range words {
 		words[i] = strings.ReplaceAll(strings.ReplaceAll(strings.ReplaceAll(w, "''", "\x00"), "'", ""), "\x00", "'")
 	}
-	switch argument := element(words, 1); element(words, 0) {
+	return words
+}
+
+// psqlCommand carries out a command of psql, and returns false if it ends a statement instead. flush ends the current step.
+func (s *session) psqlCommand(r *reader, command string, flush func()) bool {
+	words := psqlWords(s.psqlVariables(command))
+	if s.branch(words[0], strings.Join(words[1:], " ")) {
+		return true
+	}
+	switch argument := element(words, 1); words[0] {
 	case `\i`, `\include`:
 		flush()
 		s.include(r, argument)
@@ -216,10 +239,12 @@ func (s *session) psqlCommand(r *reader, command string, flush func()) bool {
 		if host := element(words, 3); strings.ContainsAny(argument, "$=:") || host != "" && host != "-" {
 			r.problem(0, problem.ConnectTargetUnknown.New())
 		}
-	case `\if`:
-		s.branches++
-	case `\endif`:
-		s.branches = max(0, s.branches-1)
+	case `\q`, `\quit`:
+		s.hasQuit = !s.mayNotRun()
+	case `\unset`, `\getenv`:
+		delete(s.variables, argument)
+	case `\prompt`:
+		delete(s.variables, words[len(words)-1])
 	case `\set`:
 		if value := strings.Join(words[min(2, len(words)):], " "); strings.Contains(value, "`") || len(value) > maxValue {
 			delete(s.variables, argument)
@@ -232,7 +257,10 @@ func (s *session) psqlCommand(r *reader, command string, flush func()) bool {
 	case `\gexec`:
 		r.problem(0, problem.Gexec.New())
 		return false
-	case `\g`, `\gx`, `\gset`:
+	case `\gset`:
+		s.forgetFetched(argument)
+		return false
+	case `\g`, `\gx`:
 		return false
 	}
 	return true

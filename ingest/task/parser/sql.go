@@ -23,7 +23,7 @@ const sqlType = "sql"
 func init() { register(taskType{name: sqlType, parse: parseSQL}) }
 
 // clientCommand matches the commands of clients that change what the SQL around them means.
-var clientCommand = regexp.MustCompile(`(?im)\\g(?:exec|set)\b|^[ \t]*(\\(i|ir|include|include_relative|set|c|connect)\s|` +
+var clientCommand = regexp.MustCompile(`(?im)\\g(?:exec|set)\b|^[ \t]*(\\(i|if|ir|include|include_relative|set|c|connect)\s|` +
 	`source\s+\S+\.[sh]ql|set\s+hivevar:|create\s+widget\s|\\?copy\s[^;]*\s(from\s+p?stdin|to\s+p?stdout)\b)`)
 
 // hasClientCommand reports whether clientCommand matches. Looking for its words first saves 0.1 s for each megabyte.
