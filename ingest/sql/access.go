@@ -71,7 +71,7 @@ func (r *resolver) walkAccess(x syntax.Expr, s *scope, role Kind, in selectClaus
 	if r.isFromTopic(v) { // in a message, a map is an object like any other
 		kind = Identity
 	}
-	for _, step := range steps {
+	for i, step := range steps {
 		r.checkDeadline()
 		switch step := step.(type) {
 		case *syntax.Field:
@@ -85,6 +85,8 @@ func (r *resolver) walkAccess(x syntax.Expr, s *scope, role Kind, in selectClaus
 			}
 			if step.At == nil || step.To != nil {
 				v = e.choose(v, step.At, step.To)
+			} else if r.mayBeElement(v, step.At, steps[i+1:]) {
+				v = e.choose(e.whole(r.undivided(v)), step.At)
 			} else {
 				v = e.subscript(v, step.At)
 			}
@@ -127,10 +129,22 @@ func (e evaluator) subscript(v nested, at syntax.Expr) nested {
 	if number, ok := at.(*syntax.Literal); ok && v.shape.isObject() && v.shape.isStruct() {
 		return e.fieldByPosition(v, number.Value)
 	}
-	if v.shape.isArray() || isNumeric(at) && !v.shape.isMap() {
+	// A Catalog lists no keys of maps, and a struct takes no computed subscript.
+	isArray := v.shape.isArray() || v.shape.is(isListed) && v.shape.isComplete()
+	if isArray || isNumeric(at) && !v.shape.isMap() {
 		return e.choose(v.inArrays(-1), at)
 	}
 	return e.choose(e.whole(v), at)
+}
+
+// mayBeElement reports whether the next steps take a field of v[at], where v may be an array of structs or a map.
+// Only in the first case would the result not depend on all of v.
+func (r *resolver) mayBeElement(v nested, at syntax.Expr, next []syntax.Expr) bool {
+	_, isKey := constantKey(at)
+	_, takesField := first(next).(*syntax.Field)
+	isComputed := !isKey && !isNumeric(at)
+	isUnknown := v.shape == nil && !r.rules.runtimePaths
+	return isComputed && isUnknown && takesField
 }
 
 // subscripts returns the part of v at a list of keys, among which may be indexes and options.

@@ -103,9 +103,15 @@ func (r *resolver) generatedItems(it *syntax.SelectItem, c int32) []outputColumn
 	case name == "JSON_TUPLE", name == "STACK", strings.HasSuffix(strings.TrimSuffix(name, "_OUTER"), "EXPLODE") &&
 		(r.rules.name == "hive" || r.rules.name == "spark" || r.rules.name == "ansi"):
 		list := r.generatedColumns(call, c)
-		if last := len(list) - 1; last >= 0 && list[last].name == "col" && r.explodesMap(call, c) {
-			entry := r.wholeColumn(c)
-			return append(list[:last], outputColumn{name: "key", col: entry}, outputColumn{name: "value", col: entry})
+		last := len(list) - 1
+		if last < 0 || list[last].name != "col" {
+			return list
+		}
+		if isMap, isKnown := r.explodesMap(call, c); isMap {
+			return append(list[:last], r.entryColumns(c)...)
+		} else if !isKnown {
+			list[last].col = r.withValue(c, r.undivided(r.nestedIn(c)))
+			r.exploded = append(r.exploded, explodedColumn{list[last].col, c})
 		}
 		return list
 	}
@@ -207,11 +213,52 @@ func (f *fromBuilder) bindGenerated(
 
 // explodesMap reports whether a generator with the result c takes a map. If the type is not known, that shows in the
 // names by which the statement refers to its columns.
-func (r *resolver) explodesMap(call *syntax.Call, c int32) bool {
+func (r *resolver) explodesMap(call *syntax.Call, c int32) (isMap, isKnown bool) {
 	if s := r.columns[c].shape; s != nil {
-		return s.is(isEntry)
+		return s.is(isEntry), true
 	}
-	return isRef(first(call.Args)) && r.refersTo("", "key", call) && !r.refersTo("", "col", call)
+	if !isRef(first(call.Args)) || r.refersTo("", "col", call) {
+		return false, true
+	}
+	isMap = r.refersTo("", "key", call) || r.refersTo("", "value", call)
+	return isMap, isMap
+}
+
+// entryColumns returns the columns of a generator with the result c that takes a map.
+func (r *resolver) entryColumns(c int32) []outputColumn {
+	entry := r.wholeColumn(c)
+	return []outputColumn{{name: "key", col: entry}, {name: "value", col: entry}}
+}
+
+// An explodedColumn is undivided, since the result of its generator may be one column or two.
+type explodedColumn struct{ undivided, result int32 }
+
+// withWidth returns a relation with an explodedColumn as it must be to have a number of columns, and any other as it
+// is.
+func (r *resolver) withWidth(rel *relation, width int) *relation {
+	var list []outputColumn
+	missing, found := width-len(rel.cols)+rel.hiddenCols, 0
+	for i := 0; i < len(rel.cols) && len(r.exploded) > 0; i++ {
+		at := slices.IndexFunc(r.exploded, func(e explodedColumn) bool { return e.undivided == rel.cols[i] })
+		r.steps += len(r.exploded)
+		switch {
+		case at < 0:
+			list = append(list, outputColumn{name: rel.names[i], col: rel.cols[i]})
+			continue
+		case missing == 1:
+			list = append(list, r.entryColumns(r.exploded[at].result)...)
+		default:
+			list = append(list, outputColumn{name: rel.names[i], col: r.exploded[at].result})
+		}
+		found++
+	}
+	areArrays, isMap := found > 0 && missing == 0, found == 1 && missing == 1
+	if !areArrays && !isMap || r.hasStar(rel) {
+		return rel
+	}
+	settled, columns := *rel, r.newRelation(list, rel.node)
+	settled.names, settled.cols, settled.index = columns.names, columns.cols, nil
+	return &settled
 }
 
 // refersTo reports whether the statement names a column outside of a call, without a qualifier or with an alias.

@@ -59,6 +59,10 @@ func (r *resolver) resolveInsert(x *syntax.Insert, outer *scope, rows *fromBuild
 	}
 	w.table = r.resolveTable(x.Target)
 	w.names = r.insertNames(x, w.table, rel)
+	if len(x.Columns) > 0 || !x.ByName && r.loadSchema(w.table).known {
+		rel = r.withWidth(rel, len(w.names))
+		w.rel = rel
+	}
 	w.constants, w.bounds = r.partitionBounds(x.Partition)
 	r.resolveUpsert(x, &w, s, source)
 	var targets []*Target

@@ -29,6 +29,8 @@ type resolver struct {
 	rules    *dialectRules
 	schemas  Catalog // may be nil
 	partial  bool    // see Options.PartialSchemas
+	// exploded has the columns of generators that may take an array or a map.
+	exploded []explodedColumn
 	// listsReferences is Options.References.
 	listsReferences bool
 	// listsNeeds is Options.Needs.

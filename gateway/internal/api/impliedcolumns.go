@@ -35,6 +35,7 @@ func (s *impliedSearch) findBehindStars(ctx context.Context) error {
 			})
 		frontier = graph.SortedSet(next)
 	}
+	s.isCut = len(frontier) > 0
 	return err
 }
 

@@ -2,6 +2,7 @@ package api
 
 import (
 	"context"
+	"fmt"
 	"maps"
 	"slices"
 
@@ -27,6 +28,8 @@ type impliedSearch struct {
 	missing, found map[graph.ID]string
 	seen           map[columnCopy]bool
 	gaps           []view.Gap
+	// isCut is set once a copy has been left out.
+	isCut bool
 }
 
 // findImplied returns those of some columns that a view lacks but copies or stars imply, and makes them its nodes. The
@@ -59,6 +62,10 @@ func findImplied(
 	for err == nil && len(copies) > 0 {
 		copies, err = s.step(ctx, copies)
 	}
+	if err == nil && s.isCut && len(s.found) == 0 {
+		err = &clientError{code: codeTimeout, message: fmt.Sprintf("the field was not found in the nearest %d copies "+
+			"of its column, but there are more; ask about it in a table that has it", maxCopies)}
+	}
 	if err != nil || len(s.found) == 0 {
 		return nil, s.gaps, err
 	}
@@ -67,7 +74,11 @@ func findImplied(
 
 // add appends a copy, unless it has been seen or there are too many.
 func (s *impliedSearch) add(copies []columnCopy, c columnCopy) []columnCopy {
-	if s.seen[c] || len(s.seen) >= maxCopies {
+	if s.seen[c] {
+		return copies
+	}
+	if len(s.seen) >= maxCopies {
+		s.isCut = true
 		return copies
 	}
 	s.seen[c] = true
