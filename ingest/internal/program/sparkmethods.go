@@ -224,8 +224,7 @@ func join(m *eval.Machine, df dataFrame, a eval.Args) eval.Value {
 	return r.wrap(df.Join(m.Line(), kind, r.frameOf(a.Get(0, "other")), cond, using))
 }
 
-// fill is fillna and replace. Without a list of columns, the types decide which get the value. So they stay copies, and the call
-// becomes a condition without columns, as dropna does.
+// fill is fillna and replace. Without a list of columns, any whose type fits gets the value, so none is a sure copy.
 func fill(m *eval.Machine, df dataFrame, a eval.Args) eval.Value {
 	r := df.r
 	values, _ := a.Get(0, "value").(*eval.Dict)
@@ -237,7 +236,7 @@ func fill(m *eval.Machine, df dataFrame, a eval.Args) eval.Value {
 	}
 	if subset == nil {
 		name := map[string]string{"fillna": "nulls_filled", "fill": "nulls_filled"}[a.Name]
-		return r.wrap(df.Filter(m.Line(), frame.Call(cmp.Or(name, "values_replaced"), unwrapped(r.literals(a.Values()...))...)))
+		return r.wrap(df.Fill(m.Line(), cmp.Or(name, "values_replaced"), unwrapped(r.literals(a.Values()...))))
 	}
 	names, _ := r.names(subset)
 	for _, name := range names {

@@ -147,6 +147,7 @@ func (m *Machine) callWith(callee Value, x *syntax.Call) Value {
 	m.at(x)
 	if u, ok := result.(*Unknown); ok && u.Callee != nil && a.isStatement {
 		m.host.Discarded(u)
+		m.fillArguments(u)
 	}
 	return result
 }

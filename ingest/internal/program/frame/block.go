@@ -164,7 +164,7 @@ func (w *writer) isShown(f *Frame, name string) bool {
 		}
 		removes := func(c *Column) bool { return indexOf(c.ref.path, name) >= 0 }
 		switch f.op {
-		case aliasOp, withOp, filterOp, distinctOp, tailOp:
+		case aliasOp, withOp, filterOp, fillOp, distinctOp, tailOp:
 		case renameOp, dropOp:
 			if slices.ContainsFunc(f.items, removes) {
 				return false

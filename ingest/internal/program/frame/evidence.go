@@ -15,7 +15,7 @@ func (f *Frame) Having(columns []string) *Frame {
 // passes reports whether an operation has a column if, and only if, its first input has.
 func (f *Frame) passes(name string) bool {
 	switch f.op {
-	case aliasOp, filterOp, distinctOp, tailOp:
+	case aliasOp, filterOp, fillOp, distinctOp, tailOp:
 		return true
 	case withOp, renameOp, dropOp:
 		return !slices.ContainsFunc(f.items, func(c *Column) bool {
@@ -58,7 +58,7 @@ func (f *Frame) mayBeLateral(position int, r *reference) bool {
 
 // Listed returns the columns that the last operation of the frame names for its result.
 func (f *Frame) Listed() (names []string) {
-	for f.op == filterOp {
+	for f.op == filterOp || f.op == fillOp {
 		f = f.in
 	}
 	switch f.op {

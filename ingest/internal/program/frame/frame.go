@@ -32,6 +32,8 @@ type Frame struct {
 	hasColumns bool
 	depth      int
 	reads      bool
+	// isFilled is set if it is a fillOp, or one leads to it.
+	isFilled bool
 	// definition has the rows that the program defines a table with, or is nil.
 	definition *Frame
 }
@@ -47,6 +49,8 @@ const (
 	renameOp
 	dropOp
 	filterOp
+	// fillOp calls the function in text for each column. cond has its further arguments.
+	fillOp
 	groupOp
 	joinOp
 	unionOp
@@ -96,7 +100,7 @@ func Opaque(line int, from []*Frame, names []string) *Frame {
 
 func (f *Frame) inherit(from *Frame) {
 	f.doubts, f.depth = addDoubts(f.doubts, from.doubts...), max(f.depth, from.depth+1)
-	f.reads = f.reads || from.reads
+	f.reads, f.isFilled = f.reads || from.reads, f.isFilled || from.isFilled
 }
 
 // then returns an operation on the frame.
@@ -206,6 +210,11 @@ func (f *Frame) Drop(line int, items []*Column) *Frame {
 // Filter returns the rows for which a condition holds.
 func (f *Frame) Filter(line int, cond *Column) *Frame {
 	return f.then(line, Frame{op: filterOp, cond: cond})
+}
+
+// Fill returns the frame with the call of a function in place of each column. args follow the column.
+func (f *Frame) Fill(line int, function string, args []*Column) *Frame {
+	return f.then(line, Frame{op: fillOp, text: function, cond: List(args), isFilled: true})
 }
 
 // Group returns the keys and the aggregates of groups. kind is empty, ROLLUP or CUBE.

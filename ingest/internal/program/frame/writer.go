@@ -75,13 +75,15 @@ type writer struct {
 	isFinished bool
 	// shown has the columns of each frame that operations use.
 	shown map[*Frame][]string
+	// fills has those of each fillOp that any later operation uses.
+	fills map[*Frame][]string
 }
 
 var word = regexp.MustCompile(`[\pL_][\pL\w]*`)
 
 func newWriter(root *Frame, known Catalog, b *budget.Budget) *writer {
 	w := &writer{known: known, budget: b, uses: map[*Frame]int{}, named: map[*Frame]*block{}, taken: map[string]bool{}}
-	w.shown = map[*Frame][]string{}
+	w.shown, w.fills = map[*Frame][]string{}, map[*Frame][]string{}
 	for pending := []*Frame{root}; len(pending) > 0; pending = pending[1:] {
 		f := pending[0]
 		b.Step(1)
@@ -115,6 +117,7 @@ func (w *writer) noteShown(f *Frame) {
 			if len(r.path) == 1 && (r.of != nil || f.op != joinOp && f.op != dropOp && f.op != renameOp) {
 				of := cmp.Or(r.of, f.in)
 				w.shown[of] = append(w.shown[of], r.path[0])
+				w.noteFilled(of, r)
 			}
 		})
 	}
@@ -203,6 +206,8 @@ func (w *writer) build(f *Frame) (b *block) {
 		if f.cond != nil {
 			b.where = append(b.where, onLine(f.line, map[bool]string{true: "WHERE ", false: "AND "}[b.where == nil]+w.sql(b, f.cond.Enclosed())))
 		}
+	case fillOp:
+		return w.build(w.filled(f))
 	case joinOp:
 		return w.join(f)
 	case unionOp:
