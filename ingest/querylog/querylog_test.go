@@ -84,6 +84,10 @@ var cases = []struct {
 			`5 01T09:30:03 bob@hive.ods/ failed "select a -- x\nfrom t" [hive.ods.t dw.t] [dw.mv] []`}},
 	{"export_of_audit_log", "doris", "", "time\tuser\tcatalog\tdb\tstate\tchosen_m_views\tstmt\n2026-03-01 09:30:00.5\tann\tinternal\tdw\tEOF\tNULL\tselect \"a\"\\nfrom t\n",
 		[]string{`2 01T09:30:00.5 ann@dw./  "select \"a\"\nfrom t"`}},
+	{"views_of_starrocks", "doris", "",
+		"2026-03-01 09:30:01.000+00:00 [query] |User=ann|Catalog=default_catalog|Db=dw|State=EOF|Stmt=select a from t" +
+			"|Digest=|CandidateMVs=daily,weekly,other|HitMvs=daily,weekly\n",
+		[]string{`1 01T09:30:01 ann@dw./  "select a from t" [] [daily weekly] []`}},
 	{"impala", "impala", "",
 		`{"queryText": "insert into b select", "user": "ann", "timestamp": 1772357400, "edges": [{"sources": [1], "targets": [0], "edgeType": "PROJECTION"},` +
 			`{"sources": [2], "targets": [0], "edgeType": "PREDICATE"}], "vertices": [{"id": 0, "vertexId": "x", "metadata": {"tableName": "d.b"}},` +

@@ -56,7 +56,7 @@ var fieldNames = [fieldCount][]string{
 	readsField:      {"reads", "queriedtablesandviews"},
 	tablesField:     {"tables", "referencedtables"},
 	dialectField:    {"querydialect"},
-	viewsField:      {"materializedviews", "chosenmviews"},
+	viewsField:      {"materializedviews", "chosenmviews", "hitmvs"},
 	upstreamField:   {"upstreamtables"},
 	downstreamField: {"downstreamtables"},
 	kindField:       {"querytype"},
