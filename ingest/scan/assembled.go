@@ -6,6 +6,7 @@ package scan
 import (
 	"math"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -14,6 +15,26 @@ import (
 
 // hole replaces a part of a statement that a program inserts. The parser takes it for a value or a name.
 const hole = "${value}"
+
+// insertedValue matches what a program may replace within a text, and as its group a letter that follows directly.
+var insertedValue = regexp.MustCompile(`(?:[#$]` + codeInBraces + `|\{[\w.\[\]() ]*\})(\w?)|%(?:\(\w+\))?[sdv]\b`)
+
+// withHoles replaces the placeholders of a text, and keeps its lines. One for the schema before a name is left out.
+// searched is the text itself, or a copy without the parts that have none.
+func withHoles(text, searched string) string {
+	var b strings.Builder
+	done := 0
+	for _, at := range insertedValue.FindAllStringSubmatchIndex(searched, -1) {
+		b.WriteString(text[done:at[0]])
+		done = at[1] - (at[3] - at[2])
+		code := text[at[0]:done]
+		if done == at[1] || !strings.Contains(strings.ToLower(code), "schema") {
+			b.WriteString(hole)
+		}
+		b.WriteString(lineBreaksOf(code))
+	}
+	return b.String() + text[done:]
+}
 
 // fillers are what else a hole may be: an optional clause, an assignment or an operator. They are as long as a hole.
 var fillers = []string{"        ", "${a} = 0", "=       "}

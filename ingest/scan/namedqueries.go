@@ -10,12 +10,8 @@ import (
 	"headwater/ingest/sql/syntax"
 )
 
-var (
-	// queryName matches the comment before a query. That of sqlc, which needs semicolons, has a command too.
-	queryName = regexp.MustCompile(`(?m)^--[ \t]*(name:[ \t]*[^\s:]+[ \t]*\r?$|:name[ \t])`)
-	// nameInBraces matches a placeholder, and the strings, comments and templates in which there is none.
-	nameInBraces = regexp.MustCompile(`'[^']*'|--.*|\{\{.*?\}\}|[$#]?\{\w+\}\w?`)
-)
+// queryName matches the comment before a query. That of sqlc, which needs semicolons, has a command too.
+var queryName = regexp.MustCompile(`(?m)^--[ \t]*(name:[ \t]*[^\s:]+[ \t]*\r?$|:name[ \t])`)
 
 // fragmentPlaces have the text before and after each kind of part that is no statement: expressions, clauses and
 // further conditions.
@@ -41,7 +37,9 @@ func (s *Script) splitNamedQueries() (fragments []Script) {
 		if i+1 < len(names) {
 			end = names[i+1][0]
 		}
-		text := withHoles(s.SQL[name[0]:end])
+		text := s.SQL[name[0]:end]
+		text = withHoles(text, syntax.OnlyCode(text, d))
+		text = strings.ReplaceAll(text, " ?? ", " ? ") // JDBC's way to write the operator
 		breaks := strings.Count(text, "\n")
 		if whole, ok := filled(text, d); ok {
 			text = whole
@@ -57,21 +55,6 @@ func (s *Script) splitNamedQueries() (fragments []Script) {
 	}
 	s.SQL = b.String()
 	return fragments
-}
-
-// withHoles replaces the placeholders of a query. One for the schema of a name is left out.
-func withHoles(text string) string {
-	text = nameInBraces.ReplaceAllStringFunc(text, func(match string) string {
-		name, next, _ := strings.Cut(match, "}")
-		switch {
-		case strings.ContainsRune("'-", rune(match[0])) || strings.HasPrefix(match, "{{"):
-			return match
-		case next != "" && strings.Contains(strings.ToLower(name), "schema"):
-			return next
-		}
-		return hole + next
-	})
-	return strings.ReplaceAll(text, " ?? ", " ? ") // JDBC's way to write the operator
 }
 
 // queryAround returns a query that a text is a part of, or false.

@@ -22,8 +22,6 @@ var (
 
 	// continuation matches what is between two strings that make one.
 	continuation = regexp.MustCompile(`^[\s\\]*[+.]?\s*[fr$@]?$`)
-	// insertedValue matches what a program may replace within a string.
-	insertedValue = regexp.MustCompile(`[#$]` + codeInBraces + `|\{[\w.\[\]() ]*\}|%(\(\w+\))?[sdv]\b`)
 	// addedValue matches a value that is added to a string, and as its group the plus sign after that, if any.
 	addedValue = regexp.MustCompile(`^\s*\+\s*[A-Za-z_][\w.]+(?:\([\w., ]*\))?(\s*\+)?`)
 	// assignedName matches the end of the code before a string that a variable gets.
@@ -91,7 +89,7 @@ func (s *programString) add(text string, line int) {
 	for i := range strings.Count(text, "\n") {
 		s.Lines = append(s.Lines, line+i+1)
 	}
-	s.SQL += insertedValue.ReplaceAllStringFunc(text, func(code string) string { return hole + lineBreaksOf(code) })
+	s.SQL += withHoles(text, text)
 }
 
 func lineBreaksOf(text string) string { return strings.Repeat("\n", strings.Count(text, "\n")) }

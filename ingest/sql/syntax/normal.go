@@ -70,6 +70,23 @@ func Flat(text string, d *Dialect, at Span, replaced map[int32]string) string {
 	return b.String()
 }
 
+// OnlyCode returns a text of the same length in which comments are spaces, and strings and the tokens with {{ … }} are
+// quotes. What a pattern finds in it is in none of these. The dialect may be nil.
+func OnlyCode(text string, d *Dialect) string {
+	l := lexPart(text, cmp.Or(d, Lookup("ansi")), Span{End: int32(len(text))})
+	defer pool.Put(l)
+	code := []byte(strings.Repeat(" ", len(text)))
+	for _, t := range l.toks {
+		written := text[t.start:t.end]
+		if t.kind == tString || strings.Contains(written, "{{") {
+			written = strings.Repeat("'", len(written))
+		}
+		copy(code[t.start:], written)
+	}
+	l.text = ""
+	return string(code)
+}
+
 // normalToken returns a token in its normal form.
 func (l *lexer) normalToken(t *token) string {
 	text := l.text[t.start:t.end]
