@@ -216,11 +216,14 @@ func (s *scanner) recognizeFiles(projects []*project) {
 	})
 	files, problems := make([]file, len(paths)), make([]ingest.Problem, len(paths))
 	unread := make([]ingest.Unread, len(paths))
+	mappings := make([]mapping, len(paths))
 	s.each("reading", len(paths), func(i int) {
 		if files[i], problems[i] = s.recognize(paths[i]); files[i].kind == "" {
-			unread[i], files[i].text = mentionsOf(paths[i], files[i].text), ""
+			unread[i] = mentionsOf(paths[i], files[i].text)
+			mappings[i], files[i].text = mappingOf(paths[i], files[i].text, &unread[i]), ""
 		}
 	})
+	addPrefixedTables(unread, mappings)
 	for i := range files {
 		if unread[i].Reason != "" {
 			s.unread = append(s.unread, unread[i])

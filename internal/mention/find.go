@@ -43,7 +43,7 @@ func Find(text string, language Language) Set {
 		f.tables = append(f.tables, f.plain...)
 	}
 	if language == Program {
-		f.tables = append(f.tables, mappedTables(text)...)
+		f.tables = append(f.tables, WithPrefix("", MappedNames(text))...)
 	}
 	sure := map[Word]bool{}
 	for _, t := range f.tables {

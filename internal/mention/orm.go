@@ -32,9 +32,38 @@ var mappedClasses = []struct {
 
 var wordBoundary = regexp.MustCompile(`([a-z\d])([A-Z])`)
 
-// mappedTables returns the tables that the mapped classes in a program may have. Settings decide whether an ORM
-// separates words and takes the plural, so each class has several, and none is sure.
-func mappedTables(text string) (tables []Table) {
+// prefixSetting matches the prefix of all tables in the settings of Rails, GORM, TypeORM and Laravel.
+var prefixSetting = regexp.MustCompile(
+	`(?:table_name_prefix|TablePrefix|entityPrefix|'prefix')\s*(?:=>|[=:])?\s*(?:env\('\w+',\s*)?["'](\w+_)["']`)
+
+// TablePrefixes returns those that a file may set for an ORM.
+func TablePrefixes(text string) (prefixes []string) {
+	if !strings.Contains(text, "refix") {
+		return nil
+	}
+	for _, m := range prefixSetting.FindAllStringSubmatch(text, maxTables) {
+		prefixes = append(prefixes, m[1])
+	}
+	return prefixes
+}
+
+// A MappedName is one that the table of a class may have, apart from a prefix.
+type MappedName struct {
+	name string
+	line int32
+}
+
+// WithPrefix returns the tables that have some names after a prefix, which may be empty. None is sure.
+func WithPrefix(prefix string, names []MappedName) (tables []Table) {
+	for _, n := range names {
+		tables = append(tables, Table{Name: Hash(prefix + n.name), Use: Reads | Writes, Line: n.line})
+	}
+	return tables
+}
+
+// MappedNames returns those of the mapped classes in a program. Settings decide whether an ORM separates words and
+// takes the plural, so each class has several.
+func MappedNames(text string) (names []MappedName) {
 	for _, orm := range mappedClasses {
 		if !strings.Contains(text, orm.cue) {
 			continue
@@ -50,12 +79,12 @@ func mappedTables(text string) (tables []Table) {
 				class = class[strings.LastIndexByte(class, ':')+1:]
 				words := wordBoundary.ReplaceAllString(class, "${1}_$2")
 				for _, name := range []string{class, words, plural(class), plural(words)} {
-					tables = append(tables, Table{Name: Hash(name), Use: Reads | Writes, Line: int32(line)})
+					names = append(names, MappedName{name, int32(line)})
 				}
 			}
 		}
 	}
-	return tables
+	return names
 }
 
 // plural returns that of an English noun, in lower case.
