@@ -18,20 +18,26 @@ import (
 	"headwater/internal/problem"
 )
 
-// Content returns the flows of a task, given what its parser has found, and all that was not understood.
+// Content returns the flows of a task, given what its parser has found, all that was not understood, and the schemas
+// on which those flows depend that the region will not derive again.
 //
 // A process has one script, whose lineage the region derives, and derives again when a schema changes. If a task runs SQL in
-// several databases, the longest script is that one, and the others are analyzed here, without schemas.
-func (t *Task) Content(region string, p Parsed) (graph.Content, []ingest.Problem) {
+// several databases, the longest script is that one, and the others are analyzed here.
+func (t *Task) Content(region string, p Parsed) (graph.Content, []ingest.Problem, Lookups) {
 	b := contentBuilder{subject: t.process(region, Name{ID: t.ID}), problems: p.Problems, reads: index{}, writes: index{}}
+	b.schemas, b.lookups = p.Schemas, slices.Clip(p.Lookups)
 	if len(p.Tasks) > 0 {
 		b.problem(problem.SeveralTasks.New())
 	}
 	if err := b.addTask(t, p); err != nil {
 		return graph.Content{}, append(b.problems,
-			ingest.Problem{Where: t.File, Unread: true}.Because(problem.TaskOverLimit.New(err)))
+			ingest.Problem{Where: t.File, Unread: true}.Because(problem.TaskOverLimit.New(err))), nil
 	}
-	return b.content, b.problems
+	if b.unresolved != nil {
+		tag := graph.Tag{Name: mention.UnresolvedTag, Value: mention.JoinUnresolved(b.unresolved)}
+		b.content.Facts.Tags = append(b.content.Facts.Tags, tag)
+	}
+	return b.content, b.problems, b.lookups
 }
 
 // addTask adds all flows of a task. It returns an error if they exceed the limit.
@@ -84,6 +90,10 @@ type contentBuilder struct {
 	reads, writes index
 	// flows counts the sources of outputs and of their columns.
 	flows int
+	// schemas may be nil. lookups has what it has answered, and unresolved the columns that it has left without a table.
+	schemas    Schemas
+	lookups    Lookups
+	unresolved []string
 }
 
 func (b *contentBuilder) problem(reason problem.Value) {
@@ -106,6 +116,9 @@ func (b *contentBuilder) addScript(s *Step) {
 			b.written = derived.Writes
 		}
 		return
+	}
+	if dependsOnSchemas(analysis) {
+		derived = b.deriveWithSchemas(script)
 	}
 	for _, r := range derived.Reads {
 		c.Reads = b.reads.merged(c.Reads, r)

@@ -39,7 +39,8 @@ func NewDecoder(parse func(*Task) Parsed) ingest.Decoder {
 			var problems []ingest.Problem
 			d.State = graph.Declared
 			parsed := parse(t)
-			d.Content, problems = t.Content(m.Region, parsed)
+			var lookups Lookups
+			d.Content, problems, lookups = t.Content(m.Region, parsed)
 			for _, s := range Scripts(parsed.Steps) {
 				if s.SQL != d.Content.SQL {
 					t.Scripts = append(t.Scripts, Script{redact.SQL(s.SQL), s.Dialect, s.Database})
@@ -49,6 +50,11 @@ func NewDecoder(parse func(*Task) Parsed) ingest.Decoder {
 				result.Rejected = append(result.Rejected, ingest.Rejected{Path: "$.task", Reason: redact.Text(p.String())})
 			}
 			t.describe(&d, problems)
+			if len(lookups) > 0 {
+				d.Content.Facts.Tags = append(d.Content.Facts.Tags, graph.Tag{Name: mention.LookupsTag})
+				facet := ingest.Marshal(mention.LookupsFacet, lookups)
+				d.Observed = append(d.Observed, graph.Observation{Name: d.Subject, Facets: facet})
+			}
 		}
 		var invalid error
 		d.Content.EachName(d.Subject, func(n graph.Name, _ bool) { invalid = cmp.Or(invalid, n.Check()) })
@@ -113,7 +119,8 @@ func (t *Task) process(region string, n Name) graph.Name {
 func (t *Task) describe(d *graph.Delta, problems []ingest.Problem) {
 	c := &d.Content
 	c.Facts = graph.Facts{
-		Kind: strings.ToUpper(t.Type), Description: t.Description, Owners: t.Owners, Tags: metadata.Tags(t.Tags, ""),
+		Kind: strings.ToUpper(t.Type), Description: t.Description, Owners: t.Owners,
+		Tags: append(metadata.Tags(t.Tags, ""), c.Facts.Tags...),
 	}
 	if c.SQL == "" {
 		c.Facts.Kind = cmp.Or(c.Facts.Kind, "TASK")

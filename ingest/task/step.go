@@ -87,6 +87,16 @@ type Parsed struct {
 	Unexplained []rules.Call
 	// Omissions has an entry for each place where a name that is not known has caused one of the problems.
 	Omissions []Omission
+	Lookups   Lookups
+	// Schemas, unless nil, has the columns for the SQL of the steps.
+	Schemas Schemas
+}
+
+// Schemas know the columns of data stores.
+type Schemas interface {
+	// Columns returns the outermost columns of a data store in order, or nil if they are not known. Those of a table's
+	// location are the columns in its files.
+	Columns(Ref) []string
 }
 
 // An Omission is a statement that was left out, or changed, because a name in it is not known.

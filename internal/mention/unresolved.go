@@ -89,7 +89,7 @@ const TimedOutTag = "sql-timed-out"
 
 var analysisTags = []string{
 	IncompleteTag, TimedOutTag, UnresolvedTag, RemovedTag, PositionalTag, UnclearTag, UnknownTablesTag, TemplateTag,
-	StarTag, MaskedTag, CutTag, UnprobedTag, UnparsedTag, RemoteTag,
+	StarTag, MaskedTag, CutTag, UnprobedTag, UnparsedTag, RemoteTag, LookupsTag,
 }
 
 // IsAnalysisTag reports whether a tag only describes Headwater's analysis of a process.

@@ -46,6 +46,10 @@ var (
 		"what other jobs write to the foreign table %s is not followed to the remote table",
 		"他のジョブが外部テーブル {0} に書き込んだデータは、リモートのテーブルまで追跡されません",
 		"其他作业写入外部表 {0} 的数据不会被追踪到远程表")
+	TaskOutdated = define("TASK_OUTDATED", other,
+		"its definition arrived before the creation or a change of %s; send the definition again",
+		"定義は {0} の作成または変更より前に届きました。定義を再送信してください",
+		"其定义在 {0} 创建或变更之前到达；请重新发送该定义")
 	LoggedDynamicSQL = define("LOGGED_DYNAMIC_SQL", other,
 		"a logged statement runs the SQL in a string, which is not analyzed",
 		"ログ内の文は文字列内の SQL を実行しますが、その SQL は解析されません",

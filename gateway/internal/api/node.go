@@ -60,7 +60,7 @@ func (n listedNode) Facets() JSON {
 	var b []byte
 	// The hashes of names tell people nothing, and might tell restricted readers too much. A model has its own fields.
 	names := slices.DeleteFunc(slices.Sorted(maps.Keys(n.Node.Observed)), func(name string) bool {
-		return name == mention.Facet || name == metadata.ModelFacet || name == problem.Facet
+		return slices.Contains([]string{mention.Facet, mention.LookupsFacet, metadata.ModelFacet, problem.Facet}, name)
 	})
 	if len(names) == 0 {
 		return nil

@@ -57,6 +57,9 @@ func (r *reader) readBinlog(b binlog) {
 		ids, isKnown = append(ids, r.wantedOfBinlog(b, wanted)...), false
 	}
 	slices.Sort(ids)
+	if isKnown && !b.isClosed {
+		r.dependOnTables(b.mysql.Namespace, "", inDatabasesOf(ids))
+	}
 
 	byTopic := map[string][]changedTable{}
 	for _, id := range slices.Compact(ids) {
@@ -135,6 +138,7 @@ func (b *binlog) merged(tables []changedTable, wanted []string) (all rows) {
 		slices.ContainsFunc(wanted, func(path string) bool { return strings.HasPrefix(path, tables[0].name+".") })
 	positions := map[string]int{}
 	for _, t := range tables {
+		all.whole = append(all.whole, t.whole...)
 		prefix, columns := "", t.columns
 		if isShared {
 			prefix = t.name + "."

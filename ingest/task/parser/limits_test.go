@@ -49,7 +49,7 @@ func TestTasksEndAtALimit(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			c.task.Namespace, c.task.ID, c.task.Variables = "n", "t", map[string]task.Text{"v": task.Text(repeat("a", 500_000))}
-			if _, problems := c.task.Content("", Parse(&c.task)); !strings.Contains(fmt.Sprint(problems), c.want.String()) {
+			if _, problems, _ := c.task.Content("", Parse(&c.task)); !strings.Contains(fmt.Sprint(problems), c.want.String()) {
 				t.Errorf("got %.300v, want the limit of %v", problems, c.want)
 			}
 		})
@@ -60,14 +60,14 @@ func TestVariablesUseOthersWithinTheBudget(t *testing.T) {
 	one := task.Task{Namespace: "n", ID: "t", SQL: "select ${self} from ${table}", Variables: map[string]task.Text{
 		"table": "${db}.orders", "db": "${env}_dw", "env": "prod", "self": "a${self}",
 	}}
-	if c, _ := one.Content("", Parse(&one)); !strings.Contains(c.SQL, "select a${self} from prod_dw.orders") {
+	if c, _, _ := one.Content("", Parse(&one)); !strings.Contains(c.SQL, "select a${self} from prod_dw.orders") {
 		t.Errorf("got %s", c.SQL)
 	}
 	one.SQL = "select ${v0}"
 	for i := range 50 {
 		one.Variables[fmt.Sprint("v", i)] = task.Text(fmt.Sprintf("${v%d}${v%[1]d}", i+1))
 	}
-	if _, problems := one.Content("", Parse(&one)); !strings.Contains(fmt.Sprint(problems), budget.Task.Output.String()) {
+	if _, problems, _ := one.Content("", Parse(&one)); !strings.Contains(fmt.Sprint(problems), budget.Task.Output.String()) {
 		t.Errorf("got %.300v", problems)
 	}
 }

@@ -67,9 +67,7 @@ type Env interface {
 
 // A Catalog has the data stores that are known.
 type Catalog interface {
-	// Columns returns the outermost columns of a data store in order, or nil if they are not known. Those of a table's
-	// location are the columns in its files.
-	Columns(task.Ref) []string
+	task.Schemas
 	// Tables returns the names of the known data stores of a namespace, sorted.
 	Tables(namespace string) []string
 }
@@ -95,6 +93,7 @@ func Parse(t *task.Task) task.Parsed { return ParseWith(NoCatalog{}, t) }
 // ParseWith is Parse with a catalog.
 func ParseWith(known Catalog, t *task.Task) task.Parsed {
 	parsed, r := ParseIn(loneEnv{known}, t), reader{task: t}
+	parsed.Schemas = known
 	for i := range parsed.Steps {
 		if s := &parsed.Steps[i]; naming.PlatformOf(s.Database.Namespace).Scheme == "hive" {
 			s.SQL = QualifyPaths(s.SQL, func(string) string { return r.server("hdfs") })

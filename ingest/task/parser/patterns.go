@@ -30,6 +30,8 @@ func (r *reader) allTables(line int, db task.Database) (names []string) {
 	}
 	if names == nil {
 		r.problem(line, problem.AllTablesUnknown.New(cmp.Or(db.Schema, "a database")))
+	} else {
+		r.dependOnTables(db.Namespace, strings.TrimSuffix(tableIn(db, "0").Name, "0"), oneWord)
 	}
 	return names
 }
@@ -75,6 +77,8 @@ func (r *reader) capture(line int, db task.Database, patterns, hints []string) (
 			differs := func(id string) bool { return !re.MatchString(id) }
 			if ids = slices.DeleteFunc(slices.Clone(known), differs); len(ids) == 0 {
 				r.problem(line, problem.PatternUnmatched.New(db.Namespace, pattern))
+			} else {
+				r.dependOnTables(db.Namespace, prefix, re)
 			}
 			ids = append(ids, slices.DeleteFunc(slices.Clone(hints), differs)...)
 		}

@@ -1,11 +1,13 @@
 package parser
 
 import (
+	"slices"
 	"strings"
 
 	"headwater/ingest/naming"
 	"headwater/ingest/redact"
 	"headwater/ingest/sql"
+	"headwater/ingest/sql/syntax"
 	"headwater/ingest/task"
 	"headwater/internal/budget"
 	"headwater/internal/problem"
@@ -24,7 +26,8 @@ func (r *reader) query(line int, db task.Database, text string) rows {
 			r.unknown(line, "table", t.String())
 		} else if ok && !strings.EqualFold(t.Name, "dual") {
 			name = naming.Canonical(name)
-			tables[t] = rows{inputs: []task.Ref{{Namespace: name.Namespace, Name: name.Name}}}
+			refs := []task.Ref{{Namespace: name.Namespace, Name: name.Name}}
+			tables[t] = rows{inputs: refs, whole: refs}
 		}
 	}
 	return r.resultOf(line, analysis, func(t *sql.Table) rows { return tables[t] })
@@ -81,11 +84,30 @@ func (r *reader) resultOf(line int, a *sql.Analysis, table func(*sql.Table) rows
 	return rowsOf(a, query, table)
 }
 
+// selectsStar reports whether a select list of a statement has a star.
+func selectsStar(statement *syntax.Statement) (found bool) {
+	isStar := func(item syntax.SelectItem) bool {
+		_, is := item.Expr.(*syntax.Star)
+		return is
+	}
+	syntax.Inspect(statement, func(n syntax.Node) bool {
+		if s, ok := n.(*syntax.Select); ok && slices.ContainsFunc(s.Items, isStar) {
+			found = true
+		}
+		return !found
+	})
+	return found
+}
+
 // rowsOf returns the rows of a query in an analysis.
 func rowsOf(a *sql.Analysis, query *sql.Target, table func(*sql.Table) rows) (result rows) {
+	isWhole := selectsStar(query.Statement.Tree)
 	for _, t := range query.Inputs {
 		in := table(t)
 		result.inputs, result.from = append(result.inputs, in.inputs...), append(result.from, in.from...)
+		if isWhole {
+			result.whole = append(result.whole, in.whole...)
+		}
 	}
 	flows := 0
 	sources := func(list []sql.Source, expression string) (all []task.Source) {

@@ -22,6 +22,8 @@ type rows struct {
 	from []task.Source
 	// changed is set if the columns are not known, and may differ from those of the input.
 	changed bool
+	// whole are the inputs of which the rows would also have a further column.
+	whole []task.Ref
 }
 
 // location is folder, but reports a location that is not known.
@@ -59,7 +61,7 @@ func copied(from task.Ref, column string) task.Column {
 
 // readAll returns all columns of a data store.
 func (r *reader) readAll(from task.Ref) rows {
-	result := rows{inputs: []task.Ref{from}}
+	result := rows{inputs: []task.Ref{from}, whole: []task.Ref{from}}
 	for _, name := range r.Columns(from) {
 		result.columns = append(result.columns, copied(from, name))
 	}
@@ -135,6 +137,7 @@ func (r *reader) readSelect(line int, db task.Database, from task.Ref, items []s
 		} else {
 			one = r.readColumns(line, from, []string{item})
 		}
+		result.whole = append(result.whole, one.whole...)
 		if result.columns = append(result.columns, one.columns...); one.columns == nil {
 			result.columns = nil
 			break
@@ -180,7 +183,7 @@ func (rs rows) sourcesOf(name string) []task.Source {
 // selected returns the rows with only some columns.
 func (r *reader) selected(line int, rs rows, names []string) rows {
 	result := rs
-	result.columns = nil
+	result.columns, result.whole = nil, nil
 	for _, name := range names {
 		if i := rs.index(name); i >= 0 {
 			result.columns = append(result.columns, rs.columns[i])
@@ -243,6 +246,9 @@ func (r *reader) write(line int, rs rows, to task.Ref, names []string) {
 	switch {
 	case known != nil && (names == nil || isFile):
 		names = known
+		if rs.columns != nil {
+			r.dependOnColumns(true, to)
+		}
 	case names == nil && isFile:
 		names = rs.names()
 	}
@@ -251,6 +257,9 @@ func (r *reader) write(line int, rs rows, to task.Ref, names []string) {
 		if !isFile && !slices.ContainsFunc(rs.inputs, func(in task.Ref) bool { return naming.IsStorage(in.Namespace) }) {
 			rs.columns = nil // the transfer fails, and nothing says which column is missing
 		}
+	}
+	if rs.columns != nil && names != nil {
+		r.dependOnColumns(true, rs.whole...)
 	}
 	var columns []task.Column
 	for i, name := range names[:min(len(names), len(rs.columns))] {
@@ -267,6 +276,9 @@ func (r *reader) write(line int, rs rows, to task.Ref, names []string) {
 
 // writeByName adds a step that writes each column to the one of its name.
 func (r *reader) writeByName(line int, rs rows, to task.Ref) {
+	if rs.columns != nil {
+		r.dependOnColumns(false, rs.whole...)
+	}
 	out := task.Dataset{Ref: to, From: slices.Clone(rs.from)}
 	for _, c := range rs.columns {
 		ok := c.Name != ""

@@ -31,6 +31,7 @@ func (l *Finder) noteJobs(b *plan.Batch) {
 	var stale []graph.ID
 	for i := range b.Changes {
 		stale = append(stale, l.noteRemoteTables(&b.Changes[i])...)
+		stale = append(stale, l.noteLookups(&b.Changes[i])...)
 		if c := &b.Changes[i]; l.isCandidate(c.Key.Subject) || l.addsDoubt(c) {
 			l.candidates[c.Key.Subject] = true
 			stale = append(append(stale, c.Key.Subject), c.Nodes()...)

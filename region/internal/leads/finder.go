@@ -57,6 +57,10 @@ type Finder struct {
 	unknownStatuses map[graph.ID]bool
 	// remoteTables has the job that creates each foreign table.
 	remoteTables map[graph.ID]graph.ID
+	// columnLookups has the jobs that have looked up the columns of each data store, and tableLookups the patterns by
+	// which each job has looked up tables.
+	columnLookups map[graph.ID][]graph.ID
+	tableLookups  map[graph.ID][]*tablePattern
 	// unchecked has the stored processes whose facts must show whether they belong in candidates.
 	unchecked []graph.ID
 	// compared is nil while twins are being found.
@@ -78,6 +82,7 @@ func New(o Options) *Finder {
 	l := &Finder{Options: o, candidates: map[graph.ID]bool{}, examined: map[graph.ID][]doubt.Lead{}}
 	l.halves, l.dateUses = map[graph.ID]*streamHalf{}, map[graph.ID]*dateUse{}
 	l.remoteTables = map[graph.ID]graph.ID{}
+	l.columnLookups, l.tableLookups = map[graph.ID][]graph.ID{}, map[graph.ID][]*tablePattern{}
 	l.jobs = newLazyPart("the jobs that were not understood", l.findDoubtfulJobs)
 	l.twins = newLazyPart("tables with two names", l.findTwins)
 	l.omitted = omittedFlows{byJob: map[graph.ID][][2][]graph.ID{}, changes: 1}

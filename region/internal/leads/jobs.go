@@ -107,6 +107,9 @@ func (l *Finder) leadsOfJob(ctx context.Context, v view.View, id graph.ID) (_ []
 	if remote, err := l.leadsOfRemoteTables(ctx, v, id, contributions); succeeded(err) && remote != nil {
 		leads = append(remote, leads...) // even an empty list keeps the job a candidate
 	}
+	if outdated, err := l.leadsOfLookups(ctx, v, id, contributions); succeeded(err) && outdated != nil {
+		leads = append(outdated, leads...)
+	}
 	delete(l.halves, id)
 	if half, err := streamHalfOf(contributions); succeeded(err) && half != nil {
 		l.halves[id] = half
@@ -158,7 +161,8 @@ func isDoubtful(f *graph.Facts) bool {
 	isNarrow := func(t graph.Tag) bool {
 		return doubt.IsFieldTag(t) || t.Name == mention.UnclearTag || t.Name == mention.UnknownTablesTag ||
 			t.Name == mention.StarTag || t.Name == mention.MaskedTag || t.Name == mention.CutTag ||
-			t.Name == mention.UnprobedTag || t.Name == mention.UnparsedTag || t.Name == mention.RemoteTag
+			t.Name == mention.UnprobedTag || t.Name == mention.UnparsedTag || t.Name == mention.RemoteTag ||
+			t.Name == mention.LookupsTag
 	}
 	return !reasonToDoubt(f).IsZero() || unresolvedColumnsOf(f) != "" || slices.ContainsFunc(f.Tags, isNarrow)
 }
