@@ -51,7 +51,11 @@ func (x *Engine) columnsAt(ctx context.Context, name graph.Name, id graph.ID, at
 	if columns, until, err = x.ownColumnsAt(ctx, name, id, at); err != nil {
 		return nil, 0, err
 	}
-	return x.Learned(id, at, columns, until)
+	if columns, until, err = x.Learned(id, at, columns, until); err != nil {
+		return nil, 0, err
+	}
+	columns, err = x.shownByTrino(ctx, name, id, columns)
+	return columns, until, err
 }
 
 // ownColumnsAt is columnsAt for what has been reported to this region.
