@@ -195,6 +195,10 @@ func (s *search) breaksHeld(n need.Need, store *view.Node, a alteration) bool {
 		return s.Change != Retype
 	case a.column == "":
 		return s.Change == Drop && !n.IsOwn
+	case n.OnlyDrop:
+		return s.Change == Drop
+	case view.DefaultPlatform(store.Name.Namespace) == "clickhouse" && n.Kind == need.OtherObject:
+		return true // it also refuses to rename the columns of keys and projections
 	case s.Change == Rename: // only the body of a routine is kept as text, and MySQL refuses to rename some columns
 		isMySQL := view.DefaultPlatform(store.Name.Namespace) == "mysql"
 		isText := n.Kind == need.Trigger || n.Doubt == need.OnlyNamed

@@ -198,6 +198,25 @@ func (s *search) prefetch(ctx context.Context, root graph.ID) error {
 // start applies the change to a root.
 func (s *search) start(ctx context.Context, root *view.Node) error {
 	at := s.result.nodes[root.ID.Base()].step
+	partitions, err := s.partitionsOf(ctx, root)
+	if err != nil {
+		return err
+	}
+	altered := map[graph.ID][]alteration{}
+	mark := func(r rank) {
+		s.mark(root.ID, r, at)
+		for _, p := range partitions {
+			id := p.node.ID
+			if root.ID.IsColumn() {
+				id = id.Column(root.Name.Column)
+			}
+			s.mark(id, r, p)
+		}
+	}
+	for _, p := range append(partitions, at) {
+		altered[p.node.ID] = []alteration{{root.Name.Column, p}}
+	}
+
 	switch {
 	case root.ID.Kind() == graph.ProcessKind:
 		// What the tasks of a DAG write counts as its own output.
@@ -227,17 +246,21 @@ func (s *search) start(ctx context.Context, root *view.Node) error {
 		}
 		return err
 	case s.Change == Data:
-		s.mark(root.ID, changed, at)
+		mark(changed)
 	case !root.ID.IsColumn():
-		s.mark(root.ID, missing, at)
-		s.result.gone = map[graph.ID][]alteration{root.ID: {{step: at}}}
-		s.result.altered = s.result.gone
+		mark(missing)
+		s.result.gone, s.result.altered = altered, altered
+		for _, p := range partitions {
+			if err := s.breakTableWriters(ctx, p); err != nil {
+				return err
+			}
+		}
 		return s.breakTableWriters(ctx, at)
 	default:
 		if s.Change == Retype {
-			s.mark(root.ID, changed, at)
+			mark(changed)
 		}
-		return s.alterColumns(ctx, root, map[graph.ID][]alteration{at.node.ID: {{root.Name.Column, at}}})
+		return s.alterColumns(ctx, root, altered)
 	}
 	return nil
 }

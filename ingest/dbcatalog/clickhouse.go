@@ -191,7 +191,8 @@ var viewTarget = regexp.MustCompile(`^CREATE MATERIALIZED VIEW [^(]*? TO (\S+)`)
 func (s *clickHouseServer) read(ctx context.Context, database, databaseEngine string) error {
 	where, settings := " WHERE database = "+httpsql.QuoteEscaped(database), s.settingsFor(databaseEngine)
 	rows, err := s.rows(ctx, "SELECT name, engine, engine_full, comment, "+
-		"if(engine LIKE '%View' OR engine = 'Dictionary', create_table_query, '') FROM system.tables"+where+settings, 5)
+		"if(engine LIKE '%View' OR engine = 'Dictionary' OR engine LIKE '%MergeTree', create_table_query, '') "+
+		"FROM system.tables"+where+settings, 5)
 	if err != nil {
 		return err
 	}
@@ -218,6 +219,9 @@ func (s *clickHouseServer) read(ctx context.Context, database, databaseEngine st
 		t, engine, statement := tables[row[0]], row[1], row[4]
 		if t == nil {
 			continue
+		}
+		if strings.HasSuffix(engine, "MergeTree") {
+			addMergeTreeParts(t, statement)
 		}
 		backing, err := clickhouse.OfDatabase(databaseEngine, row[0])
 		switch {

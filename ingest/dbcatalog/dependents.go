@@ -2,6 +2,7 @@ package dbcatalog
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -10,6 +11,7 @@ import (
 	"headwater/ingest/naming"
 	"headwater/ingest/redact"
 	"headwater/ingest/sql"
+	"headwater/ingest/sql/syntax"
 	"headwater/ingest/task"
 )
 
@@ -19,6 +21,9 @@ const (
 	generatedKind  = "GENERATED_COLUMN"
 	policyKind     = "POLICY"
 	triggerKind    = "TRIGGER"
+	// The others only have a name.
+	partitionKeyKind = "PARTITION_KEY"
+	otherKind        = "DATABASE_OBJECT"
 )
 
 // addDependent records that an object needs a table, and a column of it unless that is empty. The table may be nil.
@@ -35,6 +40,40 @@ func addDependent(t *metadata.DataStore, d metadata.Dependent, column string) {
 	if column != "" {
 		t.Dependents[at].Columns = append(t.Dependents[at].Columns, column)
 	}
+}
+
+// The names of keys.
+const partitionKey, clusteringKey = "the partition key", "the clustering key"
+
+// addKey records that a table, which may be nil, is partitioned, sorted or clustered by some columns.
+func addKey(t *metadata.DataStore, name string, columns ...string) {
+	for _, column := range columns {
+		addDependent(t, metadata.Dependent{Kind: partitionKeyKind, Name: name, Own: true}, column)
+	}
+}
+
+// addObstacle records that the database refuses to drop some columns of a table, which may be nil, while an index, a
+// constraint or the like exists.
+func addObstacle(t *metadata.DataStore, name string, columns ...string) {
+	for _, column := range columns {
+		addDependent(t, metadata.Dependent{Kind: otherKind, Name: name, Own: true, OnlyDrop: true}, column)
+	}
+}
+
+// expressionWord matches a name in an expression, with the parenthesis if it is that of a function.
+var expressionWord = regexp.MustCompile("`[^`]+`|\"[^\"]+\"|" + `\[[^]]+\]|[\pL_][\pL\d_$]*\(?`)
+
+// columnsIn returns the columns of a table, which may be nil, that an expression names. The database has printed it,
+// so these have the case of their definitions.
+func columnsIn(t *metadata.DataStore, expression, dialect string) (columns []string) {
+	for _, word := range expressionWord.FindAllString(syntax.OnlyCode(expression, syntax.Lookup(dialect)), -1) {
+		name := strings.Trim(word, "`\"[]")
+		isNamed := func(c metadata.Column) bool { return c.Name == name }
+		if t != nil && slices.ContainsFunc(t.Columns, isNamed) && !slices.Contains(columns, name) {
+			columns = append(columns, name)
+		}
+	}
+	return columns
 }
 
 // tidyDependents sorts the dependents of a table, and removes their secrets and the words that are no columns.

@@ -146,6 +146,9 @@ func (h *hiveReader) add(ctx context.Context, database string, r record) {
 		t.Location = cmp.Or(field[map[string]string](field[record](storage, storageSerDe), serDeParameters)["path"],
 			field[string](storage, storageLocation))
 	}
+	for _, key := range keys {
+		addKey(t, partitionKey, key.Name)
+	}
 	if len(keys) > 0 {
 		const all int16 = -1
 		result, err := h.call(ctx, "get_partition_names", record{1: database, 2: name, 3: all})

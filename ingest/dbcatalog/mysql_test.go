@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"headwater/ingest"
+	"headwater/ingest/metadata"
 	"headwater/internal/testkit/dbtest"
 )
 
@@ -36,6 +37,26 @@ func TestMariaDB(t *testing.T) {
 		if !reflect.DeepEqual(one, scan(t, server+"/shop", Options{Schemas: []string{"m*"}})) || len(one.Items) >= len(listing.Items) {
 			t.Error("the listings differ")
 		}
+	})
+	t.Run("a_column_has_a_dependent_if_it_cannot_be_dropped", func(t *testing.T) {
+		const create = `CREATE OR REPLACE TABLE dock.t (k1 int, k2 int, u1 int, u2 int, single int UNIQUE, i1 int, i2 int,
+			low int, high int, positive int CHECK (positive > 0), base int, next int DEFAULT (base + 1),
+			note varchar(9) DEFAULT 'base', PRIMARY KEY (k1, k2), UNIQUE (u1, u2), INDEX (i1, i2), CHECK (low < high));
+			CREATE OR REPLACE TABLE dock.p (day date, year int) PARTITION BY HASH (year(day))`
+		dbtest.Execute(t, db, "CREATE DATABASE dock", create)
+		for _, table := range decode(t, scan(t, server+"/dock", tunnel)).tables {
+			for _, c := range table.Columns {
+				needs := func(d metadata.Dependent) bool { return slices.Contains(d.Columns, c.Name) }
+				_, err := db.Exec("ALTER TABLE " + table.Name + " DROP COLUMN " + c.Name)
+				if slices.ContainsFunc(table.Dependents, needs) != (err != nil) {
+					t.Errorf("dropping %s gives the error %v, and the dependents are %v", c.Name, err, table.Dependents)
+				}
+				if err == nil {
+					dbtest.Execute(t, db, create)
+				}
+			}
+		}
+		dbtest.Execute(t, db, "DROP DATABASE dock")
 	})
 	t.Run("hidden_definitions_are_unread", func(t *testing.T) {
 		l := scan(t, "mysql://guest:"+escaped+"@"+address, tunnel)

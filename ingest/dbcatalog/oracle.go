@@ -35,7 +35,7 @@ type oracleDatabase struct {
 	privateLinks map[[2]string]string
 }
 
-// readOracle reads a database, with six queries for each schema.
+// readOracle reads a database, with seven queries for each schema.
 func readOracle(ctx context.Context, u *url.URL, c *catalog) error {
 	if err := checkOptions(u, []string{"tls", "wallet"}); err != nil {
 		return err
@@ -137,6 +137,12 @@ WHERE c.owner = :owner AND NOT REGEXP_LIKE(c.table_name, '^(BIN|MLOG|RUPD|DR)\$'
 JOIN ?_cons_columns c ON c.owner = k.r_owner AND c.constraint_name = k.r_constraint_name
 WHERE k.constraint_type = 'R' AND k.r_owner = :owner`
 
+	// oracleObstacles has the other columns that cannot be dropped: those of a constraint on several, and partition keys.
+	oracleObstacles = `SELECT table_name, 'constraint ' || constraint_name, column_name FROM (
+	SELECT c.*, COUNT(*) OVER (PARTITION BY constraint_name) AS n FROM ?_cons_columns c WHERE owner = :owner) WHERE n > 1
+UNION ALL SELECT name, NULL, column_name FROM ?_part_key_columns WHERE owner = :owner AND object_type = 'TABLE'
+UNION ALL SELECT name, NULL, column_name FROM ?_subpart_key_columns WHERE owner = :owner AND object_type = 'TABLE'`
+
 	oracleViews         = `SELECT view_name, text FROM ?_views WHERE owner = :owner`
 	oracleMaterialized  = `SELECT mview_name, query FROM ?_mviews WHERE owner = :owner`
 	oracleSourceOfUnits = `SELECT name, type, text FROM ?_source s WHERE owner = :owner AND name NOT LIKE 'BIN$%'
@@ -186,6 +192,13 @@ func (d *oracleDatabase) readSchema(ctx context.Context, schema string) error {
 		key := metadata.Dependent{Kind: foreignKeyKind, Name: row[2] + " on table " + d.name(d.service, row[3], row[4])}
 		key.Own = row[3] == schema && row[4] == row[0]
 		addDependent(tables[row[0]], key, row[1])
+	}))
+	d.noteFailure(in, "constraints", d.query(ctx, oracleObstacles, schema, 3, func(row []string) {
+		if row[1] == "" {
+			addKey(tables[row[0]], partitionKey, row[2])
+		} else {
+			addObstacle(tables[row[0]], row[1], row[2])
+		}
 	}))
 	d.noteFailure(in, "routines", d.readUnits(ctx, schema))
 	return nil

@@ -129,6 +129,13 @@ func notOfExtension(catalog, oid string) string {
 	return "NOT EXISTS (SELECT FROM pg_depend e WHERE e.classid = '" + catalog + "'::regclass AND e.objid = " + oid + " AND e.deptype = 'e')"
 }
 
+// isConnected is a condition for the relations c of extensions that have lineage: a view or a rule connects them with
+// another, or they have a trigger.
+const isConnected = `EXISTS (
+	SELECT FROM pg_rewrite r JOIN pg_depend e ON e.classid = 'pg_rewrite'::regclass AND e.objid = r.oid
+	WHERE e.refclassid = 'pg_class'::regclass AND e.refobjid <> r.ev_class AND c.oid IN (e.refobjid, r.ev_class))
+	OR EXISTS (SELECT FROM pg_trigger t WHERE t.tgrelid = c.oid AND NOT t.tgisinternal)`
+
 func (d *postgresDatabase) readRelations(ctx context.Context) error {
 	d.relations = map[uint32]*metadata.DataStore{}
 	var views []postgresView
@@ -140,7 +147,7 @@ func (d *postgresDatabase) readRelations(ctx context.Context) error {
 			coalesce(obj_description(c.oid, 'pg_class'), ''), pg_get_userbyid(c.relowner)
 		FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
 		WHERE n.nspname = ANY($1) AND c.relkind IN ('r', 'p', 'f', 'v', 'm') AND NOT c.relispartition
-			AND `+notOfExtension("pg_class", "c.oid"),
+			AND (`+notOfExtension("pg_class", "c.oid")+` OR `+isConnected+`)`,
 		d.schemas, []any{&oid, &schema, &name, &quoted, &kind, &comment, &owner}, func() {
 			d.relations[oid] = d.addTable(d.name(d.database, schema, name), kind, comment, owner)
 			if kind != tableKind {

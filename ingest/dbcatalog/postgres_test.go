@@ -87,6 +87,32 @@ CREATE FOREIGN TABLE public.people ("Mail" text) SERVER crm OPTIONS (table_name 
 		}
 		dbtest.Execute(t, s.Postgres("postgres"), "DROP DATABASE desk WITH (FORCE)")
 	})
+	t.Run("objects_of_extensions_that_have_lineage", func(t *testing.T) {
+		dbtest.Execute(t, s.Postgres("postgres"), "CREATE DATABASE maps")
+		dbtest.Execute(t, s.Postgres("maps"), "CREATE EXTENSION pg_buffercache",
+			"CREATE TABLE zones (id int); CREATE TABLE idle (id int); CREATE TABLE stops (id int)",
+			"CREATE VIEW all_zones AS SELECT id FROM zones; CREATE VIEW mine AS SELECT id FROM all_zones",
+			"CREATE FUNCTION copy() RETURNS trigger LANGUAGE plpgsql AS "+
+				"'BEGIN INSERT INTO zones VALUES (NEW.id); RETURN NEW; END'",
+			"CREATE TRIGGER copying AFTER INSERT ON stops FOR EACH ROW EXECUTE FUNCTION copy()",
+			"CREATE FUNCTION top() RETURNS int LANGUAGE sql AS 'SELECT max(id) FROM zones'",
+			"CREATE FUNCTION low() RETURNS int LANGUAGE sql AS 'SELECT min(id) FROM zones'",
+			"CREATE VIEW tops AS SELECT top()")
+		for _, object := range []string{
+			"TABLE zones", "TABLE idle", "VIEW all_zones", "FUNCTION copy", "FUNCTION top", "FUNCTION low",
+		} {
+			dbtest.Execute(t, s.Postgres("maps"), "ALTER EXTENSION pg_buffercache ADD "+object)
+		}
+		var got []string
+		for _, item := range scan(t, server+"/maps", Options{}).Items {
+			got = append(got, strings.TrimPrefix(item.Where, "maps.public."))
+		}
+		const want = "all_zones mine stops stops.copying top() tops zones"
+		if got := strings.Join(slices.Compact(slices.Sorted(slices.Values(got))), " "); got != want {
+			t.Errorf("listed %s, want %s", got, want)
+		}
+		dbtest.Execute(t, s.Postgres("postgres"), "DROP DATABASE maps WITH (FORCE)")
+	})
 	t.Run("errors", func(t *testing.T) {
 		wantError(t, "postgres://reader:s3cret@"+address+"/shop", "password authentication failed")
 		wantError(t, server+"/shoe", `database "shoe" does not exist`)

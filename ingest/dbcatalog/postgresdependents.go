@@ -105,7 +105,7 @@ func (d *postgresDatabase) readDependents(ctx context.Context) error {
 
 // postgresDependent returns the dependent for an object of a system catalog, as pg_describe_object calls it.
 func postgresDependent(class, object string, isOwn bool) metadata.Dependent {
-	d := metadata.Dependent{Kind: "DATABASE_OBJECT", Name: object, Own: isOwn}
+	d := metadata.Dependent{Kind: otherKind, Name: object, Own: isOwn}
 	switch class {
 	case "pg_policy":
 		d.Kind, d.Name = policyKind, strings.TrimPrefix(object, "policy ")
@@ -165,8 +165,7 @@ func (d *postgresDatabase) readPartitionKeys(ctx context.Context) error {
 			JOIN pg_attribute a ON a.attrelid = e.objid AND a.attnum = e.objsubid
 		WHERE e.refclassid = e.classid AND e.refobjsubid = 0 AND e.deptype::text = $1`,
 		"i", []any{&table, &column}, func() {
-			key := metadata.Dependent{Kind: "PARTITION_KEY", Name: "the partition key", Own: true}
-			addDependent(d.relations[table], key, column)
+			addKey(d.relations[table], partitionKey, column)
 		})
 }
 

@@ -12,6 +12,15 @@ import (
 // routineSearchPath selects the search path that the routine p sets, or an empty string.
 const routineSearchPath = `coalesce((SELECT substr(s, 13) FROM unnest(p.proconfig) s WHERE s LIKE 'search_path=%'), '')`
 
+// isCalledOnTables is a condition for the routines p of extensions that may have lineage: the body may name a table,
+// and a view or a routine that belongs to no extension calls it.
+var isCalledOnTables = `l.lanname <> 'c' AND p.prosrc ~* '\m(from|into|update)\M' AND (
+	EXISTS (SELECT FROM pg_depend u WHERE u.refclassid = 'pg_proc'::regclass AND u.refobjid = p.oid
+		AND u.classid = 'pg_rewrite'::regclass)
+	OR EXISTS (SELECT FROM pg_proc o JOIN pg_namespace m ON m.oid = o.pronamespace
+		WHERE m.nspname = ANY($1) AND strpos(lower(o.prosrc), p.proname || '(') > 0
+			AND ` + notOfExtension("pg_proc", "o.oid") + `))`
+
 // readRoutines adds a task for each function and procedure. The types of the arguments are a part of its ID.
 func (d *postgresDatabase) readRoutines(ctx context.Context) error {
 	var t task.Task
@@ -22,7 +31,8 @@ func (d *postgresDatabase) readRoutines(ctx context.Context) error {
 			l.lanname, coalesce(pg_get_functiondef(p.oid), ''), `+routineSearchPath+`, p.prorettype = 'trigger'::regtype,
 			coalesce(obj_description(p.oid, 'pg_proc'), ''), pg_get_userbyid(p.proowner)
 		FROM pg_proc p JOIN pg_namespace n ON n.oid = p.pronamespace JOIN pg_language l ON l.oid = p.prolang
-		WHERE n.nspname = ANY($1) AND p.prokind IN ('f', 'p') AND l.lanname <> 'internal' AND `+notOfExtension("pg_proc", "p.oid"),
+		WHERE n.nspname = ANY($1) AND p.prokind IN ('f', 'p') AND l.lanname <> 'internal'
+			AND (`+notOfExtension("pg_proc", "p.oid")+` OR `+isCalledOnTables+`)`,
 		d.schemas, []any{&schema, &name, &arguments, &t.Type, &language, &definition, &path, &ofTrigger, &t.Description, &t.Owner}, func() {
 			t := t
 			t.ID = d.name(d.database, schema, name) + "(" + arguments + ")"
@@ -53,7 +63,7 @@ func (d *postgresDatabase) readTriggers(ctx context.Context) error {
 		FROM pg_trigger t JOIN pg_class c ON c.oid = t.tgrelid JOIN pg_namespace n ON n.oid = c.relnamespace
 			JOIN pg_proc p ON p.oid = t.tgfoid JOIN pg_language l ON l.oid = p.prolang
 		WHERE n.nspname = ANY($1) AND NOT t.tgisinternal AND t.tgenabled <> 'D' AND l.lanname <> 'internal'
-			AND `+notOfExtension("pg_proc", "p.oid"),
+			AND (`+notOfExtension("pg_proc", "p.oid")+` OR l.lanname <> 'c')`,
 		d.schemas, []any{&table, &name, &head, &schema, &language, &body, &path, &t.Description, &t.Owner}, func() {
 			if on := d.relations[table]; on != nil {
 				t := t

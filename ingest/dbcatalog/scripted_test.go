@@ -59,6 +59,7 @@ func TestSQLServer(t *testing.T) {
 		{"HAS_PERMS_BY_NAME", "1"},
 		{"sys.databases", "Shop|1"},
 		{"sys.servers", `TILL|MSOLEDBSQL|till-db.example,1444||1`, "ERP|OraOLEDB.Oracle|erp||2", "DB|SQLNCLI|DB||0"},
+		{"sys.indexes", "1|index ByNote|[Note] ([Id]>(0))"},
 		{"sys.foreign_keys", "1|Id|FK_Copies|etl|Copies|2", "2|Id|FK_Copies|etl|Copies|2"},
 		{"sys.columns", "1|Id|int|4|10|0|||0", "1|Since|datetime2|8|27|7|||1", "1|Note|nvarchar|80|0|0|Free text||0", "1|Twice|int|4|10|0||([Id]*(2))|0",
 			"2|Id|int|4|10|0|||0", "3|Id|int|4|10|0|||0"},
@@ -86,6 +87,7 @@ func TestSQLServer(t *testing.T) {
 		`"namespace":"mssql://till:1433","name":"pos.dbo.refunds","reporter":"synonym","sameAs":{"namespace":"mssql://till-db.example:1444"`,
 		"shop.etl.far: the linked server VAULT", "shop.etl.fetch (procedure): the linked server VAULT",
 		`"name":"FK_Copies on table shop.etl.copies","columns":["Id"]}`, `shop.etl.copies","columns":["Id"],"own":true`,
+		`"name":"index ByNote","columns":["Id","Note"],"own":true,"onlyDrop":true`,
 		`!"name":"Since"`, "!shop.etl.ages (procedure):", "shop.etl.guard (trigger): it is written in .net",
 		"CREATE PROC [etl].[Refill] AS", "CREATE PROC etl.Load AS",
 		"!shop.etl.load (procedure):", "shop.etl.open (procedure): a part of a statement is only known", "is encrypted, or hidden", "it is written in .net")
@@ -115,6 +117,7 @@ func TestOracle(t *testing.T) {
 		{"owner = 'PUBLIC'", "CLIENTS|CRM|CUSTOMERS|"},
 		{"_synonyms", "SALES||SALES|TILL.EXAMPLE.COM"},
 		{"_tab_columns", "COPIES|ID|NUMBER|10||0|The key|All copies|1", "COPIES|NOTE|VARCHAR2|||40||All copies|2", "NAMES|WHO|VARCHAR2|||40|||1"},
+		{"_part_key_columns", "COPIES|constraint ONCE|ID", "COPIES|constraint ONCE|NOTE"},
 		{"_constraints", "COPIES|ID|FK_SALES|POS|SALES"},
 		{"_views", "NAMES|SELECT clients.name FROM clients"},
 		{"_source", "LOADS|PACKAGE|PACKAGE loads AS PROCEDURE run; END;", "LOADS|PACKAGE BODY|PACKAGE BODY loads AS PROCEDURE run IS BEGIN\n",
@@ -131,6 +134,7 @@ func TestOracle(t *testing.T) {
 		`SELECT clients.name FROM \"CRM\".\"CUSTOMERS\" clients`, "!SHOP.ETL.LOADS (package):", "wrapped pl/sql",
 		`"name":"SHOP.ETL.SALES","reporter":"synonym","sameAs":{"namespace":"oracle://till-db:1522","name":"TILL.POS.SALES"}`,
 		`"name":"FK_SALES on table SHOP.POS.SALES","columns":["ID"]}`,
+		`"name":"constraint ONCE","columns":["ID","NOTE"],"own":true,"onlyDrop":true`,
 		`"sameAs":{"namespace":"oracle://till-db:1522","name":"TILL.POS.REFUNDS"}`)
 	answers[0][1] = "!ORA-00942: table or view does not exist"
 	wantListed(t, read(), "partial: true", "lacks SELECT_CATALOG_ROLE", "SHOP.ETL.COPIES")

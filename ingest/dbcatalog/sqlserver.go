@@ -31,7 +31,7 @@ type sqlServer struct {
 	engine
 }
 
-// readSQLServer reads an instance, with five queries for each database.
+// readSQLServer reads an instance, with six queries for each database.
 func readSQLServer(ctx context.Context, u *url.URL, c *catalog) error {
 	if err := checkOptions(u, []string{"tls", "instance"}); err != nil {
 		return err
@@ -144,6 +144,20 @@ JOIN %[1]s.sys.objects o ON o.object_id = k.parent_object_id JOIN %[1]s.sys.sche
 JOIN %[1]s.sys.columns c ON c.object_id = f.parent_object_id AND c.column_id = f.parent_column_id
 	OR c.object_id = f.referenced_object_id AND c.column_id = f.referenced_column_id`
 
+	// sqlServerObstacles has the other parts of a table that keep a column from being dropped, with its name or with an
+	// expression. A clustered columnstore index has whatever columns there are.
+	sqlServerObstacles = `SELECT i.object_id, COALESCE('index ' + i.name, 'the partition key') COLLATE DATABASE_DEFAULT,
+	CONCAT(QUOTENAME(c.name) COLLATE DATABASE_DEFAULT, ' ', i.filter_definition COLLATE DATABASE_DEFAULT)
+FROM %[1]s.sys.indexes i JOIN %[1]s.sys.index_columns x ON x.object_id = i.object_id AND x.index_id = i.index_id
+JOIN %[1]s.sys.columns c ON c.object_id = x.object_id AND c.column_id = x.column_id
+WHERE i.is_hypothetical = 0 AND (i.type <> 5 OR x.partition_ordinal > 0)
+UNION ALL SELECT s.object_id, 'statistics ' + s.name, QUOTENAME(c.name)
+FROM %[1]s.sys.stats s JOIN %[1]s.sys.stats_columns x ON x.object_id = s.object_id AND x.stats_id = s.stats_id
+JOIN %[1]s.sys.columns c ON c.object_id = x.object_id AND c.column_id = x.column_id WHERE s.user_created = 1
+UNION ALL SELECT d.parent_object_id, 'constraint ' + d.name, QUOTENAME(c.name) FROM %[1]s.sys.default_constraints d
+JOIN %[1]s.sys.columns c ON c.object_id = d.parent_object_id AND c.column_id = d.parent_column_id
+UNION ALL SELECT parent_object_id, 'constraint ' + name, definition FROM %[1]s.sys.check_constraints`
+
 	sqlServerRight = `SELECT HAS_PERMS_BY_NAME(%[1]s, 'DATABASE', 'VIEW DEFINITION')`
 
 	// sqlServerDenials finds a DENY of VIEW DEFINITION or CONTROL on an object or a schema.
@@ -214,6 +228,10 @@ func (s *sqlServer) readDatabase(ctx context.Context, database string) error {
 		addDependent(tables[row[0]], key, row[1])
 	})
 	s.noteFailure(database, "foreign keys", err)
+	err = s.each(ctx, fmt.Sprintf(sqlServerObstacles, bracketed(database)), 3, func(row []string) {
+		addObstacle(tables[row[0]], row[1], columnsIn(tables[row[0]], row[2], "tsql")...)
+	})
+	s.noteFailure(database, "indexes and constraints", err)
 	for _, row := range objects {
 		s.addObject(database, tables[row[0]], row)
 	}

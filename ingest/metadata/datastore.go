@@ -136,6 +136,8 @@ type Dependent struct {
 	Columns []string `json:"columns,omitempty"`
 	// Own is set if it is a part of the data store, and so is dropped with it.
 	Own bool `json:"own,omitzero"`
+	// OnlyDrop is set if it is no use of its columns, but keeps the database from dropping them, as an index may.
+	OnlyDrop bool `json:"onlyDrop,omitzero"`
 	// Possible is set if its text has the names of Columns, but has not been analyzed.
 	Possible   bool   `json:"possible,omitzero"`
 	Definition string `json:"definition,omitempty"`

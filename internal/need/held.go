@@ -126,6 +126,9 @@ func isSameObject(a, b metadata.Dependent) bool {
 	return a.Kind == b.Kind && strings.EqualFold(short(a.Name), short(b.Name))
 }
 
+// partsOfTables begin the names of the other dependents that are often named after columns.
+var partsOfTables = []string{"index", "constraint", "statistics", "projection"}
+
 // removeHiddenNames removes the texts from dependents that the reader may not see. Finder.Shown removes the hidden
 // columns.
 func (f *Finder) removeHiddenNames(objects []metadata.Dependent) {
@@ -136,6 +139,9 @@ func (f *Finder) removeHiddenNames(objects []metadata.Dependent) {
 		// Keys and files are named after tables and columns, which a search for whole words would not find.
 		if _, table, ok := strings.Cut(d.Name, " on table "); ok {
 			d.Name = "on table " + table
+		}
+		if kind, _, _ := strings.Cut(d.Name, " "); slices.Contains(partsOfTables, kind) {
+			d.Name = kind
 		}
 		d.Name = f.policy.Text(d.Name)
 		if Kind(d.Kind) != Model || f.policy.Text(d.File) != d.File {
@@ -236,7 +242,7 @@ func ofDependents(store *view.Node, path string) (needs []Need) {
 			n.Doubt = phrase.New("OBJECT_COLUMNS_UNKNOWN", "Headwater cannot tell which columns it needs")
 		}
 		if n.Use != 0 {
-			n.IsOwn = d.Own
+			n.IsOwn, n.OnlyDrop = d.Own, d.OnlyDrop
 			needs = append(needs, n)
 		}
 	}

@@ -106,6 +106,8 @@ type Need struct {
 	File string
 	// IsOwn is set for an object that is dropped together with the data store.
 	IsOwn bool
+	// OnlyDrop is as in metadata.Dependent.
+	OnlyDrop bool
 	// Doubt is why the need may not exist, or no longer.
 	Doubt phrase.Phrase
 	// Usage is nil if nothing is known about it.

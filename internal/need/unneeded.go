@@ -18,8 +18,9 @@ func (f *Finder) KeepUnneeded(ctx context.Context, columns map[graph.ID][]string
 	drop := func(store graph.ID, isNeeded func(column string) bool) {
 		columns[store] = slices.DeleteFunc(columns[store], isNeeded)
 	}
+	isUse := func(n Need) bool { return !n.OnlyDrop }
 	err := f.EachStore(ctx, stores, func(n *view.Node) {
-		drop(n.ID, func(column string) bool { return len(Held(n, column)) > 0 })
+		drop(n.ID, func(column string) bool { return slices.ContainsFunc(Held(n, column), isUse) })
 	})
 	if err != nil {
 		return err
