@@ -279,6 +279,14 @@ func TestMaterializedViewUsage(t *testing.T) {
 	s.sendLog("doris", doris, fmt.Sprintf(row+row, anHourAgo.Unix(), anHourAgo.Unix()+1))
 	s.want(`{ materializedViewUsage { views { view { name } queries } } }`, `[{"view":{"name":"dw.daily"},"queries":2},{"view":{"name":"dw.idle"},"queries":0}]`)
 	s.want(`{ usage(of: `+refTo(doris+" dw.sales")+`) { reads readsOfUnknownColumns } }`, `{"reads":2,"readsOfUnknownColumns":2}`)
+
+	// StarRocks does not say in which database a view is.
+	s.send(`{"dataStore": {"namespace": "mysql://fe:9030", "name": "mart.weekly", "kind": "MATERIALIZED_VIEW",
+		"columns": [{"name": "a"}]}}`)
+	row = `{"time": %d, "catalog": "default_catalog", "db": "dw", "stmt": "select a from v", "hitMvs": "weekly"}`
+	s.sendLog("doris", doris, fmt.Sprintf(row, anHourAgo.Unix()+2))
+	s.want(`{ materializedViewUsage { views { view { name } queries } } }`,
+		`{"view":{"name":"mart.weekly"},"queries":1}`)
 }
 
 func TestLineageCheck(t *testing.T) {

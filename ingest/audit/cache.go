@@ -167,20 +167,21 @@ func (c *catalog) description(name graph.Name) (columns []graph.Field, since int
 // maxNamesakes is how many search results inOtherSchema looks at.
 const maxNamesakes = 50
 
-// inOtherSchema returns the only table of the database that has the name of an unknown one, or else that.
-func (c *catalog) inOtherSchema(unknown *table) *table {
+// inOtherSchema returns the only table that differs from an unknown one in just its schema, or else the unknown one.
+// Both names have a number of parts.
+func (c *catalog) inOtherSchema(unknown *table, count int) *table {
 	ctx, parts := context.Background(), naming.Parts(unknown.name.Name)
-	if c.err != nil || len(parts) != 3 {
+	if c.err != nil || len(parts) != count {
 		return unknown
 	}
 	unknown.search.Do(func() {
 		var page view.SearchPage
-		if page, c.err = c.view.Search(ctx, view.SearchQuery{Text: parts[2], DataStores: true, Limit: maxNamesakes}); c.err != nil {
+		if page, c.err = c.view.Search(ctx, view.SearchQuery{Text: parts[count-1], DataStores: true, Limit: maxNamesakes}); c.err != nil {
 			return
 		}
 		_, c.err = c.view.Nodes(ctx, page.IDs, 0, func(n view.Node) error {
-			if other := naming.Parts(n.Name.Name); n.Name.Namespace == unknown.name.Namespace && len(other) == 3 &&
-				other[0] == parts[0] && other[2] == parts[2] && len(n.Facts.Columns) > 0 {
+			if other := naming.Parts(n.Name.Name); n.Name.Namespace == unknown.name.Namespace && len(other) == count &&
+				slices.Equal(other[:count-2], parts[:count-2]) && other[count-1] == parts[count-1] && len(n.Facts.Columns) > 0 {
 				unknown.namesakes = append(unknown.namesakes, n.Name)
 			}
 			return nil

@@ -15,7 +15,8 @@ import (
 
 // count records what a query has read: what its statements show, what the database adds, and what is behind views.
 func (t *turn) count(e *execution, reads []read, c *catalog) {
-	for _, name := range slices.Concat(e.Reads, e.MaterializedViews) {
+	views := t.materializedViews(e, c)
+	for _, name := range slices.Concat(e.Reads, views) {
 		if table, ok := t.reportedTable(e, name); ok && !slices.ContainsFunc(reads, func(r read) bool { return r.table.ID() == table.ID() }) {
 			reads = append(reads, read{table: table, partial: true})
 		}
@@ -28,7 +29,7 @@ func (t *turn) count(e *execution, reads []read, c *catalog) {
 	kept := !e.Time.Before(usage.FirstDay(t.now, t.options.Retention.Reads))
 	if counted {
 		usage.Cover(t.state, e.Namespace, e.Time)
-		for _, name := range e.MaterializedViews {
+		for _, name := range views {
 			if view, ok := t.reportedTable(e, name); ok {
 				usage.RecordView(t.state, view, e.Time)
 			}
@@ -50,6 +51,27 @@ func (t *turn) count(e *execution, reads []read, c *catalog) {
 			usage.Keep(t.state, r.Read, e.Hash)
 		}
 	}
+}
+
+// materializedViews returns the names of those that have answered a query. StarRocks logs them without their
+// database, which need not be that of the query.
+func (t *turn) materializedViews(e *execution, c *catalog) []string {
+	names := slices.Clone(e.MaterializedViews)
+	for i, name := range names {
+		if strings.Contains(name, ".") {
+			continue
+		}
+		view, ok := t.reportedTable(e, name)
+		if !strings.Contains(view.Name, ".") {
+			view.Name = "default." + view.Name // the query has no database
+		}
+		if ok && !c.table(view).known {
+			if other := c.inOtherSchema(c.table(view), 2); other.known {
+				names[i] = other.name.Name
+			}
+		}
+	}
+	return names
 }
 
 // isCounted reports whether a query is recent enough for counts.
@@ -94,7 +116,7 @@ func (t *turn) resolveNamed(reads []read, c *catalog) (resolved []resolvedRead, 
 			if !r.namesake.IsZero() {
 				of, through = c.table(r.namesake), "a guessed schema"
 			} else if r.searched && !of.known {
-				if of = c.inOtherSchema(of); of.known {
+				if of = c.inOtherSchema(of, 3); of.known {
 					through = "a guessed schema"
 				}
 			}
