@@ -97,3 +97,28 @@ func TestTagsReachLoggedGeneratedColumns(t *testing.T) {
 		}
 	})
 }
+
+func TestTriggersAndPartitionKeysInFilesNeedColumns(t *testing.T) {
+	t.Parallel()
+	forEachDeployment(t, func(t *testing.T, c *policyCluster) {
+		o := scan.Options{Name: "desk", Namespaces: []string{"postgres://db:5432/lib"}, Dialect: "postgres"}
+		c.sendSource("eu", o, map[string]string{
+			"stamp.sql": `create function stamp() returns trigger language plpgsql as
+				$$ begin new.touched := now(); return new; end $$;`,
+			"tables.sql": `create table staff (id int);
+				create table loans (day date, fee int, touched date, clerk int, note text) partition by range (day);
+				create trigger stamped before update of fee on loans for each row execute function stamp();
+				create trigger gone before update of note on loans for each row execute function stamp();
+				drop trigger gone on loans;
+				create policy own on loans using (exists (select 1 from staff s where s.id = loans.clerk));`,
+		})
+		const trigger = `[{"name":"lib.public.loans.stamped"}]`
+		for column, want := range map[string]string{
+			"day": `[{"name":"the partition key"}]`, "fee": trigger, "touched": trigger, "note": `[],"certain":true`,
+		} {
+			const query = `{ needs(of: {namespace: "postgres://db:5432", name: "lib.public.loans", column: %q}) {
+				needs { name } certain doubts { message } } }`
+			c.as("reader").await(fmt.Sprintf(query, column), `"needs":`+want)
+		}
+	})
+}

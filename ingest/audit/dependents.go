@@ -139,7 +139,7 @@ func (x sessionCatalog) changeOf(r reading, at int64) dependentChange {
 	}
 	for _, d := range a.Dependents() {
 		owner, table := nameOf(d.Owner), nameOf(d.Table)
-		if !owner.IsZero() && !table.IsZero() {
+		if !owner.IsZero() && !table.IsZero() && isFollowed(&d, in.dialect) {
 			c.added = append(c.added,
 				dependent{d.Kind, d.Name, owner, table, d.OwnColumns, d.Columns, d.Clause, d.Definition, at})
 		}
@@ -154,6 +154,12 @@ func (x sessionCatalog) changeOf(r reading, at int64) dependentChange {
 		}
 	}
 	return c
+}
+
+// isFollowed reports whether a logged object needs columns, and its end will be noticed. Outside of PostgreSQL, the
+// statement that drops a trigger does not name its table.
+func isFollowed(d *sql.Dependent, dialect string) bool {
+	return d.Kind != sql.Trigger || dialect == "postgres" && len(d.Columns) > 0
 }
 
 // scannedAs returns the table that a name means: its only scanned namesake in the database, if nothing shows that it
@@ -331,10 +337,7 @@ func (l *dependentList) objects() metadata.LoggedDependents {
 		if d.Table != l.Table || d.Kind == sql.PrimaryKey {
 			continue
 		}
-		if d.Kind != sql.GeneratedColumn {
-			parts := naming.Parts(d.Owner.Name)
-			d.Name += " on table " + parts[len(parts)-1]
-		}
+		d.Name = metadata.DependentName(d.Kind, d.Name, d.Owner)
 		at := slices.IndexFunc(objects, func(o metadata.Dependent) bool { return o.Kind == d.Kind && o.Name == d.Name })
 		if at < 0 {
 			o := metadata.Dependent{Kind: d.Kind, Name: d.Name, Own: d.Owner == d.Table, Definition: d.Definition}

@@ -43,7 +43,9 @@ func TestLoggedObjectsNeedTheirColumns(t *testing.T) {
 		key       = tables + "ALTER TABLE o ADD CONSTRAINT k FOREIGN KEY (who) REFERENCES u; "
 		generated = tables + "ALTER TABLE o ADD tax int GENERATED ALWAYS AS (fee * 2) STORED; "
 		policy    = tables + "CREATE POLICY p ON o USING (who IN (SELECT u.id FROM u)) WITH CHECK (fee > 0); "
-		keyOfO    = "k on table o needs u[id]"
+		trigger   = tables + "CREATE TRIGGER t BEFORE UPDATE OF fee ON o FOR EACH ROW WHEN (old.who <> new.who) " +
+			"EXECUTE FUNCTION f(); "
+		keyOfO = "k on table o needs u[id]"
 	)
 	for _, c := range []struct{ namespace, statements, want string }{
 		{postgres, key, keyOfO},
@@ -67,6 +69,9 @@ func TestLoggedObjectsNeedTheirColumns(t *testing.T) {
 		{postgres, policy, "p on table o needs o[fee who]; p on table o needs u[id]"},
 		{postgres, policy + "ALTER POLICY p ON o USING (true)", "p on table o needs o[fee]"},
 		{postgres, policy + "DROP POLICY p ON o", ""},
+		{postgres, trigger, "shop.public.o.t needs o[fee who]"},
+		{postgres, trigger + "DROP TRIGGER t ON o", ""},
+		{postgres, "CREATE TABLE o (day date, id int) PARTITION BY RANGE (day)", "the partition key needs o[day]"},
 		{mysql, key, "k on table o needs o[who]; " + keyOfO},
 		{mysql, tables + "ALTER TABLE o ADD FOREIGN KEY (who) REFERENCES u (id); " +
 			"ALTER TABLE o ADD FOREIGN KEY (fee) REFERENCES u (org); ALTER TABLE o DROP FOREIGN KEY o_ibfk_1",

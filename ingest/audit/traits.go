@@ -19,7 +19,7 @@ type traits struct {
 	runsString bool
 	// onlyMoves is set if it drops, renames or swaps tables.
 	onlyMoves bool
-	// hasDependents is set if it may define or change keys, generated columns or policies.
+	// hasDependents is set if it may define or change keys, generated columns, policies or triggers.
 	hasDependents bool
 	// takesWholeRows is set if it gives all columns to a function.
 	takesWholeRows bool
@@ -42,10 +42,11 @@ func traitsOf(tree *syntax.Statement) (t traits) {
 		t.definesRoutine = true
 	case *syntax.Block:
 		t.definesRoutine, t.movesRows = len(x.Name.Parts) > 0, x.Kind == "DO"
+		t.hasDependents = x.On != nil
 	case *syntax.CreateTable:
 		t.hasDependents = len(x.Columns) > 0 && !x.Temporary
 	case *syntax.Other:
-		t.hasDependents = strings.HasSuffix(x.Verb, " POLICY")
+		t.hasDependents = strings.HasSuffix(x.Verb, " POLICY") || strings.HasSuffix(x.Verb, " TRIGGER")
 	case *syntax.Drop, *syntax.Rename:
 		t.onlyMoves = true
 	case *syntax.Alter:

@@ -1,7 +1,7 @@
 package scan
 
-// This file lists what needs the columns of a table without being a job: the foreign keys, generated columns and
-// policies in DDL, and the models of Django.
+// This file lists what needs the columns of a table without being a job: the keys, generated columns, policies and
+// triggers in DDL, and the models of Django.
 
 import (
 	"cmp"
@@ -22,32 +22,36 @@ import (
 type dependent struct {
 	metadata.Dependent
 	table graph.Name
+	// function is that of a trigger, or empty.
+	function string
 }
 
 // dependents returns those that an analyzed script leaves, named as a scan of the database would name them.
 func (c analyzedScript) dependents() (all []dependent) {
 	for _, d := range c.analysis.Dependents() {
 		table, ok := c.names.DataStore(d.Table)
-		if !ok {
+		owner, hasOwner := c.names.DataStore(d.Owner)
+		if !ok || !hasOwner {
 			continue
 		}
-		if d.Kind != sql.GeneratedColumn {
-			d.Name += " on table " + d.Owner.Name
-		}
+		d.Name = metadata.DependentName(d.Kind, d.Name, owner)
 		all = append(all, dependent{metadata.Dependent{
 			Kind: d.Kind, Name: d.Name, Columns: d.Columns, Own: d.Owner == d.Table,
 			Definition: redact.SQL(d.Definition), File: c.script.File,
-		}, table})
+		}, table, d.Function})
 	}
 	return all
 }
 
 // listDependents adds a description for each table that has dependents. The table may be defined elsewhere.
 func (s *scanner) listDependents() {
-	found := s.djangoModels()
+	found, rowFields := s.djangoModels(), map[string][]string{}
 	for _, j := range s.jobs {
 		for _, c := range j.scripts {
 			found = append(found, c.dependents...)
+			if c.place == 0 {
+				maps.Copy(rowFields, c.rowFields)
+			}
 		}
 	}
 	keys := map[graph.Name][]string{}
@@ -65,7 +69,10 @@ func (s *scanner) listDependents() {
 				d.Columns = key
 			}
 		}
-		if d.Kind != sql.PrimaryKey {
+		if d.Kind == sql.Trigger {
+			d.Columns = slices.Concat(d.Columns, rowFields[d.function])
+		}
+		if d.Kind != sql.PrimaryKey && (d.Kind != sql.Trigger || len(d.Columns) > 0) {
 			byTable[d.table] = withDependent(byTable[d.table], d.Dependent, s.catalog.declared[d.table])
 		}
 	}
@@ -79,7 +86,7 @@ func (s *scanner) listDependents() {
 // declared, the other words in an expression are left out.
 func withDependent(list []metadata.Dependent, d metadata.Dependent, declared *table) []metadata.Dependent {
 	columns := slices.Clone(d.Columns)
-	if declared != nil && (d.Kind == sql.Policy || d.Kind == sql.GeneratedColumn) {
+	if declared != nil && slices.Contains([]string{sql.Policy, sql.GeneratedColumn, sql.Trigger}, d.Kind) {
 		columns = slices.DeleteFunc(columns, func(name string) bool { return !containsFold(declared.names(), name) })
 	}
 	at := slices.IndexFunc(list, func(o metadata.Dependent) bool { return o.Kind == d.Kind && o.Name == d.Name })
@@ -114,7 +121,7 @@ func (s *scanner) djangoModels() (all []dependent) {
 		}
 		for _, table := range tables {
 			d := metadata.Dependent{Kind: "MODEL", Name: m.Name, Columns: m.Columns, File: m.File}
-			all = append(all, dependent{d, table})
+			all = append(all, dependent{Dependent: d, table: table})
 		}
 	}
 	return all

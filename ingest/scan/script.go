@@ -51,6 +51,8 @@ type summary struct {
 	valueInserts []syntax.Span
 	// dependents has what the objects need that it leaves in the database.
 	dependents []dependent
+	// rowFields is the result of sql.Analysis.RowFields.
+	rowFields map[string][]string
 	// loads has the tables into which files are loaded as they are, by the path of the files.
 	loads map[string]graph.Name
 	// foreignDrops are the statements that drop tables which the script has not made. A scan does not know when they run, and the
@@ -161,6 +163,7 @@ func summarize(c analyzedScript) *summary {
 		}
 	}
 	m.edited, m.valueInserts, m.dependents = c.editedTables(), c.valueInserts(), c.dependents()
+	m.rowFields = a.RowFields()
 	lineOf := step.LineFinder()
 	made := map[*sql.Table]bool{}
 	for _, t := range a.Targets {

@@ -148,7 +148,7 @@ func (s *scanner) summarizeSequence(q *sequence) (summaries []*summary) {
 		m := summarize(analyzed)
 		if !q.runsOnce {
 			alone := *analyzed.script.summary
-			alone.outcomes, alone.dependents, m = m.outcomes, m.dependents, &alone
+			alone.outcomes, alone.dependents, alone.rowFields, m = m.outcomes, m.dependents, m.rowFields, &alone
 		}
 		summaries = append(summaries, m)
 	}

@@ -1,6 +1,7 @@
 package sql
 
 // This file follows the objects that a database holds, and that need columns: keys, generated columns and policies.
+// Triggers and partition keys are in heldtriggers.go.
 
 import (
 	"cmp"
@@ -13,7 +14,7 @@ import (
 
 // A Dependent is what an object that a script defines needs of one table.
 type Dependent struct {
-	// Kind is FOREIGN_KEY, GENERATED_COLUMN or POLICY. A PRIMARY_KEY needs nothing, but foreign keys may refer to it.
+	// Kind is one of the kinds below. A PRIMARY_KEY needs nothing, but foreign keys may refer to it.
 	Kind, Name string
 	// Owner is the table that the object is a part of, and Table the one that it needs.
 	Owner, Table *Table
@@ -23,6 +24,8 @@ type Dependent struct {
 	// OwnColumns are those of Owner with any of which it is dropped. Clause is USING or WITH CHECK for a policy.
 	OwnColumns []string
 	Clause     string
+	// Function is the one that a trigger runs, in lower case. The trigger also needs its [Analysis.RowFields].
+	Function string
 }
 
 // A DependentEdit drops or renames an object, which an earlier script may have defined.
@@ -48,6 +51,8 @@ const (
 	ForeignKey      = "FOREIGN_KEY"
 	GeneratedColumn = "GENERATED_COLUMN"
 	Policy          = "POLICY"
+	Trigger         = "TRIGGER"
+	PartitionKey    = "PARTITION_KEY"
 )
 
 // keyDialects are those of the databases that enforce foreign keys. In the others, a key is only documentation.
@@ -55,7 +60,7 @@ var keyDialects = []string{"ansi", "postgres", "redshift", "mysql", "tsql", "ora
 
 // A heldObject is such an object, with the names that its tables and columns had at a position.
 type heldObject struct {
-	kind, name, definition string
+	kind, name, definition, function string
 	// clause tells the two conditions of a policy apart, which can be replaced one by one.
 	clause string
 	script *Analysis
@@ -107,6 +112,9 @@ func (r *resolver) holdConstraints(table int32, definition syntax.Node, columns 
 	for i := range columns {
 		r.holdGenerated(table, &columns[i])
 	}
+	if x, ok := definition.(*syntax.CreateTable); ok {
+		r.holdPartitionKey(table, x)
+	}
 	e := r.analysis.Script.ConstraintsOf(definition)
 	if e.Dropped != "" {
 		r.noteEdit(table, DependentEdit{Kind: ForeignKey, Name: e.Dropped, NewName: e.NewName})
@@ -124,6 +132,9 @@ func (r *resolver) holdConstraints(table int32, definition syntax.Node, columns 
 	for i := 0; i < len(e.Added) && slices.Contains(keyDialects, r.analysis.Dialect); i++ {
 		key := &e.Added[i]
 		own := tableColumns{table, key.Columns}
+		if key.IsUnique {
+			continue
+		}
 		if key.References == nil {
 			r.hold(heldObject{kind: PrimaryKey, name: PrimaryKey, own: own, needs: []tableColumns{own}})
 			continue
@@ -173,13 +184,7 @@ func (r *resolver) holdGenerated(table int32, c *syntax.ColumnDef) {
 	if c.As == nil {
 		return
 	}
-	var named []string
-	syntax.Inspect(c.As, func(n syntax.Node) bool {
-		if x, ok := n.(*syntax.Ref); ok {
-			named = append(named, textsOf(x.Parts)...)
-		}
-		return true
-	})
+	named := namesIn(c.As)
 	if name := lastPart(c.Name); name != "" && named != nil {
 		r.hold(heldObject{
 			kind: GeneratedColumn, name: name, definition: c.As.Range().In(r.text),
@@ -188,13 +193,25 @@ func (r *resolver) holdGenerated(table int32, c *syntax.ColumnDef) {
 	}
 }
 
+// namesIn returns the parts of the names in an expression.
+func namesIn(e syntax.Expr) (named []string) {
+	syntax.Inspect(e, func(n syntax.Node) bool {
+		if x, ok := n.(*syntax.Ref); ok {
+			named = append(named, textsOf(x.Parts)...)
+		}
+		return true
+	})
+	return named
+}
+
 // holdPolicy records what a statement does to a row security policy, if anything.
 func (r *resolver) holdPolicy(x *syntax.Other) {
-	if !r.listsDependents || r.dryRun {
-		return
-	}
 	e := r.analysis.Script.PolicyOf(x)
 	if e == nil {
+		return
+	}
+	r.mentions.markAll(x.Span) // its queries run only with those of others
+	if !r.listsDependents || r.dryRun {
 		return
 	}
 	table := r.tableOfEffect(e.Table.Name, x.Span)
@@ -271,7 +288,7 @@ func (a *Analysis) Dependents() (all []Dependent) {
 		}
 		own, exists := r.heldColumns(h.own, h.at)
 		d := Dependent{Kind: h.kind, Name: h.name, Owner: r.tables[own.table], Definition: h.definition}
-		d.OwnColumns, d.Clause = own.columns, h.clause
+		d.OwnColumns, d.Clause, d.Function = own.columns, h.clause, h.function
 		if h.kind == GeneratedColumn {
 			d.Name = cmp.Or(own.columns[0], d.Name)
 		}

@@ -113,6 +113,7 @@ func (r *resolver) resolveBody(b syntax.Body, outer *scope) {
 		r.resolveExplain(x, outer)
 	case *syntax.Block:
 		r.resolveBlock(x, outer)
+		r.holdTrigger(x)
 	case *syntax.CreateFunction:
 		r.mentions.markAll(x.Span) // the tables are read where the function is called
 		r.defineFunction(x)
@@ -121,6 +122,7 @@ func (r *resolver) resolveBody(b syntax.Body, outer *scope) {
 		r.resolveEffect(x)
 		r.resolveSessionEffect(x)
 		r.holdPolicy(x)
+		r.editTrigger(x)
 		r.deallocate(x)
 		if r.flink != nil && r.analysis.Dialect == "doris" {
 			r.followExternalCatalogs(x)

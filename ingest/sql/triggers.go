@@ -14,6 +14,8 @@ import (
 type triggerIndex struct {
 	script     *syntax.Script
 	byFunction map[string][]*syntax.Block
+	// fields is the result of [Analysis.RowFields].
+	fields map[string][]string
 }
 
 // triggersOf returns those that run a function. They usually follow it in the script.

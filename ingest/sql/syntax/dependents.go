@@ -1,6 +1,6 @@
 package syntax
 
-// A Constraint is a primary or a foreign key that a definition declares.
+// A Constraint is a primary, a unique or a foreign key that a definition declares.
 type Constraint struct {
 	Span
 	// Name is empty if the database chooses it.
@@ -9,6 +9,8 @@ type Constraint struct {
 	// References is the table that a foreign key refers to. Referenced is nil if it means the primary key of that.
 	References *Table
 	Referenced []string
+	// IsUnique is set for a UNIQUE constraint.
+	IsUnique bool
 }
 
 // A ConstraintEdit is what CREATE TABLE, or one action of ALTER TABLE, does to the objects that need columns.
@@ -62,13 +64,20 @@ func (p *parser) keysOfItem() (keys []Constraint) {
 	for !p.at(',') && !p.atCloser() && !p.atEnd() {
 		switch {
 		case p.take("CONSTRAINT"):
-			if !p.is("FOREIGN") && !p.is("PRIMARY") {
+			if !p.is("FOREIGN") && !p.is("PRIMARY") && !p.is("UNIQUE") {
 				key.Name = p.ident().Text
 			}
 		case p.take("PRIMARY", "KEY"):
 			p.takeOne("CLUSTERED", "NONCLUSTERED")
 			key.Columns = p.keyColumns(key.Columns)
 			keys, key.Name = append(keys, key), ""
+		case p.take("UNIQUE"):
+			if p.take("NULLS") {
+				p.skipPast("DISTINCT")
+			}
+			unique := key
+			unique.Columns, unique.IsUnique = p.keyColumns(key.Columns), true
+			keys, key.Name = append(keys, unique), ""
 		case p.take("FOREIGN", "KEY"):
 			if !p.at('(') && p.atAhead(1, '(') { // MySQL's name of the index
 				p.next()

@@ -14,7 +14,7 @@ const (
 	RoleType           // after ::
 	RoleQualifier      // before a dot
 	RoleTable          // after FROM, JOIN, INTO or UPDATE
-	RoleRowField       // after NEW. or OLD.
+	RoleRowField       // after NEW., OLD. or the UPDATE OF of a trigger
 	RoleDefault        // a function without a schema, after DEFAULT
 	RoleString         // the whole value of a string
 )
@@ -57,6 +57,12 @@ func (u *NameUses) add(text string, d *Dialect, levels int) {
 				u.Upserts = append(u.Upserts, Upsert{inserted, columns})
 			}
 			p.moveTo(start)
+		case p.take("FOR", "UPDATE"):
+			role = 0
+		case p.take("UPDATE", "OF"):
+			for more := true; more && p.identAhead(0); more = p.eat(',') {
+				u.addName(&p, RoleRowField)
+			}
 		case t.kind == tString:
 			value := p.unquote(t)
 			u.Roles[strings.ToLower(value)] |= RoleString
