@@ -106,7 +106,7 @@ func (c *Change) IsOfQuery() bool {
 
 // Removes reports whether a name is gone.
 func (c *Change) Removes() bool {
-	return slices.Contains([]Kind{TableRemoved, TableRenamed, ColumnRemoved, ColumnRenamed}, c.Kind)
+	return !c.keepsName && slices.Contains([]Kind{TableRemoved, TableRenamed, ColumnRemoved, ColumnRenamed}, c.Kind)
 }
 
 // AddRisk adds a gap in what is known about a change. It makes the check inconclusive if the change is of a kind that

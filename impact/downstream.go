@@ -85,6 +85,9 @@ func (c *comparison) follow(change *Change) {
 			return c.isEarlierMigration(r, change) && c.ranBefore(r, change) || followsRename(r)
 		})
 		from = change.Broken
+		if change.Kind == TableRenamed && c.hasStandIn(change.Was) {
+			change.Broken, change.keepsName = nil, true
+		}
 	case ColumnRemoved, ColumnRenamed:
 		change.Broken = append(change.Broken, c.readersOfLost(change.Table, change.Column)...)
 		change.Broken = slices.DeleteFunc(change.Broken, func(r Reader) bool {
@@ -125,6 +128,21 @@ func (c *comparison) follow(change *Change) {
 			change.Level = Breaking // it may read what is gone
 		}
 	}
+}
+
+// hasStandIn reports whether a view or another table has taken the name of a renamed table, with all its columns.
+func (c *comparison) hasStandIn(name string) bool {
+	was, now := c.old.tables[c.old.resolve(name)], c.new.tables[c.new.resolve(name)]
+	if was == nil || now == nil || was.open || !strings.EqualFold(was.name, now.name) {
+		return false
+	}
+	isLacking := func(x column) bool {
+		_, has := now.index[strings.ToLower(x.name)]
+		return !has
+	}
+	isNew := func(w write) bool { return c.isAdded[w.target.Statement] && w.isView() }
+	return (now.creator != was.creator || slices.ContainsFunc(now.writes, isNew)) &&
+		len(was.columns) > 0 && !slices.ContainsFunc(was.columns, isLacking)
 }
 
 // reads reports whether a use may read a column of a table, or with an empty one any of it.

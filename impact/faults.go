@@ -52,6 +52,11 @@ func (c *comparison) findFaults() (problems []Problem) {
 				fault("its contract lacks the column " + extra)
 			}
 		}
+		if f.SQL == was.SQL && !f.isMigration {
+			if name := f.newlyAmbiguous(was); name != "" {
+				fault("several of its tables now have the column " + name)
+			}
+		}
 		if f.Problem != "" || f.SQL == was.SQL {
 			continue
 		}
@@ -86,6 +91,17 @@ func (c *comparison) findFaults() (problems []Problem) {
 		problems = append(problems, Problem{Path: path, Line: 1, Changed: true, Text: "it reads " + what + ", which no model in that schema builds"})
 	}
 	return problems
+}
+
+// newlyAmbiguous returns a column that a file names without its table, and that only one of them had before.
+func (f *analyzed) newlyAmbiguous(was *analyzed) string {
+	for _, u := range f.Unresolved {
+		isOld := slices.ContainsFunc(was.Unresolved, func(x sql.Unresolved) bool { return x.Span == u.Span })
+		if u.Detail.Code() == problem.ColumnAmbiguous && !isOld {
+			return u.Name
+		}
+	}
+	return ""
 }
 
 // isUnclear reports whether a name fits several tables, or has a qualifier that fits none. In a routine, and anywhere

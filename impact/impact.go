@@ -180,6 +180,9 @@ type Change struct {
 	Uses []string `json:"uses,omitempty"`
 	// Outside is what a server knows to be downstream, outside of the repository.
 	Outside []Outside `json:"outside,omitempty"`
+
+	// keepsName is set if something with the same columns has the former name of a renamed table.
+	keepsName bool
 }
 
 // A Reader is a place in the SQL that reads a column or a table.

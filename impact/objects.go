@@ -19,6 +19,8 @@ type object struct {
 	isRemoved  bool
 	at         sourceLine
 	statement  *sql.Statement
+	// isConstraint is set for the index of a key, whose statement is about a table.
+	isConstraint bool
 }
 
 // objects returns the statements of a revision that concern objects, in the order in which they run.
@@ -28,12 +30,13 @@ func (r *revision) objects() (list []*object) {
 			continue
 		}
 		for _, s := range f.Statements {
+			list = append(list, f.keyObjects(s)...)
 			e := f.Script.ObjectOf(s.Tree)
 			if e == nil {
 				continue
 			}
 			add := func(kind, name string, isRemoved bool) {
-				list = append(list, &object{e, kind, name, isRemoved, sourceLine{f, f.line(s.Start)}, s})
+				list = append(list, &object{e, kind, name, isRemoved, sourceLine{f, f.line(s.Start)}, s, false})
 			}
 			for _, name := range e.Names {
 				switch {
@@ -213,7 +216,7 @@ func (o *object) repeatsRemoval(earlier []*object) bool {
 func (c *comparison) usersOf(o *object) (users []sourceLine) {
 	lasts := map[*sql.Statement]bool{}
 	for _, x := range c.objects {
-		lasts[x.statement] = true
+		lasts[x.statement] = lasts[x.statement] || !x.isConstraint
 	}
 	for _, t := range c.new.order {
 		for _, w := range t.writes {
