@@ -43,7 +43,8 @@ func Read(m ingest.Message) (Message, bool) {
 			break
 		}
 		kind, count := d.StackIndex(d.StackDepth())
-		if isValue := kind == '{' && count%2 == 0; isValue && token.Kind() == '"' && d.StackDepth() <= maxDepth {
+		isValue := kind == '[' || count%2 == 0
+		if isValue && token.Kind() == '"' && d.StackDepth() <= maxDepth {
 			r.add(slices.Collect(d.StackPointer().Tokens()), token.String())
 		}
 	}
@@ -57,8 +58,18 @@ func Read(m ingest.Message) (Message, bool) {
 
 // add notes the string at a path.
 func (r *reader) add(path []string, value string) {
+	// A list may have been sent in place of its only item, or the other way round.
+	isFirst := !slices.ContainsFunc(path, func(step string) bool { return isIndex(step) && step != "0" })
+	path = slices.DeleteFunc(path, isIndex)
+	if len(path) == 0 {
+		return
+	}
 	last := len(path) - 1
-	member, isOfTop := path[last], last == 1
+	member, isOfTop, list := path[last], last == 1, path[max(last-1, 0)]
+	isName := member == "name" || member == "inputs" || member == "outputs"
+	if member != "name" && isName {
+		list = member
+	}
 	switch {
 	case last == 0 && member == "eventTime":
 		if at, err := time.Parse(time.RFC3339, value); err == nil && at.Unix() > 0 && at.Before(r.Arrived) {
@@ -69,26 +80,26 @@ func (r *reader) add(path []string, value string) {
 	case slices.Contains([]string{"sql", "query", "statement", "config"}, member):
 		found := mention.Find(value, mention.Program).Tables
 		r.tables.Add(slices.DeleteFunc(found, func(t mention.Table) bool { return !t.Sure })...)
-	case isOfTop && subjectKinds[path[0]] != 0:
+	case isOfTop && subjectKinds[path[0]] != 0 && list == path[0]:
 		r.subject.Kind = subjectKinds[path[0]]
 		setPart(&r.subject, member, value)
 		if r.subject.Kind == graph.DataStoreKind && member == "name" {
 			r.tables.Add(mention.Named(value, mention.Writes|mention.Defines))
 		}
-	case last >= 2 && path[last-2] == "inputs" && member == "name":
-		r.tables.Add(mention.Named(value, mention.Reads))
-	case last >= 2 && path[last-2] == "outputs":
-		if member == "name" {
+	case list == "outputs":
+		if isName {
 			r.tables.Add(mention.Named(value, mention.Writes))
 		}
-		if path[last-1] == "0" {
+		if isFirst {
 			r.written.Kind = graph.DataStoreKind
 			setPart(&r.written, member, value)
 		}
-	case last >= 2 && slices.Contains([]string{"inputFields", "dataset"}, path[last-2]) && member == "name":
+	case isName && slices.Contains([]string{"inputs", "inputFields", "dataset"}, list):
 		r.tables.Add(mention.Named(value, mention.Reads))
 	}
 }
+
+func isIndex(step string) bool { return step != "" && strings.Trim(step, "0123456789") == "" }
 
 func setPart(n *graph.Name, member, value string) {
 	switch member {
