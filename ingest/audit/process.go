@@ -56,18 +56,35 @@ func (t *turn) processOf(e *execution, s *statement, table graph.Name, script st
 		awaitsSeries = awaitsSeries || !inSeries
 		return inSeries
 	}
-	name, hasDates := nameOf(table, false), isDated(table)
+	name, hasDates, suffix := nameOf(table, false), isDated(table), ""
 	if hasDates {
 		table, _, _ = dated.Split(table)
+	}
+	if hasDates && replaces { // a new date does not replace an earlier one that has other sources
+		suffix = t.checksumOfSources(s)
 	}
 	for _, r := range s.reads {
 		hasDates = isDated(r.table) || hasDates
 	}
 	hasDates = hasDates || slices.ContainsFunc(s.changes, t.leavesSeries)
 	if hasDates || awaitsSeries {
-		name = t.firstName(e, name, nameOf(table, hasDates), awaitsSeries)
+		name = t.firstName(e, name, nameOf(table, hasDates)+suffix, awaitsSeries)
 	}
 	return graph.Name{Kind: graph.ProcessKind, Region: t.options.Region, Namespace: e.Namespace, Name: name}
+}
+
+// checksumOfSources returns a suffix for the name of a process that identifies the lasting tables which a statement
+// reads, whatever their dates.
+func (t *turn) checksumOfSources(s *statement) string {
+	var names []string
+	for _, r := range s.reads {
+		if !t.options.Temporary(r.table) {
+			name, _, _ := dated.Replace(strings.ToLower(r.table.Name))
+			names = append(names, name)
+		}
+	}
+	slices.Sort(names)
+	return fmt.Sprintf(" %08x", crc32.ChecksumIEEE([]byte(strings.Join(slices.Compact(names), " "))))
 }
 
 // leavesSeries reports whether a change renames one date of a data store that has many to a name without a date.

@@ -11,6 +11,23 @@ import (
 	"headwater/internal/identity/dated"
 )
 
+func TestDatesWithOtherSourcesHaveOtherJobs(t *testing.T) {
+	l := newLog()
+	l.options.Dated = func(graph.Name) bool { return true }
+	jobOf := func(statement string) graph.Name {
+		deltas := l.run(postgres, "1", statement)
+		at := slices.IndexFunc(deltas, func(d graph.Delta) bool { return d.Subject.Kind == graph.ProcessKind })
+		return deltas[at].Subject
+	}
+	first := jobOf("CREATE TABLE events_20260301 AS SELECT id FROM raw_20260301")
+	if next := jobOf("CREATE TABLE events_20260302 AS SELECT id, fee FROM raw_20260302"); next != first {
+		t.Errorf("the same sources give the jobs %v and %v", first, next)
+	}
+	if other := jobOf("CREATE TABLE events_20260303 AS SELECT id FROM backup"); other == first {
+		t.Errorf("another source replaces the lineage of %v", first)
+	}
+}
+
 func TestCopyOfALogKeepsTheJobsFromBeforeASeries(t *testing.T) {
 	l, dates := newLog(), map[graph.Name]bool{}
 	l.options.Dated = func(table graph.Name) bool {
