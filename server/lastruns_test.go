@@ -150,3 +150,25 @@ func TestThePastShowsAPauseThatHasEnded(t *testing.T) {
 		s.wantAnswer(fmt.Sprintf(query, time.Now().AddDate(0, 0, -daysAgo).Format(time.RFC3339)), want)
 	}
 }
+
+func TestTheInputOfAFailedJobIsNotUnused(t *testing.T) {
+	s, _ := startRegion(t, regionConfigForTest(t))
+	for day := 30; day >= 0; day-- {
+		if day >= 20 {
+			s.send(pastRun("fails", "awaited", "b", map[bool]string{false: "COMPLETE", true: "FAIL"}[day == 20], day))
+			s.send(pastRun("stops", "abandoned", "c", "COMPLETE", day))
+		}
+		s.send(pastRun("other", "x", "y", "COMPLETE", day))
+	}
+	for day := 40; day >= 0; day-- {
+		const logged = `{"query": {"namespace": "db", "time": %q, "statement": "select 1 from b, c, y"}}`
+		s.send(fmt.Sprintf(logged, time.Now().AddDate(0, 0, -day).Format(time.RFC3339)))
+	}
+	if err := s.region.Node.Settle(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	const query = `{ report(name: "unused") { rows { name } } }`
+	if answer := s.ask(query); strings.Contains(answer, "awaited") || !strings.Contains(answer, "abandoned") {
+		t.Error(answer)
+	}
+}

@@ -44,6 +44,7 @@ func (in *Input) inactiveReads(ctx context.Context, s *snapshot.Snapshot) (func(
 		}
 		state := job.Flow(s.ID(store), graph.ID{})
 		mayReturn := state.Activity == graph.OneOff && in.Now.Sub(time.Unix(0, state.LastRun)) < longestQuarter
-		return !state.IsActive() && !mayReturn
+		awaitsRepair := job.Activity == graph.Dormant && job.HasFailed
+		return !state.IsActive() && !mayReturn && !awaitsRepair
 	}, nil
 }

@@ -41,11 +41,15 @@ type Job struct {
 	// Variants is empty unless there are several. Cut is set if some are missing.
 	Variants []Variant
 	Cut      bool
+	// HasFailed is set if its last run has.
+	HasFailed bool
 
 	// views are the outputs that read their inputs whenever they are used. Only a job with inactive flows has them.
 	views []graph.ID
 	// isReported is set once a source has been added.
 	isReported bool
+	// lastStart is that of the run that HasFailed is about.
+	lastStart int64
 }
 
 // A Variant is one of the things that the runs of a job do.
@@ -129,6 +133,9 @@ func (j *Job) add(v *plan.Version) {
 	state := State{Activity: r.Activity, Since: r.InactiveSince}
 	if run := r.LastRun(); run != nil {
 		state.LastRun = run.Start
+	}
+	if n := len(r.Runs); n > 0 && r.Runs[n-1].Start >= j.lastStart {
+		j.HasFailed, j.lastStart = r.Runs[n-1].Failed > r.Runs[n-1].Complete, r.Runs[n-1].Start
 	}
 	if j.isReported {
 		state = state.Or(j.State)
