@@ -81,6 +81,15 @@ func (c *comparison) strayColumns(f *analyzed) (problems []Problem) {
 // checkedColumn matches the names that a check can only mean as a column: no path, template or pseudocolumn.
 var checkedColumn = regexp.MustCompile(`^\pL[\pL\d_]*$`)
 
+// meansColumn reports whether a name can only be that of a column which a table has to define.
+func (f *analyzed) meansColumn(u *sql.Unresolved) bool {
+	name := u.Name
+	if f.OfProgram && u.Table != nil { // its qualifier is that table
+		name = lastPart(name)
+	}
+	return !implicitColumn.MatchString(u.Name) && (!f.Check || checkedColumn.MatchString(name))
+}
+
 // findMissing finds columns that SQL reads since it was changed, but that do not exist. Those that are gone since then are in Broken.
 func (c *comparison) findMissing(edited []editedFile) {
 	for _, f := range edited {
@@ -93,7 +102,7 @@ func (c *comparison) findMissing(edited []editedFile) {
 			isOld := slices.ContainsFunc(f.was, func(was *analyzed) bool {
 				return slices.ContainsFunc(was.Unresolved, func(x sql.Unresolved) bool { return x.Name == u.Name })
 			})
-			if u.IsMissing() && !isOld && !implicitColumn.MatchString(u.Name) && (!f.Check || checkedColumn.MatchString(u.Name)) {
+			if u.IsMissing() && !isOld && f.meansColumn(u) {
 				c.addMissing(f.analyzed, u)
 			}
 		}

@@ -18,10 +18,11 @@ func inOrder(files []*analyzed) []*analyzed {
 			f.rank = files[i-1].rank
 		}
 	}
-	previous := make(map[*analyzed][]*analyzed) // the step before each
-	for i := 1; i < len(files); i++ {
-		if files[i-1].Step > 0 {
-			previous[files[i]] = files[i-1 : i]
+	previous := make(map[*analyzed][]*analyzed) // the migration before each
+	last := map[string][]*analyzed{}
+	for i, f := range files {
+		if f.Step > 0 || f.isInHistory() {
+			previous[f], last[f.history()] = last[f.history()], files[i:i+1]
 		}
 	}
 	writers, definers := make(map[string][]*analyzed), make(map[string][]*analyzed)
@@ -73,13 +74,15 @@ func inOrder(files []*analyzed) []*analyzed {
 	return ordered
 }
 
+// isInHistory reports whether a file is one of the numbered migrations of a folder.
+func (f *analyzed) isInHistory() bool { return f.isMigration && f.Step == 0 && f.series != "" }
+
 // sortHistories puts the numbered migrations of each folder in the order of their names, within the places that they
 // have. Those of another folder or a dump may name the same tables, which must not make one overtake another.
 func sortHistories(files []*analyzed) {
-	isInHistory := func(f *analyzed) bool { return f.isMigration && f.Step == 0 && f.series != "" }
 	histories := map[string][]*analyzed{}
 	for _, f := range files {
-		if isInHistory(f) {
+		if f.isInHistory() {
 			histories[f.series] = append(histories[f.series], f)
 		}
 	}
@@ -87,7 +90,7 @@ func sortHistories(files []*analyzed) {
 		slices.SortStableFunc(history, compareFiles)
 	}
 	for i, f := range files {
-		if isInHistory(f) {
+		if f.isInHistory() {
 			files[i], histories[f.series] = histories[f.series][0], histories[f.series][1:]
 		}
 	}
@@ -110,7 +113,12 @@ func (f *analyzed) follows(tables []string, files, creators map[string][]*analyz
 		if slices.Contains(f.created, t) || strings.EqualFold(f.Table, t) { // a model may read its own table, which its hooks write
 			continue
 		}
-		counts := func(other *analyzed) bool { return f.Step == 0 || other.Step == 0 && other.isDefinitionOf(t) }
+		counts := func(other *analyzed) bool {
+			if f.isInHistory() { // the application's statements run after it
+				return other.isMigration || other.isDefinitionOf(t)
+			}
+			return f.Step == 0 || other.Step == 0 && other.isDefinitionOf(t)
+		}
 		for len(files[t]) > 0 && files[t][0].isVisited {
 			files[t] = files[t][1:]
 		}
