@@ -95,7 +95,7 @@ func (r *Report) files() (all []*analyzed) {
 	return all
 }
 
-// tablesNamed returns the table that a name in the database stands for, in each database that has it.
+// tablesNamed returns the table that a name in the database resolves to, in each database that has it.
 func (r *Report) tablesNamed(stored string) (tables []*table) {
 	for _, rev := range r.revisions {
 		if t := rev.tables[rev.resolve(stored)]; t != nil {

@@ -125,7 +125,7 @@ func (p *project) related(h *host, v eval.Value) string {
 	return h.text(v)
 }
 
-// inheritedType stands for the result of db_type in a class of Django, which a subclass may pass on.
+// inheritedType represents the result of db_type in a class of Django, which a subclass may pass on.
 const inheritedType = "(inherited type)"
 
 // fieldType returns the type in PostgreSQL for a field that is no relation, and whether that is only a guess.

@@ -31,7 +31,7 @@ func (p *tablePattern) misses(n graph.Name) bool {
 	return fits && !slices.Contains(p.Found, mention.Hash(n.Name))
 }
 
-// noteLookups marks the jobs whose lookups a change may outdate, and returns them with the data stores that it
+// noteLookups marks the jobs whose lookups a change may make stale, and returns them with the data stores that it
 // concerns. The caller holds l.mu.
 func (l *Finder) noteLookups(c *plan.Change) (stale []graph.ID) {
 	mark := func(job, store graph.ID) { l.candidates[job], stale = true, append(stale, job, store) }
