@@ -78,6 +78,7 @@ test('the search leads to a page, and that to the picture of a column', {timeout
     .getByText(/^Not certain/)
     .first()
     .waitFor()
+  await page.getByRole('heading', {level: 1}).waitFor() // the pane loads apart from the picture
   await expectAccessible(page, 'picture')
   expect(await page.getByText(/Actions|Why is it|Check upstream|^Impact$|Incidents|need a server/).count()).toBe(0)
 })
