@@ -83,10 +83,7 @@ const (
 LEFT JOIN %[1]s.TABLE_OPTIONS AS d ON d.table_name = t.table_name AND d.option_name = 'description'
 LEFT JOIN %[1]s.TABLE_OPTIONS AS l ON l.table_name = t.table_name AND l.option_name = 'labels' ORDER BY t.table_name DESC`
 
-	bigQueryColumns = `SELECT c.table_name, c.column_name, c.data_type, p.description,
-	CASE WHEN c.is_partitioning_column = 'YES' THEN '` + partitionKey + `'
-		WHEN c.clustering_ordinal_position IS NOT NULL THEN '` + clusteringKey + `' END
-FROM %[1]s.COLUMNS AS c
+	bigQueryColumns = `SELECT c.table_name, c.column_name, c.data_type, p.description FROM %[1]s.COLUMNS AS c
 LEFT JOIN %[1]s.COLUMN_FIELD_PATHS AS p ON p.table_name = c.table_name AND p.field_path = c.column_name
 WHERE c.is_hidden = 'NO' ORDER BY c.table_name, c.ordinal_position`
 
@@ -120,12 +117,9 @@ func (s *bigQueryProject) readDataset(ctx context.Context, dataset string) error
 	}); err != nil {
 		return err
 	}
-	if err := s.each(ctx, fmt.Sprintf(bigQueryColumns, views), 5, func(row []string) {
+	if err := s.each(ctx, fmt.Sprintf(bigQueryColumns, views), 4, func(row []string) {
 		if t := tables[row[0]]; t != nil {
 			t.Columns = append(t.Columns, metadata.Column{Name: row[1], Type: row[2], Description: row[3]})
-			if row[4] != "" {
-				addKey(t, row[4], row[1])
-			}
 		}
 	}); err != nil {
 		return err

@@ -171,13 +171,9 @@ func (s databricksWorkspace) readSchema(ctx context.Context, catalog, schema str
 	}); err != nil || len(tables) == 0 {
 		return err
 	}
-	const columns = "SELECT table_name, column_name, full_data_type, comment, partition_index"
-	if err := s.each(ctx, columns+from("columns")+" ORDER BY table_name, ordinal_position", 5, func(row []string) {
+	if err := s.each(ctx, "SELECT table_name, column_name, full_data_type, comment"+from("columns")+" ORDER BY table_name, ordinal_position", 4, func(row []string) {
 		if t := tables[row[0]]; t != nil {
 			t.Columns = append(t.Columns, metadata.Column{Name: row[1], Type: row[2], Description: row[3]})
-			if row[4] != "" {
-				addKey(t, partitionKey, row[1])
-			}
 		}
 	}); err != nil {
 		return err

@@ -42,8 +42,8 @@ func addDependent(t *metadata.DataStore, d metadata.Dependent, column string) {
 	}
 }
 
-// The names of keys.
-const partitionKey, clusteringKey = "the partition key", "the clustering key"
+// partitionKey is the name of such a key.
+const partitionKey = "the partition key"
 
 // addKey records that a table, which may be nil, is partitioned, sorted or clustered by some columns.
 func addKey(t *metadata.DataStore, name string, columns ...string) {

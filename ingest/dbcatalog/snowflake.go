@@ -151,10 +151,7 @@ func (s *snowflakeAccount) readSchema(ctx context.Context, database, schema stri
 		return " FROM " + doubleQuoted(database) + ".information_schema." + view + " WHERE table_schema = " + httpsql.QuoteEscaped(schema)
 	}
 	tables, hasViews := map[string]*metadata.DataStore{}, false
-	clustering := map[string]string{}
-	const listed = "SELECT table_name, table_type, comment, table_owner, clustering_key"
-	if err := s.each(ctx, listed+from("tables"), 5, func(row []string) {
-		clustering[row[0]] = row[4]
+	if err := s.each(ctx, "SELECT table_name, table_type, comment, table_owner"+from("tables"), 4, func(row []string) {
 		kind := cmp.Or(map[string]string{"VIEW": viewKind, "MATERIALIZED VIEW": materializedViewKind}[row[1]], tableKind)
 		if !strings.Contains(row[1], "TEMPORARY") {
 			tables[row[0]], hasViews = s.addTable(s.name(database, schema, row[0]), kind, row[2], row[3]), hasViews || kind != tableKind
@@ -182,9 +179,6 @@ func (s *snowflakeAccount) readSchema(ctx context.Context, database, schema stri
 		hasViews = err == nil
 	}
 	for name, t := range tables {
-		// The key is as it was written, and names without quotes are stored in upper case.
-		key := clustering[name] + " " + strings.ToUpper(clustering[name])
-		addKey(t, clusteringKey, columnsIn(t, key, "snowflake")...)
 		if s.cloud.tables[[3]string{database, schema, name}] = t; hasViews && t.Kind != tableKind {
 			s.addViewOf(t, []string{database, schema, name}, queries[name], "snowflake", s.name(database, schema), doubleQuoted)
 		}
